@@ -1,6 +1,5 @@
 package io.sentinelha.bench;
 
-import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.bench.server.FullSyncBench;
 import io.sentinelha.bench.server.MemoryBench;
 import io.sentinelha.bench.server.ReplicationBench;
@@ -13,6 +12,7 @@ import io.sentinelha.bench.supervisor.PartitionBench;
 import io.sentinelha.bench.supervisor.RestartsBench;
 import io.sentinelha.bench.supervisor.ScaleBench;
 import io.sentinelha.bench.supervisor.SwitchoverBench;
+import io.sentinelha.bench.support.RunDirectories;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -43,7 +43,7 @@ final class Main {
   public static void main(String[] args) {
     int status =
         new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true).execute(args);
-    RunFolders.end(status == 0);
+    RunDirectories.end(status == 0);
     System.exit(status);
   }
 }

@@ -151,7 +151,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
           for (ContainerNode supervisor : asked) {
             agreed &= masterAt(supervisor).equals(first);
           }
-          return agreed && first.isPrimary();
+          return agreed && first.isMaster();
         });
     try {
       return masterAt(asked[0]);

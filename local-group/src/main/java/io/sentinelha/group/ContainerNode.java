@@ -20,7 +20,7 @@ import org.testcontainers.utility.DockerImageName;
 public final class ContainerNode implements Node {
 
   private static final int CONNECT_MILLIS = 500;
-  private static final int END_MILLIS = 20_000;
+  private static final int STOP_TIMEOUT_MILLIS = 20_000;
 
   /** The file is owned by root, but the supervisor runs as another user and must write it. */
   private static final int WRITABLE = 0666;
@@ -102,14 +102,14 @@ public final class ContainerNode implements Node {
     }
   }
 
-  public boolean isPrimary() throws IOException {
+  public boolean isMaster() throws IOException {
     return "master".equals(replication().get("role"));
   }
 
-  public boolean isFollowing(ContainerNode primary) throws IOException {
+  public boolean isFollowing(ContainerNode master) throws IOException {
     Map<String, String> info = replication();
     return "slave".equals(info.get("role"))
-        && primary.address.equals(info.get("master_host"))
+        && master.address.equals(info.get("master_host"))
         && "up".equals(info.get("master_link_status"));
   }
 
@@ -126,12 +126,12 @@ public final class ContainerNode implements Node {
 
   /** Sends SIGTERM and waits for the container to stop. */
   public void terminate() {
-    docker().stopContainerCmd(id()).withTimeout(END_MILLIS / 1_000).exec();
+    docker().stopContainerCmd(id()).withTimeout(STOP_TIMEOUT_MILLIS / 1_000).exec();
   }
 
   /** Waits until the container has stopped. */
   public void awaitEnd() {
-    Await.until(name + " has ended", END_MILLIS, () -> !container.isRunning());
+    Await.until(name + " has ended", STOP_TIMEOUT_MILLIS, () -> !container.isRunning());
   }
 
   @Override

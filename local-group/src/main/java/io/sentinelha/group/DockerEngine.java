@@ -18,7 +18,7 @@ public final class DockerEngine {
   private static final String OWNER = "io.sentinelha.owner";
 
   /** Label with the PID namespace of that ID, since containerized jobs may share one engine. */
-  private static final String HOME = "io.sentinelha.pid-namespace";
+  private static final String PID_NAMESPACE = "io.sentinelha.pid-namespace";
 
   private DockerEngine() {}
 
@@ -33,7 +33,8 @@ public final class DockerEngine {
 
   /** Returns the labels for this run's containers and networks. */
   public static Map<String, String> labels() {
-    return Map.of(OWNER, Long.toString(ProcessHandle.current().pid()), HOME, pidNamespace());
+    return Map.of(
+        OWNER, Long.toString(ProcessHandle.current().pid()), PID_NAMESPACE, pidNamespace());
   }
 
   private static String pidNamespace() {
@@ -73,7 +74,7 @@ public final class DockerEngine {
   private static boolean isOrphan(Map<String, String> labels) {
     String owner = labels.get(OWNER);
     return owner != null
-        && pidNamespace().equals(labels.get(HOME))
+        && pidNamespace().equals(labels.get(PID_NAMESPACE))
         && ProcessHandle.of(Long.parseLong(owner)).isEmpty();
   }
 }

@@ -23,7 +23,7 @@ final class GroupHealth {
     } catch (IllegalStateException e) {
       throw new IllegalStateException(
           e.getMessage()
-              + group.supervisors.stream().map(GroupHealth::endOfLog).collect(Collectors.joining()),
+              + group.supervisors.stream().map(GroupHealth::logTail).collect(Collectors.joining()),
           e);
     }
   }
@@ -77,20 +77,20 @@ final class GroupHealth {
       return group.connect(node);
     } catch (IOException e) {
       if (!node.isAlive()) {
-        throw new IllegalStateException(node.name() + " has ended" + endOfLog(node), e);
+        throw new IllegalStateException(node.name() + " has ended" + logTail(node), e);
       }
       throw e;
     }
   }
 
-  private static void require(Node node, Map<String, String> told, Map<String, String> wanted)
+  private static void require(Node node, Map<String, String> actual, Map<String, String> expected)
       throws IOException {
-    if (!told.entrySet().containsAll(wanted.entrySet())) {
-      throw new IOException(node.name() + " should report " + wanted + " but reports " + told);
+    if (!actual.entrySet().containsAll(expected.entrySet())) {
+      throw new IOException(node.name() + " should report " + expected + " but reports " + actual);
     }
   }
 
-  private static String endOfLog(Node node) {
+  private static String logTail(Node node) {
     String heading = "\n--- " + node.name() + " at " + node.host() + ":" + node.port() + "\n";
     try {
       String all = node.output();

@@ -18,13 +18,13 @@ import java.util.function.IntConsumer;
  */
 public final class JvmGroup extends LocalGroup<Node> {
 
-  private final Scratch scratch;
+  private final ScratchDirectory scratch;
   private final LoopbackFiles files;
 
   private JvmGroup(GroupSettings settings) throws IOException {
     super(settings);
-    scratch = Scratch.create();
-    files = new LoopbackFiles(scratch.folder(), settings, NODES);
+    scratch = ScratchDirectory.create();
+    files = new LoopbackFiles(scratch.directory(), settings, NODES);
   }
 
   public static JvmGroup start() throws IOException {

@@ -8,19 +8,19 @@ final class JvmNode implements Node {
 
   /** Starts the node and returns the action that stops it. */
   interface Launcher {
-    Runnable launch(String conf, Runnable whenItWantsToEnd) throws Exception;
+    Runnable launch(String conf, Runnable onExit) throws Exception;
   }
 
-  private final LoopbackFiles.Place place;
+  private final LoopbackFiles.NodeFiles place;
   private final Launcher launcher;
   private Optional<Runnable> stop = Optional.empty();
 
-  private JvmNode(LoopbackFiles.Place place, Launcher launcher) {
+  private JvmNode(LoopbackFiles.NodeFiles place, Launcher launcher) {
     this.place = place;
     this.launcher = launcher;
   }
 
-  static JvmNode start(LoopbackFiles.Place place, Launcher launcher) throws IOException {
+  static JvmNode start(LoopbackFiles.NodeFiles place, Launcher launcher) throws IOException {
     JvmNode node = new JvmNode(place, launcher);
     node.restart();
     return node;

@@ -25,7 +25,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
 
   public static final int NODES = 3;
 
-  static final int PATIENCE_MILLIS = 120_000;
+  static final int TIMEOUT_MILLIS = 120_000;
   private static final int CONNECT_MILLIS = 500;
 
   final GroupSettings settings;
@@ -48,7 +48,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
       for (int i = 0; i < NODES; i++) {
         servers.add(startServer(i));
       }
-      health.await("the replicas are linked", PATIENCE_MILLIS, () -> health.check(servers.get(0)));
+      health.await("the replicas are linked", TIMEOUT_MILLIS, () -> health.check(servers.get(0)));
       for (int i = 0; i < supervisorCount; i++) {
         supervisors.add(startSupervisor(i));
       }
@@ -112,19 +112,19 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     List<N> found = new ArrayList<>();
     health.await(
         what,
-        PATIENCE_MILLIS,
-        () -> namedByMajority().filter(isWanted).map(found::add).isPresent());
+        TIMEOUT_MILLIS,
+        () -> reportedByMajority().filter(isWanted).map(found::add).isPresent());
     return found.get(0);
   }
 
-  private Optional<N> namedByMajority() {
-    List<N> named = supervisors.stream().flatMap(this::wordOf).toList();
+  private Optional<N> reportedByMajority() {
+    List<N> named = supervisors.stream().flatMap(this::masterReportedBy).toList();
     return named.stream()
         .filter(n -> 2 * Collections.frequency(named, n) > supervisors.size())
         .findFirst();
   }
 
-  private Stream<N> wordOf(N supervisor) {
+  private Stream<N> masterReportedBy(N supervisor) {
     try {
       return Stream.of(masterAt(supervisor));
     } catch (IOException e) {
@@ -159,7 +159,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     try (RespClient client =
         connect(supervisors.stream().filter(Node::isAlive).findFirst().orElseThrow())) {
       client.send("SENTINEL", "SWITCHOVER", NAME);
-      if (client.receive(PATIENCE_MILLIS) instanceof RespValue.ErrorReply refusal) {
+      if (client.receive(TIMEOUT_MILLIS) instanceof RespValue.ErrorReply refusal) {
         throw new IOException(refusal.message());
       }
     }
@@ -174,12 +174,12 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
       }
     }
     health.await(
-        "the group is healthy", PATIENCE_MILLIS, () -> health.check(masterAt(supervisors.get(0))));
+        "the group is healthy", TIMEOUT_MILLIS, () -> health.check(masterAt(supervisors.get(0))));
   }
 
   /** Waits until all supervisors see this master and all nodes, and both replicas are connected. */
   public final void awaitHealthy(N master) {
-    health.await("the group is healthy", PATIENCE_MILLIS, () -> health.check(master));
+    health.await("the group is healthy", TIMEOUT_MILLIS, () -> health.check(master));
   }
 
   /** The supervisors, then the data nodes. */

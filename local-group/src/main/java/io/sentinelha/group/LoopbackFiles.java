@@ -12,14 +12,14 @@ final class LoopbackFiles {
   static final String HOST = "127.0.0.1";
 
   /** A node's port, directory and configuration file. */
-  record Place(String name, int port, Path home, Path conf) {}
+  record NodeFiles(String name, int port, Path home, Path conf) {}
 
-  private final Path folder;
+  private final Path directory;
   private final GroupSettings settings;
   private final List<Integer> ports;
 
-  LoopbackFiles(Path folder, GroupSettings settings, int supervisors) {
-    this.folder = folder.toAbsolutePath();
+  LoopbackFiles(Path directory, GroupSettings settings, int supervisors) {
+    this.directory = directory.toAbsolutePath();
     this.settings = settings;
     this.ports = Ports.free(LocalGroup.NODES + supervisors);
   }
@@ -28,26 +28,26 @@ final class LoopbackFiles {
     return ports.get(0);
   }
 
-  Place writeServer(int index) throws IOException {
+  NodeFiles writeServer(int index) throws IOException {
     return write(
         place("server" + index, index, "server.conf"),
         settings.server(index, HOST + " " + firstMasterPort()));
   }
 
-  Place writeSupervisor(int index) throws IOException {
+  NodeFiles writeSupervisor(int index) throws IOException {
     return write(supervisor(index), settings.supervisor(index, HOST + " " + firstMasterPort()));
   }
 
-  Place supervisor(int index) {
+  NodeFiles supervisor(int index) {
     return place("supervisor" + index, LocalGroup.NODES + index, "sentinel.conf");
   }
 
-  private Place place(String name, int number, String file) {
-    return new Place(
-        name, ports.get(number), folder.resolve(name), folder.resolve(name).resolve(file));
+  private NodeFiles place(String name, int number, String file) {
+    return new NodeFiles(
+        name, ports.get(number), directory.resolve(name), directory.resolve(name).resolve(file));
   }
 
-  private static Place write(Place place, List<String> more) throws IOException {
+  private static NodeFiles write(NodeFiles place, List<String> more) throws IOException {
     List<String> lines =
         new ArrayList<>(
             List.of(

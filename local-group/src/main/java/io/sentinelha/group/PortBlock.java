@@ -39,26 +39,26 @@ public final class PortBlock {
             "sentinel-ha-ports-" + System.getProperty("user.name")));
   }
 
-  static PortBlock claim(Path folder) {
+  static PortBlock claim(Path directory) {
     int first = (int) (ProcessHandle.current().pid() % BLOCKS);
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       for (int i = 0; i < BLOCKS; i++) {
         int lowest = LOWEST + (first + i) % BLOCKS * SIZE;
-        FileChannel claim = FileChannel.open(folder.resolve(lowest + ".lock"), CREATE, WRITE);
-        if (isMine(claim)) {
+        FileChannel claim = FileChannel.open(directory.resolve(lowest + ".lock"), CREATE, WRITE);
+        if (tryLock(claim)) {
           return new PortBlock(lowest, claim);
         }
         claim.close();
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("no ports can be claimed in " + folder, e);
+      throw new UncheckedIOException("no ports can be claimed in " + directory, e);
     }
     throw new IllegalStateException(
-        "all " + BLOCKS + " blocks of ports are claimed by other processes, see " + folder);
+        "all " + BLOCKS + " blocks of ports are claimed by other processes, see " + directory);
   }
 
-  private static boolean isMine(FileChannel claim) throws IOException {
+  private static boolean tryLock(FileChannel claim) throws IOException {
     try {
       return claim.tryLock() != null;
     } catch (OverlappingFileLockException e) {

@@ -55,9 +55,9 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
 
   private final Setup setup;
   private final LoopbackFiles files;
-  private int primaryPort;
+  private int masterPort;
 
-  private ProcessGroup(Setup setup, Path folder) {
+  private ProcessGroup(Setup setup, Path directory) {
     super(
         new GroupSettings(
             setup.downAfterMillis,
@@ -66,8 +66,8 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
             List.of(),
             setup.secrets));
     this.setup = setup;
-    this.files = new LoopbackFiles(folder, settings, setup.supervisors.size());
-    this.primaryPort = files.firstMasterPort();
+    this.files = new LoopbackFiles(directory, settings, setup.supervisors.size());
+    this.masterPort = files.firstMasterPort();
   }
 
   /** The same command line for each of three nodes. */
@@ -76,8 +76,8 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
   }
 
   /** Returns when the group is healthy. Files and logs stay in the directory afterwards. */
-  public static ProcessGroup start(Setup setup, Path folder) throws IOException {
-    ProcessGroup group = new ProcessGroup(setup, folder);
+  public static ProcessGroup start(Setup setup, Path directory) throws IOException {
+    ProcessGroup group = new ProcessGroup(setup, directory);
     group.open(setup.supervisors.size());
     return group;
   }
@@ -92,11 +92,11 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     return launch(setup.supervisors.get(index), files.writeSupervisor(index));
   }
 
-  private static ServerProcess launch(List<String> command, LoopbackFiles.Place place)
+  private static ServerProcess launch(List<String> command, LoopbackFiles.NodeFiles place)
       throws IOException {
-    List<String> words =
+    List<String> arguments =
         command.stream().map(word -> word.replace("{conf}", place.conf().toString())).toList();
-    return ServerProcess.start(words, place.home(), place.name(), place.port());
+    return ServerProcess.start(arguments, place.home(), place.name(), place.port());
   }
 
   /** Also resumes paused processes. */
@@ -108,12 +108,12 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
       }
     }
     super.heal();
-    primaryPort = master().port;
+    masterPort = master().port;
   }
 
   /** Returns the last awaited master. Unlike {@link #master}, it queries no supervisor. */
   public ServerProcess primary() {
-    return server(primaryPort);
+    return server(masterPort);
   }
 
   public ServerProcess server(int port) {
@@ -121,13 +121,13 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
   }
 
   public void primaryIs(int port) {
-    primaryPort = port;
+    masterPort = port;
   }
 
   /** Stops a supervisor cleanly and starts another command, as in {@link Setup}, in its place. */
   public void replaceSupervisor(int index, List<String> command)
       throws IOException, InterruptedException {
-    supervisors.get(index).terminate(PATIENCE_MILLIS / 1_000);
+    supervisors.get(index).terminate(TIMEOUT_MILLIS / 1_000);
     supervisors.set(index, launch(command, files.supervisor(index)));
   }
 
@@ -136,7 +136,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     for (int i = 0; i < supervisors.size(); i++) {
       replaceSupervisor(i, setup.supervisors.get(i));
     }
-    awaitHealthy(PATIENCE_MILLIS);
+    awaitHealthy(TIMEOUT_MILLIS);
   }
 
   /** Waits until the group is healthy with {@link #primary} as its master. */
@@ -150,11 +150,11 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
         millis,
         () -> {
           try (RespClient client = supervisorAt(supervisors.get(0).port)) {
-            primaryPort = primaryAt(client).orElse(primaryPort);
+            masterPort = primaryAt(client).orElse(masterPort);
           }
           return calm.holds();
         });
-    return primaryPort;
+    return masterPort;
   }
 
   private void awaitHealth(int millis, Await.Condition first) {
@@ -172,29 +172,29 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
   }
 
   /** Returns true if a server of this group is a connected replica of the given master. */
-  public boolean follows(int port, int primary) throws IOException {
+  public boolean follows(int port, int master) throws IOException {
     try (RespClient client = serverAt(port)) {
-      return isLinked(client, primary);
+      return isLinked(client, master);
     }
   }
 
   /** Like {@link #follows}, for any local server without a password. */
-  public static boolean isLinked(int port, int primary) throws IOException {
+  public static boolean isLinked(int port, int master) throws IOException {
     try (RespClient client = new RespClient(port, CONNECT_MILLIS)) {
-      return isLinked(client, primary);
+      return isLinked(client, master);
     }
   }
 
-  private static boolean isLinked(RespClient client, int primary) throws IOException {
+  private static boolean isLinked(RespClient client, int master) throws IOException {
     Map<String, String> info = RespClient.info(client.call("INFO", "replication"));
     return "slave".equals(info.get("role"))
-        && Integer.toString(primary).equals(info.get("master_port"))
+        && Integer.toString(master).equals(info.get("master_port"))
         && "up".equals(info.get("master_link_status"));
   }
 
   /** Waits until all supervisors agree on a new master, remembers it, and returns its port. */
   public int awaitSwitch(int millis) {
-    int old = primaryPort;
+    int old = masterPort;
     Set<Integer> named = new HashSet<>();
     Await.until(
         "all supervisors report a master other than " + old,
@@ -208,8 +208,8 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
           }
           return named.size() == 1 && !named.contains(old);
         });
-    primaryPort = named.iterator().next();
-    return primaryPort;
+    masterPort = named.iterator().next();
+    return masterPort;
   }
 
   /** Returns the master's port according to a supervisor, or empty if it knows none. */

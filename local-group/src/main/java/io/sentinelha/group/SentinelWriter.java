@@ -30,7 +30,7 @@ public final class SentinelWriter implements AutoCloseable {
   private static final int CONNECT_MILLIS = 100;
 
   /** Keys per MGET. */
-  private static final int ASKED = 1_000;
+  private static final int MGET_BATCH = 1_000;
 
   private final String prefix;
   private final List<InetSocketAddress> supervisors;
@@ -88,7 +88,7 @@ public final class SentinelWriter implements AutoCloseable {
     long due = System.nanoTime();
     Optional<InetSocketAddress> hint = Optional.empty();
     while (!stopped) {
-      Optional<InetSocketAddress> target = hint.isPresent() ? hint : ask();
+      Optional<InetSocketAddress> target = hint.isPresent() ? hint : lookUpMaster();
       hint = Optional.empty();
       if (target.isEmpty()) {
         LockSupport.parkNanos(POLL_NANOS);
@@ -97,7 +97,7 @@ public final class SentinelWriter implements AutoCloseable {
       try (RespClient client = connect(target.get())) {
         while (!stopped && hint.isEmpty()) {
           client.send("SET", key(++sequence), Long.toString(sequence));
-          hint = settle(client, target.get(), sequence);
+          hint = awaitReply(client, target.get(), sequence);
           // Catch up after a late wake-up, but not after a failover.
           due = Math.max(due + pauseNanos, System.nanoTime() - pauseNanos);
           LockSupport.parkNanos(due - System.nanoTime());
@@ -110,8 +110,8 @@ public final class SentinelWriter implements AutoCloseable {
   }
 
   /** Waits for the reply. Returns the new master instead if it changes meanwhile. */
-  private Optional<InetSocketAddress> settle(RespClient client, InetSocketAddress at, long sequence)
-      throws IOException {
+  private Optional<InetSocketAddress> awaitReply(
+      RespClient client, InetSocketAddress at, long sequence) throws IOException {
     while (!stopped) {
       try {
         RespValue reply = client.receive(overdueMillis);
@@ -126,7 +126,7 @@ public final class SentinelWriter implements AutoCloseable {
         }
         return Optional.empty();
       } catch (SocketTimeoutException e) {
-        Optional<InetSocketAddress> named = ask();
+        Optional<InetSocketAddress> named = lookUpMaster();
         if (named.isPresent() && !named.get().equals(at)) {
           failed("no answer");
           return named;
@@ -142,17 +142,17 @@ public final class SentinelWriter implements AutoCloseable {
     }
   }
 
-  private Optional<InetSocketAddress> ask() {
+  private Optional<InetSocketAddress> lookUpMaster() {
     turn = (turn + 1) % supervisors.size();
     try (RespClient supervisor = connect(supervisors.get(turn))) {
-      List<String> words =
+      List<String> arguments =
           RespClient.elements(
                   supervisor.call("SENTINEL", "get-master-addr-by-name", LocalGroup.NAME))
               .stream()
               .map(RespClient::text)
               .toList();
-      return words.size() == 2
-          ? Optional.of(new InetSocketAddress(words.get(0), Integer.parseInt(words.get(1))))
+      return arguments.size() == 2
+          ? Optional.of(new InetSocketAddress(arguments.get(0), Integer.parseInt(arguments.get(1))))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // The next call asks another supervisor.
@@ -233,11 +233,11 @@ public final class SentinelWriter implements AutoCloseable {
   public static List<Acknowledged> missing(RespClient client, String prefix, List<Acknowledged> all)
       throws IOException {
     List<Acknowledged> missing = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += ASKED) {
-      List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + ASKED));
-      List<String> words = new ArrayList<>(List.of("MGET"));
-      part.forEach(write -> words.add(prefix + ":" + write.sequence));
-      client.send(words.toArray(String[]::new));
+    for (int from = 0; from < all.size(); from += MGET_BATCH) {
+      List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + MGET_BATCH));
+      List<String> arguments = new ArrayList<>(List.of("MGET"));
+      part.forEach(write -> arguments.add(prefix + ":" + write.sequence));
+      client.send(arguments.toArray(String[]::new));
       RespValue reply = client.receive(10_000);
       List<RespValue> values = RespClient.elements(reply);
       if (values.size() != part.size()) {

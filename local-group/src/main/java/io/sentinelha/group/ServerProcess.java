@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** A server that runs as a child process, logs to a file, and is killed when this JVM exits. */
 public final class ServerProcess implements Node {
 
-  private static final int END_SECONDS = 60;
+  private static final int EXIT_TIMEOUT_SECONDS = 60;
 
   /** One shutdown hook kills them all; a hook per process could start thousands of threads. */
   private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
@@ -26,34 +26,34 @@ public final class ServerProcess implements Node {
 
   public final int port;
   private final List<String> command;
-  private final Path folder;
+  private final Path directory;
   private final String name;
   private Process process;
 
-  private ServerProcess(List<String> command, Path folder, String name, int port)
+  private ServerProcess(List<String> command, Path directory, String name, int port)
       throws IOException {
     this.command = List.copyOf(command);
-    this.folder = folder;
+    this.directory = directory;
     this.name = name;
     this.port = port;
     this.process = launch();
   }
 
   /** Starts a server in the given working directory, which is created if missing. */
-  public static ServerProcess start(List<String> command, Path folder, String name, int port)
+  public static ServerProcess start(List<String> command, Path directory, String name, int port)
       throws IOException {
-    Files.createDirectories(folder);
-    return new ServerProcess(command, folder, name, port);
+    Files.createDirectories(directory);
+    return new ServerProcess(command, directory, name, port);
   }
 
   private Process launch() throws IOException {
-    File out = folder.resolve(name + ".out").toFile();
+    File out = directory.resolve(name + ".out").toFile();
     ProcessBuilder builder = new ProcessBuilder(command);
     // Keep the user's cluster variables away from this server.
     builder.environment().keySet().removeIf(Variables::isPersonal);
     Process started =
         builder
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(out))
             .start();
@@ -108,8 +108,8 @@ public final class ServerProcess implements Node {
   }
 
   private void signal(String signal) throws IOException, InterruptedException {
-    List<String> words = List.of("kill", "-" + signal, Long.toString(process.pid()));
-    Process kill = new ProcessBuilder(words).inheritIO().start();
+    List<String> arguments = List.of("kill", "-" + signal, Long.toString(process.pid()));
+    Process kill = new ProcessBuilder(arguments).inheritIO().start();
     if (kill.waitFor() != 0) {
       throw new IOException("cannot send SIG" + signal + " to " + name);
     }
@@ -124,7 +124,7 @@ public final class ServerProcess implements Node {
   /** Waits for the process to exit, then runs the same command again. */
   @Override
   public void restart() throws IOException, InterruptedException {
-    var unused = waitForEnd(END_SECONDS);
+    var unused = waitForEnd(EXIT_TIMEOUT_SECONDS);
     process = launch();
   }
 
@@ -139,7 +139,7 @@ public final class ServerProcess implements Node {
   @Override
   public String output() throws IOException {
     // The file may end in a partial character, which Files.readString would reject.
-    return new String(Files.readAllBytes(folder.resolve(name + ".out")), StandardCharsets.UTF_8);
+    return new String(Files.readAllBytes(directory.resolve(name + ".out")), StandardCharsets.UTF_8);
   }
 
   /** CPU time used so far, in milliseconds; user and system together. */

@@ -15,7 +15,7 @@ final class EventFeed {
   private static final int RECENT = 100;
 
   /** Half of the connection limit, so that open browser tabs cannot lock Prometheus out. */
-  private static final int MOST_READERS = 32;
+  private static final int MAX_READERS = 32;
 
   /** An event with its wall-clock time. */
   record Item(long timeMillis, Notice notice) {
@@ -44,7 +44,7 @@ final class EventFeed {
 
   /** Adds a reader, or returns false at the limit. It runs on the engine thread: do not block. */
   synchronized boolean add(Consumer<Item> reader) {
-    if (readers.size() == MOST_READERS) {
+    if (readers.size() == MAX_READERS) {
       return false;
     }
     recent.forEach(reader);

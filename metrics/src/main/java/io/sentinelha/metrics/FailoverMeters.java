@@ -32,13 +32,13 @@ final class FailoverMeters {
           .toArray(Duration[]::new);
 
   /** Bounds the deduplication map. Only each master's latest records are ever reported again. */
-  private static final int REMEMBERED = 10_000;
+  private static final int MAX_TRACKED = 10_000;
 
   private record Switch(String trigger, long timeMillis) {}
 
   private final MeterRegistry registry;
   private final Counter lost;
-  private final Map<String, Long> lostByAccount = new LinkedHashMap<>();
+  private final Map<String, Long> lostByRecord = new LinkedHashMap<>();
   private final Map<String, Switch> switches = new ConcurrentHashMap<>();
 
   FailoverMeters(MeterRegistry registry) {
@@ -62,17 +62,17 @@ final class FailoverMeters {
       return;
     }
     String key = account.id() + " " + account.outcome();
-    if (!lostByAccount.containsKey(key)) {
+    if (!lostByRecord.containsKey(key)) {
       countOnce(account);
     }
-    long before = lostByAccount.getOrDefault(key, 0L);
+    long before = lostByRecord.getOrDefault(key, 0L);
     long bytes = Math.max(before, account.loss().map(loss -> loss.bytes().orElse(0)).orElse(0L));
-    lostByAccount.put(key, bytes);
+    lostByRecord.put(key, bytes);
     if (account.standing() == Account.Standing.LEADER) {
       lost.increment((double) (bytes - before));
     }
-    if (lostByAccount.size() > REMEMBERED) {
-      lostByAccount.remove(lostByAccount.keySet().iterator().next());
+    if (lostByRecord.size() > MAX_TRACKED) {
+      lostByRecord.remove(lostByRecord.keySet().iterator().next());
     }
   }
 
@@ -113,14 +113,14 @@ final class FailoverMeters {
   private Counter failovers(String trigger, Outcome outcome) {
     return Counter.builder("sentinelha.failovers")
         .description("Failovers that this supervisor led")
-        .tags("trigger", trigger, "outcome", word(outcome))
+        .tags("trigger", trigger, "outcome", labelValue(outcome))
         .register(registry);
   }
 
   private Timer phase(Phase phase, Outcome outcome) {
     return Timer.builder("sentinelha.failover.phase.duration")
         .description("Length of each phase of the failovers that this supervisor led")
-        .tags("phase", word(phase), "outcome", word(outcome))
+        .tags("phase", labelValue(phase), "outcome", labelValue(outcome))
         .serviceLevelObjectives(BUCKETS)
         .register(registry);
   }
@@ -137,11 +137,11 @@ final class FailoverMeters {
   private Counter votes(Account.Vote.State state) {
     return Counter.builder("sentinelha.failover.votes")
         .description("Voter replies in the elections that this supervisor won")
-        .tag("state", word(state))
+        .tag("state", labelValue(state))
         .register(registry);
   }
 
-  private static String word(Enum<?> value) {
+  private static String labelValue(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -35,16 +35,16 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
-  private final Pages pages;
-  private final HttpEndpoint.Bounds bounds;
+  private final HttpRouter router;
+  private final HttpEndpoint.HttpLimits bounds;
   private final AtomicInteger connections;
   private @Nullable Future<?> deadline;
   private boolean counted;
   private boolean answering;
 
   /** Takes the counter of open connections, which all handlers share. */
-  HttpConnection(Pages pages, HttpEndpoint.Bounds bounds, AtomicInteger connections) {
-    this.pages = pages;
+  HttpConnection(HttpRouter router, HttpEndpoint.HttpLimits bounds, AtomicInteger connections) {
+    this.router = router;
     this.bounds = bounds;
     this.connections = connections;
   }
@@ -53,7 +53,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   public void channelActive(ChannelHandlerContext ctx) {
     counted = connections.incrementAndGet() <= bounds.connections();
     if (counted) {
-      expect(ctx);
+      restartTimeout(ctx);
     } else {
       connections.decrementAndGet();
       ctx.close();
@@ -72,13 +72,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /** Restarts the timeout for one request and its response. */
-  private void expect(ChannelHandlerContext ctx) {
+  private void restartTimeout(ChannelHandlerContext ctx) {
     if (deadline != null) {
       deadline.cancel(false);
     }
     deadline =
         ctx.executor()
-            .schedule(() -> ctx.close(), bounds.patience().toMillis(), TimeUnit.MILLISECONDS);
+            .schedule(() -> ctx.close(), bounds.timeout().toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -96,24 +96,24 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private void answer(ChannelHandlerContext ctx, HttpRequest request) {
     if (request.decoderResult().isFailure()) {
-      send(ctx, request, refusal(request.decoderResult()), false);
+      send(ctx, request, badRequest(request.decoderResult()), false);
       return;
     }
-    Request asked;
+    EndpointRequest asked;
     try {
       asked = read(request);
     } catch (IllegalArgumentException e) {
       send(
           ctx,
           request,
-          Page.text(400, "a % in the URL must be followed by two hexadecimal digits\n"),
+          EndpointResponse.text(400, "a % in the URL must be followed by two hexadecimal digits\n"),
           false);
       return;
     }
     answering = true;
-    expect(ctx);
-    pages
-        .answer(asked)
+    restartTimeout(ctx);
+    router
+        .handle(asked)
         .thenAccept(
             page -> {
               if (ctx.executor().inEventLoop()) {
@@ -124,7 +124,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             });
   }
 
-  private static Request read(HttpRequest request) {
+  private static EndpointRequest read(HttpRequest request) {
     QueryStringDecoder uri = new QueryStringDecoder(request.uri());
     List<String> path =
         Stream.of(uri.rawPath().split("/", -1))
@@ -133,7 +133,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             .toList();
     Map<String, String> query = new HashMap<>();
     uri.parameters().forEach((name, values) -> query.put(name, values.get(0)));
-    return new Request(
+    return new EndpointRequest(
         request.method().name(),
         path,
         query,
@@ -141,28 +141,29 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         request.headers().get(HttpHeaderNames.AUTHORIZATION, ""));
   }
 
-  private void deliver(ChannelHandlerContext ctx, HttpRequest request, Page page) {
-    if (!page.equals(Page.EVENTS) || request.method().equals(HttpMethod.HEAD)) {
+  private void deliver(ChannelHandlerContext ctx, HttpRequest request, EndpointResponse page) {
+    if (!page.equals(EndpointResponse.EVENTS) || request.method().equals(HttpMethod.HEAD)) {
       boolean hasBody =
           HttpUtil.isTransferEncodingChunked(request) || HttpUtil.getContentLength(request, 0L) > 0;
       send(ctx, request, page, HttpUtil.isKeepAlive(request) && !hasBody && page.status() != 405);
-    } else if (!HttpEventStream.open(ctx.channel(), pages.events())) {
-      send(ctx, request, Page.text(503, "too many event streams are open\n"), false);
+    } else if (!HttpEventStream.open(ctx.channel(), router.events())) {
+      send(ctx, request, EndpointResponse.text(503, "too many event streams are open\n"), false);
     } else if (deadline != null) {
       deadline.cancel(false);
     }
   }
 
-  private static Page refusal(DecoderResult result) {
+  private static EndpointResponse badRequest(DecoderResult result) {
     if (result.cause() instanceof TooLongHttpLineException) {
-      return Page.text(414, "request line too long\n");
+      return EndpointResponse.text(414, "request line too long\n");
     }
     return result.cause() instanceof TooLongHttpHeaderException
-        ? Page.text(431, "headers too long\n")
-        : Page.text(400, "not an HTTP request\n");
+        ? EndpointResponse.text(431, "headers too long\n")
+        : EndpointResponse.text(400, "not an HTTP request\n");
   }
 
-  private void send(ChannelHandlerContext ctx, HttpRequest request, Page page, boolean keepAlive) {
+  private void send(
+      ChannelHandlerContext ctx, HttpRequest request, EndpointResponse page, boolean keepAlive) {
     byte[] content = page.text().getBytes(StandardCharsets.UTF_8);
     boolean head = request.method().equals(HttpMethod.HEAD);
     FullHttpResponse response =
@@ -183,7 +184,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
           .addListener(
               sent -> {
                 answering = false;
-                expect(ctx);
+                restartTimeout(ctx);
               });
     } else {
       response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);

@@ -45,10 +45,10 @@ public final class HttpEndpoint implements AutoCloseable {
    * @param lineBytes maximum length of the request line
    * @param headerBytes maximum size of all headers of a request
    * @param connections maximum number of open connections; further ones are closed
-   * @param patience time allowed to send a request and read its response
+   * @param timeout time allowed to send a request and read its response
    */
-  record Bounds(int lineBytes, int headerBytes, int connections, Duration patience) {
-    static final Bounds DEFAULT = new Bounds(4 << 10, 8 << 10, 64, Duration.ofSeconds(30));
+  record HttpLimits(int lineBytes, int headerBytes, int connections, Duration timeout) {
+    static final HttpLimits DEFAULT = new HttpLimits(4 << 10, 8 << 10, 64, Duration.ofSeconds(30));
   }
 
   private static final int BACKLOG = 16;
@@ -64,12 +64,13 @@ public final class HttpEndpoint implements AutoCloseable {
 
   /** Starts listening, or throws an IOException that names the address. */
   public static HttpEndpoint open(
-      Address address, SupervisorMetrics metrics, Supplier<Health> health, Api api)
+      Address address, SupervisorMetrics metrics, Supplier<Health> health, HttpApi api)
       throws IOException {
-    return open(address, new Pages(metrics, health, api), Bounds.DEFAULT);
+    return open(address, new HttpRouter(metrics, health, api), HttpLimits.DEFAULT);
   }
 
-  static HttpEndpoint open(Address address, Pages pages, Bounds bounds) throws IOException {
+  static HttpEndpoint open(Address address, HttpRouter router, HttpLimits bounds)
+      throws IOException {
     String host = address.host();
     int port = address.port();
     AtomicInteger connections = new AtomicInteger();
@@ -91,7 +92,8 @@ public final class HttpEndpoint implements AutoCloseable {
                     address
                         .tls()
                         .ifPresent(tls -> pipeline.addLast(tls.get().newHandler(channel.alloc())));
-                    pipeline.addLast(codec(bounds), new HttpConnection(pages, bounds, connections));
+                    pipeline.addLast(
+                        codec(bounds), new HttpConnection(router, bounds, connections));
                   }
                 })
             .bind(new InetSocketAddress(host, port))
@@ -105,7 +107,7 @@ public final class HttpEndpoint implements AutoCloseable {
     return new HttpEndpoint(group, attempt.channel());
   }
 
-  private static HttpServerCodec codec(Bounds bounds) {
+  private static HttpServerCodec codec(HttpLimits bounds) {
     return new HttpServerCodec(
         new HttpDecoderConfig()
             .setMaxInitialLineLength(bounds.lineBytes())

@@ -23,7 +23,7 @@ final class HttpEventStream implements Consumer<EventFeed.Item> {
   /** Keeps proxies from closing an idle stream. */
   private static final long HEARTBEAT_SECONDS = 15;
 
-  private static final int MOST_UNSENT_BYTES = 256 << 10;
+  private static final int MAX_UNSENT_BYTES = 256 << 10;
 
   private final Channel channel;
 
@@ -39,10 +39,10 @@ final class HttpEventStream implements Consumer<EventFeed.Item> {
     }
     channel
         .config()
-        .setWriteBufferWaterMark(new WriteBufferWaterMark(MOST_UNSENT_BYTES, MOST_UNSENT_BYTES));
+        .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES, MAX_UNSENT_BYTES));
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers()
-        .set(HttpHeaderNames.CONTENT_TYPE, Page.EVENTS.type())
+        .set(HttpHeaderNames.CONTENT_TYPE, EndpointResponse.EVENTS.type())
         .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     channel.writeAndFlush(head);

@@ -19,7 +19,7 @@ final class LossGauges {
 
   private LossGauges() {}
 
-  static void add(List<PrimaryView> primaries, List<MetricSnapshot> all) {
+  static void add(List<PrimaryView> masters, List<MetricSnapshot> all) {
     GaugeSnapshot.Builder bytes =
         Gauges.named(
             "sentinelha_last_loss_bytes",
@@ -32,10 +32,10 @@ final class LossGauges {
         Gauges.named(
             "sentinelha_last_loss_window_seconds",
             "Length of the period in which the possibly lost writes were accepted");
-    for (PrimaryView primary : primaries) {
-      if (primary.lastLoss().isPresent()) {
-        Loss loss = primary.lastLoss().get();
-        String name = primary.name();
+    for (PrimaryView master : masters) {
+      if (master.lastLoss().isPresent()) {
+        Loss loss = master.lastLoss().get();
+        String name = master.name();
         String certainty = loss.certainty().name().toLowerCase(Locale.ROOT).replace('_', '-');
         loss.bytes()
             .ifPresent(n -> Gauges.add(bytes, (double) n, MASTER, name, "certainty", certainty));

@@ -21,10 +21,10 @@ final class StatusPage {
 
   private StatusPage() {}
 
-  static Optional<Page> file(String name) {
+  static Optional<EndpointResponse> file(String name) {
     String file = name.isEmpty() ? "index.html" : name;
     return Optional.ofNullable(TYPES.get(file))
-        .map(type -> new Page(200, type + "; charset=utf-8", read(file), HEADERS));
+        .map(type -> new EndpointResponse(200, type + "; charset=utf-8", read(file), HEADERS));
   }
 
   private static String read(String file) {

@@ -144,7 +144,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
 
   /** Adds the gauges for a supervisor's state. The clock is the view's, in milliseconds. */
   public void watch(Supplier<SupervisorView> view, LongSupplier clock, String version) {
-    registry.getPrometheusRegistry().register(new ViewCollector(view, clock, version));
+    registry.getPrometheusRegistry().register(new SupervisorGaugeCollector(view, clock, version));
     registry
         .getPrometheusRegistry()
         .register((Collector) () -> failovers.lastSwitches(view.get().primaries().keySet()));

@@ -26,7 +26,7 @@ final class ArchitectureTest {
           "io.sentinelha.core.engine.Notice",
           "io.sentinelha.core.status.Overview",
           "io.sentinelha.core.status.Controls",
-          "io.sentinelha.core.status.Roles",
+          "io.sentinelha.core.status.RoleChecks",
           "io.sentinelha.core.runtime.SupervisorObserver");
 
   private static final JavaClasses OURS =

@@ -13,8 +13,8 @@ final class FailoverMetersTest {
   @Test
   void anUpdatedFailoverCountsOnceWithItsLatestLoss() {
     try (SupervisorMetrics metrics = new SupervisorMetrics()) {
-      metrics.onAccount(Views.failover(Account.Standing.LEADER, 30));
-      metrics.onAccount(Views.failover(Account.Standing.LEADER, 100));
+      metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 30));
+      metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 100));
 
       assertThat(metrics.scrape())
           .contains(
@@ -28,8 +28,8 @@ final class FailoverMetersTest {
   @Test
   void aVoterShowsTheSwitchButDoesNotCountIt() {
     try (SupervisorMetrics metrics = new SupervisorMetrics()) {
-      metrics.watch(() -> Views.of(Views.primary("orders", false)), () -> 0, "1");
-      metrics.onAccount(Views.failover(Account.Standing.VOTER, 30));
+      metrics.watch(() -> ViewFixtures.of(ViewFixtures.master("orders", false)), () -> 0, "1");
+      metrics.onAccount(ViewFixtures.failover(Account.Standing.VOTER, 30));
 
       assertThat(metrics.scrape())
           .contains(

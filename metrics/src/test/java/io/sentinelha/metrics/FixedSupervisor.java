@@ -19,14 +19,16 @@ final class FixedSupervisor implements Overview, Controls {
   final List<String> orders = new CopyOnWriteArrayList<>();
   volatile boolean isOpenToAll = true;
 
-  Api api(Optional<String> token) {
-    return new Api(
-        this, this, new Access(token, () -> CompletableFuture.completedFuture(isOpenToAll)));
+  HttpApi api(Optional<String> token) {
+    return new HttpApi(
+        this,
+        this,
+        new HttpAuthorizer(token, () -> CompletableFuture.completedFuture(isOpenToAll)));
   }
 
   @Override
   public SupervisorView view() {
-    return Views.of(Views.primary(NAME, false));
+    return ViewFixtures.of(ViewFixtures.master(NAME, false));
   }
 
   @Override
@@ -43,7 +45,7 @@ final class FixedSupervisor implements Overview, Controls {
   }
 
   @Override
-  public CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView primary) {
+  public CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView master) {
     return CompletableFuture.completedFuture(List.of());
   }
 

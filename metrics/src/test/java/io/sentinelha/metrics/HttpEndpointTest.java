@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.metrics.HttpEndpoint.Bounds;
 import io.sentinelha.metrics.HttpEndpoint.Health;
+import io.sentinelha.metrics.HttpEndpoint.HttpLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +30,7 @@ final class HttpEndpointTest {
   private final SupervisorMetrics metrics = new SupervisorMetrics();
   private final AtomicReference<Health> health = new AtomicReference<>(new Health(true, "ok\n"));
   private final List<Socket> open = new ArrayList<>();
-  private HttpEndpoint endpoint = start(Bounds.DEFAULT);
+  private HttpEndpoint endpoint = start(HttpLimits.DEFAULT);
 
   @AfterEach
   void close() throws IOException {
@@ -41,9 +41,10 @@ final class HttpEndpointTest {
     metrics.close();
   }
 
-  private HttpEndpoint start(Bounds bounds) {
+  private HttpEndpoint start(HttpLimits bounds) {
     try {
-      Pages pages = new Pages(metrics, health::get, new FixedSupervisor().api(Optional.empty()));
+      HttpRouter pages =
+          new HttpRouter(metrics, health::get, new FixedSupervisor().api(Optional.empty()));
       return HttpEndpoint.open(
           new HttpEndpoint.Address("127.0.0.1", 0, Optional.empty()), pages, bounds);
     } catch (IOException e) {
@@ -51,14 +52,14 @@ final class HttpEndpointTest {
     }
   }
 
-  private void restart(Bounds bounds) {
+  private void restart(HttpLimits bounds) {
     endpoint.close();
     endpoint = start(bounds);
   }
 
   @Test
   void metricsAreInTheFormThatIsAskedFor() throws Exception {
-    metrics.watch(() -> Views.of(Views.primary("orders", false)), () -> 0, "1");
+    metrics.watch(() -> ViewFixtures.of(ViewFixtures.master("orders", false)), () -> 0, "1");
     assertThat(once("GET /metrics" + GET))
         .startsWith("HTTP/1.1 200 OK\r\n")
         .contains("content-type: text/plain; version=0.0.4; charset=utf-8\r\n")
@@ -149,11 +150,11 @@ final class HttpEndpointTest {
 
   @Test
   void anIncompleteRequestBlocksNoOtherClientAndTimesOut() throws Exception {
-    restart(new Bounds(4096, 8192, 64, Duration.ofMinutes(5)));
+    restart(new HttpLimits(4096, 8192, 64, Duration.ofMinutes(5)));
     beginTwentyRequests();
     assertThat(once("GET /healthz" + GET)).startsWith("HTTP/1.1 200 ");
 
-    restart(new Bounds(4096, 8192, 64, Duration.ofMillis(500)));
+    restart(new HttpLimits(4096, 8192, 64, Duration.ofMillis(500)));
     for (Socket client : beginTwentyRequests()) {
       assertThat(rest(client)).isEmpty();
     }
@@ -171,7 +172,7 @@ final class HttpEndpointTest {
 
   @Test
   void aClientThatDoesNotReadIsDisconnected() throws Exception {
-    restart(new Bounds(4096, 8192, 1, Duration.ofSeconds(2)));
+    restart(new HttpLimits(4096, 8192, 1, Duration.ofSeconds(2)));
     health.set(new Health(true, "x".repeat(50_000_000)));
     Socket client = connect();
     send(client, "GET /healthz" + GET + "\r\n");
@@ -192,7 +193,7 @@ final class HttpEndpointTest {
 
   @Test
   void connectionsAreBounded() throws Exception {
-    restart(new Bounds(4096, 8192, 5, Duration.ofSeconds(60)));
+    restart(new HttpLimits(4096, 8192, 5, Duration.ofSeconds(60)));
     List<Socket> idle = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       idle.add(connect());

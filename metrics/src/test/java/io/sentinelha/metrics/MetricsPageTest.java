@@ -38,9 +38,9 @@ final class MetricsPageTest {
 
   private static List<String> names() {
     try (SupervisorMetrics metrics = new SupervisorMetrics()) {
-      metrics.watch(() -> Views.of(Views.primary("orders", false)), () -> 10_000, "1");
+      metrics.watch(() -> ViewFixtures.of(ViewFixtures.master("orders", false)), () -> 10_000, "1");
       metrics.onCommand("ping", 1, false);
-      metrics.onAccount(Views.failover(Account.Standing.LEADER, 1));
+      metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 1));
       metrics.onRejected("maxclients");
       Stream<String> types = metrics.scrape().lines().filter(line -> line.startsWith(TYPE));
       return types.map(line -> line.substring(TYPE.length()).split(" ")[0]).toList();

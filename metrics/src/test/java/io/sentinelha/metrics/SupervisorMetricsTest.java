@@ -21,7 +21,7 @@ final class SupervisorMetricsTest {
 
   private final SupervisorMetrics metrics = new SupervisorMetrics();
   private final AtomicReference<SupervisorView> view =
-      new AtomicReference<>(Views.of(Views.primary("orders", false)));
+      new AtomicReference<>(ViewFixtures.of(ViewFixtures.master("orders", false)));
 
   SupervisorMetricsTest() {
     metrics.watch(view::get, () -> NOW, "1.2.3");
@@ -65,7 +65,7 @@ final class SupervisorMetricsTest {
   }
 
   @Test
-  void theStateOfAPrimaryIsInALabelAndInTheValue() {
+  void theStateOfAMasterIsInALabelAndInTheValue() {
     String before = "redis_sentinel_master_status{master_address=\"127.0.0.1:6379\"";
     assertThat(lines()).contains(before + ",master_name=\"orders\",master_status=\"ok\"} 1.0");
     assertThat(lines())
@@ -73,7 +73,7 @@ final class SupervisorMetricsTest {
             "redis_sentinel_master_ckquorum_status{master_name=\"orders\",message=\"OK 2 usable"
                 + " Sentinels. Quorum and failover authorization can be reached\"} 1.0");
 
-    view.set(Views.of(Views.primary("orders", true)));
+    view.set(ViewFixtures.of(ViewFixtures.master("orders", true)));
     assertThat(lines())
         .contains(
             before + ",master_name=\"orders\",master_status=\"sdown\"} 0.0",
@@ -92,22 +92,23 @@ final class SupervisorMetricsTest {
             "sentinelha_last_loss_unknown{master_name=\"orders\"} 0.0",
             "sentinelha_last_loss_window_seconds{master_name=\"orders\"} 2.5");
 
-    view.set(Views.of(Views.primary("orders", false, OptionalLong.empty())));
+    view.set(ViewFixtures.of(ViewFixtures.master("orders", false, OptionalLong.empty())));
     assertThat(lines())
         .contains("sentinelha_last_loss_unknown{master_name=\"orders\"} 1.0")
         .noneMatch(line -> line.startsWith("sentinelha_last_loss_bytes{"));
   }
 
   @Test
-  void aPrimaryThatIsNoLongerWatchedIsGoneAtOnce() {
+  void aMasterThatIsNoLongerWatchedIsGoneAtOnce() {
     assertThat(metrics.scrape()).contains("orders");
-    view.set(Views.of());
+    view.set(ViewFixtures.of());
     assertThat(metrics.scrape()).doesNotContain("orders").contains("redis_sentinel_masters 0.0");
   }
 
   @Test
-  void everyPrimaryHasItsOwnSeries() {
-    view.set(Views.of(Views.primary("orders", false), Views.primary("carts", true)));
+  void everyMasterHasItsOwnSeries() {
+    view.set(
+        ViewFixtures.of(ViewFixtures.master("orders", false), ViewFixtures.master("carts", true)));
     assertThat(lines())
         .contains(
             "redis_sentinel_masters 2.0",

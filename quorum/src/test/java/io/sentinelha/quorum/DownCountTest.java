@@ -14,7 +14,7 @@ final class DownCountTest {
   }
 
   @Test
-  void othersAloneDoNotMakeAPrimaryObjectivelyDown() {
+  void othersAloneDoNotMakeAMasterObjectivelyDown() {
     assertThat(DownCount.of(false, 4, 2)).isEqualTo(new DownCount(0, 2));
   }
 }

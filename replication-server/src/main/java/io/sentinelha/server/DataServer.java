@@ -4,16 +4,16 @@ import io.netty.channel.IoEventLoopGroup;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.NetServer;
-import io.sentinelha.resp.net.ServerSettings;
+import io.sentinelha.resp.net.NetworkSettings;
 import io.sentinelha.resp.server.ListenException;
-import io.sentinelha.resp.server.loop.Clock;
-import io.sentinelha.server.command.Families;
-import io.sentinelha.server.config.ConfigException;
+import io.sentinelha.resp.server.loop.ServerClock;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.server.config.ServerConfigException;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.DataSession;
-import io.sentinelha.server.keyspace.LookAhead;
+import io.sentinelha.server.keyspace.KeyPrefetcher;
 import io.sentinelha.server.net.MasterDialer;
 import io.sentinelha.server.net.MigrateCommand;
 import io.sentinelha.server.persist.Persistence;
@@ -40,7 +40,7 @@ public final class DataServer implements AutoCloseable {
 
   private final IoEventLoopGroup group;
   private final NetServer net;
-  private final Engine engine;
+  private final DataEngine engine;
   private final ProcessSettings process;
   private final Replication replication;
   private final Persistence persistence;
@@ -49,7 +49,7 @@ public final class DataServer implements AutoCloseable {
   private DataServer(
       IoEventLoopGroup group,
       NetServer net,
-      Engine engine,
+      DataEngine engine,
       ProcessSettings process,
       Replication replication,
       Persistence persistence,
@@ -70,7 +70,7 @@ public final class DataServer implements AutoCloseable {
    *     loop, so it must not block
    */
   public static DataServer start(ServerConfig config, IntConsumer end)
-      throws ConfigException, ListenException {
+      throws ServerConfigException, ListenException {
     return start(config, end, level -> {});
   }
 
@@ -80,7 +80,7 @@ public final class DataServer implements AutoCloseable {
    * @param onLogLevel receives the level that the configuration or CONFIG SET selects
    */
   public static DataServer start(ServerConfig config, IntConsumer end, Consumer<String> onLogLevel)
-      throws ConfigException, ListenException {
+      throws ServerConfigException, ListenException {
     IoEventLoopGroup group = EventLoops.forScripts("data");
     HelperThread snapshots = new HelperThread("snapshot", true);
     HelperThread syncs = new HelperThread("sync", false);
@@ -88,31 +88,32 @@ public final class DataServer implements AutoCloseable {
     HelperThread names = new HelperThread("names", false);
     List<HelperThread> helpers = List.of(snapshots, syncs, transfers, names);
     try {
-      ServerSettings sockets = new ServerSettings();
-      List<CommandFamily> families = new ArrayList<>(Families.all());
+      NetworkSettings sockets = new NetworkSettings();
+      List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
       families.add(registry -> sockets.register(registry.common()));
       ProcessSettings process = new ProcessSettings(onLogLevel);
       families.add(process::register);
       families.add(MigrateCommand::register);
-      families.add(DormantSettings::register);
+      families.add(IgnoredDirectives::register);
       Persistence persistence = new Persistence(snapshots, syncs);
       Replication replication = new Replication(persistence);
       // Before persistence, so that replicas get a write without waiting for fsync.
       families.add(replication);
       families.add(persistence);
-      Engine engine =
-          new Engine(Clock.SYSTEM, new SecureRandom(), NetServer.scheduler(group), families);
-      engine.observed().machine(new LinuxMachine());
+      DataEngine engine =
+          new DataEngine(
+              ServerClock.SYSTEM, new SecureRandom(), NetServer.scheduler(group), families);
+      engine.diagnostics().hostUsage(new ProcHostUsage());
       engine.configFile(config.store());
       config.apply(engine.settings());
       config.warnings().forEach(log::warn);
-      Set<String> unheeded = config.unheeded(engine.settings());
-      if (!unheeded.isEmpty()) {
-        log.info("Directives accepted but ignored by this server: {}", String.join(", ", unheeded));
+      Set<String> ignored = config.unheeded(engine.settings());
+      if (!ignored.isEmpty()) {
+        log.info("Directives accepted but ignored by this server: {}", String.join(", ", ignored));
       }
       open(engine);
-      NetServer net = new NetServer(group, engine, sockets, lookAhead());
-      engine.onEnd(
+      NetServer net = new NetServer(group, engine, sockets, prefetcher());
+      engine.onShutdown(
           status -> {
             if (status == 0) {
               // The client of SHUTDOWN takes its disconnection to mean that the port is free.
@@ -125,14 +126,14 @@ public final class DataServer implements AutoCloseable {
       boolean mustLoad = open(persistence);
       net.listen();
       engine.port(net.port());
-      group.execute(ShortTurns::ask);
+      group.execute(SchedulerTimeSlice::requestShortSlice);
       group.execute(
-          () -> replication.connectBy(new MasterDialer(group, net, engine, names), transfers));
+          () -> replication.setDialer(new MasterDialer(group, net, engine, names), transfers));
       if (mustLoad) {
         group.execute(persistence::load);
       }
       return server;
-    } catch (ConfigException | ListenException | RuntimeException e) {
+    } catch (ServerConfigException | ListenException | RuntimeException e) {
       helpers.forEach(HelperThread::close);
       group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
       throw e;
@@ -140,26 +141,26 @@ public final class DataServer implements AutoCloseable {
   }
 
   /** Prefetches the keys of pipelined requests into the CPU cache. */
-  private static io.sentinelha.resp.net.LookAhead lookAhead() {
-    LookAhead keys = new LookAhead();
-    return (client, bytes, from, to) -> keys.touch(DataSession.of(client).db(), bytes, from, to);
+  private static io.sentinelha.resp.net.RequestPrefetcher prefetcher() {
+    KeyPrefetcher keys = new KeyPrefetcher();
+    return (client, bytes, from, to) -> keys.prefetch(DataSession.of(client).db(), bytes, from, to);
   }
 
-  private static boolean open(Persistence persistence) throws ConfigException {
+  private static boolean open(Persistence persistence) throws ServerConfigException {
     try {
       return persistence.open();
     } catch (IOException e) {
       // The message of a subclass is only a file name, so show the exception type too.
       Object why = e.getClass() == IOException.class ? e.getMessage() : e;
-      throw ConfigException.of("cannot load the data files: " + why);
+      throw ServerConfigException.of("cannot load the data files: " + why);
     }
   }
 
-  private static void open(Engine engine) throws ConfigException {
+  private static void open(DataEngine engine) throws ServerConfigException {
     try {
       engine.open();
     } catch (IllegalArgumentException e) {
-      throw ConfigException.of(String.valueOf(e.getMessage()));
+      throw ServerConfigException.of(String.valueOf(e.getMessage()));
     }
   }
 
@@ -186,7 +187,7 @@ public final class DataServer implements AutoCloseable {
     }
     group.execute(
         () -> {
-          CommandError refusal = engine.end(process.wishAtSignal());
+          CommandError refusal = engine.requestShutdown(process.shutdownOptionsOnSignal());
           if (refusal != null) {
             log.warn("Shutdown failed: {}", refusal.text());
           }

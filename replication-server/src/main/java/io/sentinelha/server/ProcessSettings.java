@@ -2,8 +2,8 @@ package io.sentinelha.server;
 
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.server.engine.EndStep;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.engine.ShutdownTask;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -25,16 +25,16 @@ final class ProcessSettings {
   }
 
   private static String checked(String text) {
-    var unused = EndStep.Wish.of(text);
+    var unused = ShutdownTask.ShutdownOptions.of(text);
     return text.toLowerCase(Locale.ROOT);
   }
 
   /** The shutdown options to use on SIGTERM. */
-  EndStep.Wish wishAtSignal() {
-    return EndStep.Wish.of(shutdown.value());
+  ShutdownTask.ShutdownOptions shutdownOptionsOnSignal() {
+    return ShutdownTask.ShutdownOptions.of(shutdown.value());
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry.setting(shutdown);
     // A JVM shutdown hook cannot distinguish the signals, so the SIGTERM setting covers both.
     registry.setting(

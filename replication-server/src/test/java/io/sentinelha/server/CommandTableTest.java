@@ -3,7 +3,7 @@ package io.sentinelha.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.server.command.Families;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.TestEngine;
@@ -55,7 +55,7 @@ final class CommandTableTest {
   }
 
   private static List<String> names() {
-    List<CommandFamily> families = new ArrayList<>(Families.all());
+    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
     Persistence persistence = new Persistence(Runnable::run, Runnable::run);
     families.add(new Replication(persistence));
     families.add(persistence);

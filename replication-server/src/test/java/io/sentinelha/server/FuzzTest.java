@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.server.command.Families;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.TestEngine;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class FuzzTest {
   private static final int FRAMES_PER_CONNECTION = 2_000;
 
   private final List<String> commands =
-      new TestEngine(Families.all())
+      new TestEngine(CommandFamilies.all())
           .engine.commands().all().stream()
               .filter(command -> !command.name().equals("shutdown"))
               .flatMap(

@@ -3,7 +3,7 @@ package io.sentinelha.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.QuotedWords;
+import io.sentinelha.resp.QuotedTokens;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
@@ -77,7 +77,7 @@ final class RepliesTest {
 
   private static String[] words(String line) {
     byte[] bytes = line.getBytes(UTF_8);
-    byte[][] words = QuotedWords.split(bytes, 0, bytes.length);
+    byte[][] words = QuotedTokens.split(bytes, 0, bytes.length);
     if (words == null) {
       throw new IllegalArgumentException(line);
     }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
-import io.sentinelha.resp.net.ServerSettings;
-import io.sentinelha.server.command.Families;
+import io.sentinelha.resp.net.NetworkSettings;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ManualClock;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.Replication;
@@ -62,14 +62,14 @@ final class RewrittenSettingsTest {
 
   private static Settings fresh() {
     Persistence persistence = new Persistence(Runnable::run, Runnable::run);
-    List<CommandFamily> families = new ArrayList<>(Families.all());
-    families.add(registry -> new ServerSettings().register(registry.common()));
+    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
+    families.add(registry -> new NetworkSettings().register(registry.common()));
     families.add(new ProcessSettings(level -> {})::register);
-    families.add(DormantSettings::register);
+    families.add(IgnoredDirectives::register);
     families.add(new Replication(persistence));
     families.add(persistence);
     ManualClock clock = new ManualClock();
-    return new Engine(clock, new SplittableRandom(1), clock, families).settings();
+    return new DataEngine(clock, new SplittableRandom(1), clock, families).settings();
   }
 
   private static Map<String, String> values(Settings settings) {

@@ -9,8 +9,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.sentinelha.resp.net.TlsSettings;
-import io.sentinelha.server.config.ConfigException;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.server.config.ServerConfigException;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
@@ -130,7 +130,7 @@ final class TlsTest {
   void aKeyThatCannotBeUsedEndsTheStartWithASentence() throws Exception {
     Files.writeString(key, "no key");
     assertThatThrownBy(() -> start("--tls-auth-clients", "no"))
-        .isInstanceOf(ConfigException.class)
+        .isInstanceOf(ServerConfigException.class)
         .hasMessageStartingWith("cannot load the TLS certificate, key or CA certificates");
   }
 
@@ -140,7 +140,7 @@ final class TlsTest {
     Path mine = key;
     key = other;
     assertThatThrownBy(() -> start("--tls-auth-clients", "no"))
-        .isInstanceOf(ConfigException.class)
+        .isInstanceOf(ServerConfigException.class)
         .hasMessageContaining(
             "the key in " + other + " does not belong to the certificate in " + certificate);
     key = mine;

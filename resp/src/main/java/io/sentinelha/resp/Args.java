@@ -13,13 +13,13 @@ import java.util.OptionalLong;
  */
 public final class Args {
 
-  private static final int FEW = 8;
-  private static final int KEPT = 256;
+  private static final int INITIAL_CAPACITY = 8;
+  private static final int MAX_RETAINED_CAPACITY = 256;
 
   private byte[] buffer = new byte[0];
 
   /** Start and length, alternating. */
-  private int[] places = new int[2 * FEW];
+  private int[] offsets = new int[2 * INITIAL_CAPACITY];
 
   private int count;
 
@@ -32,7 +32,7 @@ public final class Args {
 
   /** Encodes the arguments into a request with its own buffer. */
   public static Args of(byte[]... arguments) {
-    Encoder encoder = new Encoder();
+    RequestEncoder encoder = new RequestEncoder();
     encoder.array(arguments.length);
     Args args = new Args();
     for (byte[] argument : arguments) {
@@ -59,11 +59,11 @@ public final class Args {
   }
 
   public int start(int index) {
-    return places[2 * Objects.checkIndex(index, count)];
+    return offsets[2 * Objects.checkIndex(index, count)];
   }
 
   public int length(int index) {
-    return places[2 * Objects.checkIndex(index, count) + 1];
+    return offsets[2 * Objects.checkIndex(index, count) + 1];
   }
 
   /** A view of an argument, without copying. */
@@ -82,7 +82,7 @@ public final class Args {
   }
 
   /** An argument for an error message: one character per byte, cut at the first NUL as in Redis. */
-  public String printed(int index) {
+  public String forErrorMessage(int index) {
     String text = latin(index);
     int end = text.indexOf(0);
     return end < 0 ? text : text.substring(0, end);
@@ -130,12 +130,12 @@ public final class Args {
   }
 
   /** As {@link #number(int)}, with a custom error. */
-  public long number(int index, CommandError refusal) {
-    return Numbers.parse(buffer, start(index), length(index), refusal);
+  public long number(int index, CommandError error) {
+    return Numbers.parse(buffer, start(index), length(index), error);
   }
 
   /** Appends the request as a RESP array of bulk strings. */
-  public void encode(Encoder into) {
+  public void encode(RequestEncoder into) {
     if (rawEnd > rawStart) {
       into.raw(buffer, rawStart, rawEnd - rawStart);
       return;
@@ -182,18 +182,18 @@ public final class Args {
     count = 0;
     rawStart = 0;
     rawEnd = 0;
-    if (places.length > 2 * KEPT) {
-      places = new int[2 * FEW];
+    if (offsets.length > 2 * MAX_RETAINED_CAPACITY) {
+      offsets = new int[2 * INITIAL_CAPACITY];
     }
   }
 
   void add(int start, int length) {
     int at = 2 * count;
-    if (at == places.length) {
-      places = Arrays.copyOf(places, 2 * places.length);
+    if (at == offsets.length) {
+      offsets = Arrays.copyOf(offsets, 2 * offsets.length);
     }
-    places[at] = start;
-    places[at + 1] = length;
+    offsets[at] = start;
+    offsets[at + 1] = length;
     count++;
   }
 
@@ -211,7 +211,7 @@ public final class Args {
   /** Converts offsets that are relative to the start of the request into buffer offsets. */
   void shift(int by) {
     for (int i = 0; i < 2 * count; i += 2) {
-      places[i] += by;
+      offsets[i] += by;
     }
   }
 

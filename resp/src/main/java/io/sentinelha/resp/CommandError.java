@@ -19,7 +19,7 @@ public final class CommandError extends RuntimeException {
   public static final CommandError NO_SUCH_KEY = of("ERR no such key");
   public static final CommandError TOO_LONG =
       of("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
-  public static final CommandError TOO_MUCH_AT_ONCE =
+  public static final CommandError HEAP_EXHAUSTED =
       of(
           "OOM too much at once for the free JVM heap: send smaller requests, or restart with a larger -Xmx");
 

@@ -27,13 +27,13 @@ public final class Glob {
 
   private final BitSet[] classes;
   private final boolean ignoreCase;
-  private final int shortest;
+  private final int minLength;
 
   private Glob(GlobCompiler compiled, boolean ignoreCase) {
     this.steps = compiled.steps();
     this.classes = compiled.classes();
     this.ignoreCase = ignoreCase;
-    this.shortest = (int) Arrays.stream(steps).filter(step -> step != ANY_RUN).count();
+    this.minLength = (int) Arrays.stream(steps).filter(step -> step != ANY_RUN).count();
   }
 
   /** Compiles a case-sensitive pattern. */
@@ -49,7 +49,7 @@ public final class Glob {
   /** Whether the whole text matches. */
   public boolean matches(Bytes text) {
     byte[] bytes = text.content();
-    if (bytes.length < shortest) {
+    if (bytes.length < minLength) {
       return false;
     }
     int step = 0;

@@ -6,38 +6,38 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 public final class Numbers {
 
   /** Characters of the longest 64-bit number. */
-  public static final int LONGEST = Digits.LONGEST;
+  public static final int MAX_LENGTH = DecimalLongs.MAX_LENGTH;
 
   /** Digits of {@code Long.MAX_VALUE}. The next power of ten would overflow. */
-  private static final int LONGEST_DIGITS = 19;
+  private static final int MAX_DIGITS = 19;
 
   private Numbers() {}
 
   /**
    * Reads a 64-bit number: an optional minus and digits without leading zeros, nothing else.
    *
-   * @param refusal thrown when it is anything else
+   * @param error thrown when it is anything else
    */
-  public static long parse(byte[] text, int from, int length, CommandError refusal) {
-    if (!Digits.isNumber(text, from, length)) {
-      throw refusal;
+  public static long parse(byte[] text, int from, int length, CommandError error) {
+    if (!DecimalLongs.isNumber(text, from, length)) {
+      throw error;
     }
-    return Digits.parse(text, from, length);
+    return DecimalLongs.parse(text, from, length);
   }
 
   /** Whether {@link #parse} accepts the text. */
   public static boolean isNumber(byte[] text, int from, int length) {
-    return Digits.isNumber(text, from, length);
+    return DecimalLongs.isNumber(text, from, length);
   }
 
   /** How many characters {@link #write} needs. */
   public static int length(long value) {
     if (value == Long.MIN_VALUE) {
-      return LONGEST;
+      return MAX_LENGTH;
     }
     long size = Math.abs(value);
     int digits = 1;
-    for (long bound = 10; digits < LONGEST_DIGITS && size >= bound; bound *= 10) {
+    for (long bound = 10; digits < MAX_DIGITS && size >= bound; bound *= 10) {
       digits++;
     }
     return value < 0 ? digits + 1 : digits;
@@ -50,7 +50,7 @@ public final class Numbers {
       return from + 1;
     }
     int end = from + length(value);
-    Digits.writeBefore(into, end, value);
+    DecimalLongs.writeBefore(into, end, value);
     return end;
   }
 

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestReader {
   /** Caps {@code proto-max-bulk-len}, because a request must fit in one array. */
-  public static final long LONGEST_BULK = 1 << 30;
+  public static final long MAX_BULK_BYTES = 1 << 30;
 
   /** Longest inline request, and longest line that declares a length. */
-  private static final int LINE = 64 << 10;
+  private static final int MAX_LINE_BYTES = 64 << 10;
 
   private static final int UNKNOWN = -1;
 
   /** The fast path leaves arguments of more than ten times this length to the general parser. */
-  private static final int SHORT = 100_000;
+  private static final int FAST_PATH_LENGTH = 100_000;
 
   private static final int UNAUTHENTICATED_ARGUMENTS = 10;
   private static final int UNAUTHENTICATED_BULK = 16 << 10;
@@ -29,10 +29,10 @@ public final class RequestReader {
   /** The offset of the next byte to parse. */
   private int position;
 
-  private int missing;
+  private int remainingArguments;
   private int bulk = UNKNOWN;
 
-  /** Whether the request so far is encoded exactly as {@link Encoder} would encode it. */
+  /** Whether the request so far is encoded exactly as {@link RequestEncoder} would encode it. */
   private boolean canonical;
 
   public RequestReader() {}
@@ -43,7 +43,7 @@ public final class RequestReader {
   }
 
   /** A lower bound for the size of the incomplete request, or 0 if none is known. */
-  public int wanted() {
+  public int expectedBytes() {
     return bulk == UNKNOWN ? 0 : position + bulk + 2;
   }
 
@@ -51,19 +51,19 @@ public final class RequestReader {
    * Parses one request from {@code bytes[from, to)}.
    *
    * @param from the start of the request
-   * @param most the maximum length of an argument
+   * @param maxBulkBytes the maximum length of an argument
    * @return where the next request begins; -1 when more bytes are needed. {@link Args#count} is 0
    *     for an empty request.
    * @throws ProtocolException if the request is malformed; the stream cannot be read any further
    */
-  public int read(byte[] bytes, int from, int to, long most, boolean authenticated)
+  public int read(byte[] bytes, int from, int to, long maxBulkBytes, boolean authenticated)
       throws ProtocolException {
     if (position == 0) {
       args.clear();
       if (from == to) {
         return UNKNOWN;
       }
-      int end = authenticated ? readWhole(bytes, from, to, most) : UNKNOWN;
+      int end = authenticated ? readFastPath(bytes, from, to, maxBulkBytes) : UNKNOWN;
       if (end != UNKNOWN) {
         return end;
       }
@@ -72,11 +72,11 @@ public final class RequestReader {
     if (bytes[from] != '*') {
       return readInline(bytes, from, to);
     }
-    if (missing == 0 && !readCount(bytes, from, to, authenticated)) {
+    if (remainingArguments == 0 && !readCount(bytes, from, to, authenticated)) {
       return UNKNOWN;
     }
-    while (missing > 0) {
-      if (!readArgument(bytes, from, to, most, authenticated)) {
+    while (remainingArguments > 0) {
+      if (!readArgument(bytes, from, to, maxBulkBytes, authenticated)) {
         return UNKNOWN;
       }
     }
@@ -91,7 +91,7 @@ public final class RequestReader {
    * The fast path for a complete, canonically encoded request of up to nine arguments. Returns
    * {@link #UNKNOWN} for anything else.
    */
-  private int readWhole(byte[] bytes, int from, int to, long most) {
+  private int readFastPath(byte[] bytes, int from, int to, long maxBulkBytes) {
     if (to - from < 4
         || bytes[from] != '*'
         || bytes[from + 1] < '1'
@@ -112,7 +112,7 @@ public final class RequestReader {
       at += 2;
       while (bytes[at] != '\r') {
         int digit = bytes[at] - '0';
-        if (digit < 0 || digit > 9 || length == 0 || length > SHORT || ++at == to) {
+        if (digit < 0 || digit > 9 || length == 0 || length > FAST_PATH_LENGTH || ++at == to) {
           return UNKNOWN;
         }
         length = 10 * length + digit;
@@ -120,7 +120,7 @@ public final class RequestReader {
       int start = at + 2;
       at = start + length;
       if (to - at < 2
-          || length > most
+          || length > maxBulkBytes
           || bytes[start - 1] != '\n'
           || bytes[at] != '\r'
           || bytes[at + 1] != '\n') {
@@ -148,11 +148,12 @@ public final class RequestReader {
     }
     canonical = true;
     position = end + 2 - from;
-    missing = (int) Math.max(0, count);
+    remainingArguments = (int) Math.max(0, count);
     return true;
   }
 
-  private boolean readArgument(byte[] bytes, int from, int to, long most, boolean authenticated)
+  private boolean readArgument(
+      byte[] bytes, int from, int to, long maxBulkBytes, boolean authenticated)
       throws ProtocolException {
     if (bulk == UNKNOWN) {
       int start = from + position;
@@ -164,7 +165,7 @@ public final class RequestReader {
         throw error("expected '$', got '" + (char) (bytes[start] & 0xff) + "'");
       }
       long length = number(bytes, start + 1, end, "invalid bulk length");
-      if (length < 0 || length > most) {
+      if (length < 0 || length > maxBulkBytes) {
         throw error("invalid bulk length");
       }
       if (length > UNAUTHENTICATED_BULK && !authenticated) {
@@ -182,19 +183,19 @@ public final class RequestReader {
     canonical &= bytes[from + position] == '\r' && bytes[from + position + 1] == '\n';
     position += 2;
     bulk = UNKNOWN;
-    missing--;
+    remainingArguments--;
     return true;
   }
 
   /** The index of the CR that ends the line, or {@link #UNKNOWN} if the line is incomplete. */
   private int lineEnd(byte[] bytes, int from, int to, String tooLong) throws ProtocolException {
-    int bound = Math.min(to - 1, from + LINE);
+    int bound = Math.min(to - 1, from + MAX_LINE_BYTES);
     for (int at = from; at < bound; at++) {
       if (bytes[at] == '\r') {
         return at;
       }
     }
-    if (to - from > LINE) {
+    if (to - from > MAX_LINE_BYTES) {
       throw error(tooLong);
     }
     return UNKNOWN;
@@ -212,13 +213,13 @@ public final class RequestReader {
   }
 
   private int readInline(byte[] bytes, int from, int to) throws ProtocolException {
-    int bound = Math.min(to, from + LINE + 1);
+    int bound = Math.min(to, from + MAX_LINE_BYTES + 1);
     int at = from + position;
     while (at < bound && bytes[at] != '\n') {
       at++;
     }
     if (at == bound) {
-      if (to - from > LINE) {
+      if (to - from > MAX_LINE_BYTES) {
         throw error("too big inline request");
       }
       position = at - from;
@@ -226,7 +227,7 @@ public final class RequestReader {
     }
     position = 0;
     int end = at > from && bytes[at - 1] == '\r' ? at - 1 : at;
-    byte @Nullable [][] words = QuotedWords.split(bytes, from, end);
+    byte @Nullable [][] words = QuotedTokens.split(bytes, from, end);
     if (words == null) {
       throw error("unbalanced quotes in request");
     }

@@ -97,20 +97,20 @@ public final class RespReader {
         int size = length(in, start, end, limits.elements(), type == '*');
         if (size > 0) {
           open(type, size);
-          take(in, end + CRLF_LENGTH);
+          consume(in, end + CRLF_LENGTH);
           return null;
         }
         value = size < 0 ? new RespValue.Null() : new Aggregate(type, 0).toValue();
       }
       default -> value = scalar(in, type, start, end);
     }
-    take(in, end + CRLF_LENGTH);
+    consume(in, end + CRLF_LENGTH);
     return value;
   }
 
   private RespValue scalar(ByteBuf in, char type, int start, int end) throws ProtocolException {
     String line = in.toString(start + 1, end - start - 1, UTF_8);
-    RespValue value = ScalarLine.parse(type, line);
+    RespValue value = ScalarParser.parse(type, line);
     if (value == null) {
       throw error("not a RESP value: '" + type + "' and " + line.length() + " characters");
     }
@@ -140,7 +140,7 @@ public final class RespReader {
     } else {
       throw error("verbatim string without a format");
     }
-    take(in, end + CRLF_LENGTH);
+    consume(in, end + CRLF_LENGTH);
     return value;
   }
 
@@ -163,16 +163,18 @@ public final class RespReader {
   }
 
   /** Parses a length or element count. If {@code nullable}, -1 stands for null. */
-  private int length(ByteBuf in, int start, int end, int most, boolean nullable)
+  private int length(ByteBuf in, int start, int end, int max, boolean nullable)
       throws ProtocolException {
     byte[] text = ByteBufUtil.getBytes(in, start + 1, end - start - 1);
     long length =
-        Digits.isNumber(text, 0, text.length) ? Digits.parse(text, 0, text.length) : Long.MIN_VALUE;
+        DecimalLongs.isNumber(text, 0, text.length)
+            ? DecimalLongs.parse(text, 0, text.length)
+            : Long.MIN_VALUE;
     if (length < (nullable ? -1 : 0)) {
       throw error("invalid length");
     }
-    if (length > most) {
-      throw error("length " + length + " is more than " + most);
+    if (length > max) {
+      throw error("length " + length + " is more than " + max);
     }
     return (int) length;
   }
@@ -190,7 +192,7 @@ public final class RespReader {
     open.push(new Aggregate(type, (int) items));
   }
 
-  private void take(ByteBuf in, int end) {
+  private void consume(ByteBuf in, int end) {
     consumed += end - in.readerIndex();
     in.readerIndex(end);
     searched = 0;

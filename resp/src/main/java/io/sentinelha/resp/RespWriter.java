@@ -136,7 +136,7 @@ public final class RespWriter {
 
   /** A floating-point number, in the fewest digits that read back as the same number. */
   public RespWriter dbl(double value) {
-    String digits = Doubles.shortest(value);
+    String digits = DoubleFormat.shortest(value);
     if (!isResp3()) {
       return bulk(digits);
     }

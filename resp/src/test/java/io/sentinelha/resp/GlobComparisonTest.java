@@ -2,7 +2,7 @@ package io.sentinelha.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.net.TestClient;
+import io.sentinelha.resp.net.SocketTestClient;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class GlobComparisonTest {
     long seed = Long.getLong("fuzz.seed", 7);
     RandomGenerator random = new SplittableRandom(seed);
     try (RealServer real = RealServer.start(folder);
-        TestClient client = TestClient.of(real.address())) {
+        SocketTestClient client = SocketTestClient.of(real.address())) {
       Set<String> keys = new TreeSet<>();
       while (keys.size() < 250) {
         keys.add(text(random, "ab-]^\\", 5));

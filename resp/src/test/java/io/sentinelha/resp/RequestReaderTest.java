@@ -134,7 +134,7 @@ final class RequestReaderTest {
     RequestReader other = new RequestReader();
     read(other, odd, 0);
     assertThat(other.args().rawStart()).isNegative();
-    Encoder encoder = new Encoder();
+    RequestEncoder encoder = new RequestEncoder();
     other.args().encode(encoder);
     assertThat(new String(encoder.array(), 0, encoder.length(), ISO_8859_1))
         .isEqualTo("*1\r\n$4\r\nPING\r\n");
@@ -152,7 +152,7 @@ final class RequestReaderTest {
     byte[] header = "*1\r\n$100000\r\n".getBytes(ISO_8859_1);
     RequestReader reader = new RequestReader();
     assertThat(read(reader, header, 0)).isNegative();
-    assertThat(reader.wanted()).isEqualTo(header.length + 100_000 + 2);
+    assertThat(reader.expectedBytes()).isEqualTo(header.length + 100_000 + 2);
   }
 
   @Test

@@ -116,7 +116,7 @@ final class RespWriterTest {
     "NaN, nan"
   })
   void doublesUseTheShortestForm(double value, String text) {
-    assertThat(Doubles.shortest(value)).isEqualTo(text);
+    assertThat(DoubleFormat.shortest(value)).isEqualTo(text);
   }
 
   private static void both(Consumer<RespWriter> what, String bytes) {

@@ -1,6 +1,6 @@
 package io.sentinelha.cli;
 
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.config.Problem;
@@ -65,7 +65,7 @@ final class CheckConfigCommand implements Callable<Integer> {
               : SentinelConfig.read(source, Supervisor::newId);
       if (config.server().isNowhere()) {
         spec.commandLine().getErr().println(file + ": " + ServerSettings.Listen.NOWHERE);
-        return Refusal.FAILED;
+        return CommandFailedException.FAILED;
       }
       config.warnings().forEach(warning -> out.println("warning: " + warning));
       for (SentinelConfig.Mention ignored : config.withoutEffect()) {
@@ -77,14 +77,14 @@ final class CheckConfigCommand implements Callable<Integer> {
       for (Problem problem : e.problems()) {
         spec.commandLine().getErr().println(problem);
       }
-      return Refusal.FAILED;
+      return CommandFailedException.FAILED;
     }
   }
 
   private static String summary(SentinelConfig config) {
-    List<DurableState.Primary> primaries = config.state().primaries();
-    StringBuilder text = new StringBuilder("watches " + primaries.size() + " masters");
-    for (DurableState.Primary p : primaries) {
+    List<DurableState.Primary> masters = config.state().primaries();
+    StringBuilder text = new StringBuilder("watches " + masters.size() + " masters");
+    for (DurableState.Primary p : masters) {
       text.append("\n  " + p.name() + " at " + p.address() + ", quorum " + p.settings().quorum());
       text.append(", down after " + p.settings().downAfterMillis() + " ms");
       text.append(", failover timeout " + p.settings().failoverTimeoutMillis() + " ms");

@@ -1,17 +1,17 @@
 package io.sentinelha.cli;
 
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.control.ClusterCommand;
+import io.sentinelha.cli.control.DiscoveryCommand;
+import io.sentinelha.cli.control.FailoverCommand;
+import io.sentinelha.cli.control.PauseCommand;
+import io.sentinelha.cli.control.PrestopCommand;
+import io.sentinelha.cli.control.RemoveCommands;
+import io.sentinelha.cli.control.ResetCommand;
+import io.sentinelha.cli.control.ResumeCommand;
+import io.sentinelha.cli.control.SetCommand;
+import io.sentinelha.cli.control.SwitchoverCommand;
 import io.sentinelha.cli.demo.DemoCommand;
-import io.sentinelha.cli.order.ClusterCommand;
-import io.sentinelha.cli.order.DiscoveryCommand;
-import io.sentinelha.cli.order.FailoverCommand;
-import io.sentinelha.cli.order.PauseCommand;
-import io.sentinelha.cli.order.PrestopCommand;
-import io.sentinelha.cli.order.RemoveCommands;
-import io.sentinelha.cli.order.ResetCommand;
-import io.sentinelha.cli.order.ResumeCommand;
-import io.sentinelha.cli.order.SetCommand;
-import io.sentinelha.cli.order.SwitchoverCommand;
 import io.sentinelha.cli.query.CheckQuorumCommand;
 import io.sentinelha.cli.query.DoctorCommand;
 import io.sentinelha.cli.query.EventsCommand;
@@ -111,24 +111,25 @@ final class Main implements Runnable {
   private Main() {}
 
   public static void main(String[] args) {
-    List<String> words = withRun(List.of(args));
-    if (isDaemon(words)) {
+    List<String> arguments = withRun(List.of(args));
+    if (isDaemon(arguments)) {
       // Disable the DNS cache: a host may come back with a different address.
       Security.setProperty("networkaddress.cache.ttl", "0");
       Security.setProperty("networkaddress.cache.negative.ttl", "0");
-      OrderlyEnd.PROCESS.install();
+      GracefulShutdown.PROCESS.install();
     }
-    int status = Refusal.FAILED;
+    int status = CommandFailedException.FAILED;
     try {
-      status = run(words, line -> {});
+      status = run(arguments, line -> {});
     } finally {
-      OrderlyEnd.PROCESS.ended(status);
+      GracefulShutdown.PROCESS.ended(status);
     }
     System.exit(status);
   }
 
-  private static boolean isDaemon(List<String> words) {
-    return !words.isEmpty() && (words.get(0).equals(RUN) || words.get(0).equals(SERVER));
+  private static boolean isDaemon(List<String> arguments) {
+    return !arguments.isEmpty()
+        && (arguments.get(0).equals(RUN) || arguments.get(0).equals(SERVER));
   }
 
   /** Runs one command line with the given output streams, and returns the exit status. */
@@ -137,12 +138,12 @@ final class Main implements Runnable {
   }
 
   private static int run(List<String> args, Consumer<CommandLine> output) {
-    List<String> words = withRun(args);
-    Optional<CommandLine> alone = alone(words);
-    CommandLine line = alone.orElseGet(Main::allCommands);
-    line.setExecutionExceptionHandler(Main::explain).setCaseInsensitiveEnumValuesAllowed(true);
+    List<String> arguments = withRun(args);
+    Optional<CommandLine> standalone = standalone(arguments);
+    CommandLine line = standalone.orElseGet(Main::allCommands);
+    line.setExecutionExceptionHandler(Main::printFailure).setCaseInsensitiveEnumValuesAllowed(true);
     output.accept(line);
-    List<String> rest = alone.isPresent() ? words.subList(1, words.size()) : words;
+    List<String> rest = standalone.isPresent() ? arguments.subList(1, arguments.size()) : arguments;
     return line.execute(rest.toArray(String[]::new));
   }
 
@@ -151,22 +152,22 @@ final class Main implements Runnable {
   }
 
   /** Builds only the named subcommand. Building all takes longer than most commands run. */
-  private static Optional<CommandLine> alone(List<String> words) {
-    String name = words.isEmpty() ? "" : words.get(0);
+  private static Optional<CommandLine> standalone(List<String> arguments) {
+    String name = arguments.isEmpty() ? "" : arguments.get(0);
     return command(name)
         .filter(type -> type != CommandLine.HelpCommand.class)
         .map(
             type ->
                 new CommandLine(type)
                     .setCommandName("sentinel " + name)
-                    .setStopAtPositional(isDaemon(words))
+                    .setStopAtPositional(isDaemon(arguments))
                     // A password may begin with @.
                     .setExpandAtFiles(
-                        (!isDaemon(words)
+                        (!isDaemon(arguments)
                                 && !name.equals("set")
-                                && !words.contains("--pass")
-                                && !words.contains("--password"))
-                            || (words.size() > 1 && words.get(1).startsWith("@")))
+                                && !arguments.contains("--pass")
+                                && !arguments.contains("--password"))
+                            || (arguments.size() > 1 && arguments.get(1).startsWith("@")))
                     .setUnmatchedOptionsArePositionalParams(name.equals(SERVER)));
   }
 
@@ -175,7 +176,7 @@ final class Main implements Runnable {
    * that scripts and unit files written for redis-sentinel work unchanged.
    */
   private static List<String> withRun(List<String> args) {
-    if (args.isEmpty() || !(isFile(args.get(0), args) || isOfRun(args.get(0)))) {
+    if (args.isEmpty() || !(isFile(args.get(0), args) || isRunOption(args.get(0)))) {
       return args;
     }
     List<String> all = new ArrayList<>(args);
@@ -183,33 +184,35 @@ final class Main implements Runnable {
     return all;
   }
 
-  private static boolean isFile(String word, List<String> args) {
-    if (word.startsWith("-") || word.equals(RUN) || word.equals(SERVER)) {
+  private static boolean isFile(String argument, List<String> args) {
+    if (argument.startsWith("-") || argument.equals(RUN) || argument.equals(SERVER)) {
       return false;
     }
-    return word.indexOf('/') >= 0
-        || word.indexOf('.') >= 0
-        || (command(word).isEmpty() && (args.contains("--sentinel") || new File(word).exists()));
+    return argument.indexOf('/') >= 0
+        || argument.indexOf('.') >= 0
+        || (command(argument).isEmpty()
+            && (args.contains("--sentinel") || new File(argument).exists()));
   }
 
-  private static Optional<Class<?>> command(String word) {
+  private static Optional<Class<?>> command(String argument) {
     return Arrays.stream(Main.class.getAnnotation(Command.class).subcommands())
-        .filter(command -> command.getAnnotation(Command.class).name().equals(word))
+        .filter(command -> command.getAnnotation(Command.class).name().equals(argument))
         .findFirst();
   }
 
-  private static boolean isOfRun(String word) {
-    return RunCommand.OPTIONS.stream().anyMatch(o -> word.equals(o) || word.startsWith(o + "="));
+  private static boolean isRunOption(String argument) {
+    return RunCommand.OPTIONS.stream()
+        .anyMatch(o -> argument.equals(o) || argument.startsWith(o + "="));
   }
 
-  private static int explain(Exception failure, CommandLine line, ParseResult parsed) {
-    if (failure instanceof Refusal refusal) {
+  private static int printFailure(Exception failure, CommandLine line, ParseResult parsed) {
+    if (failure instanceof CommandFailedException refusal) {
       line.getErr().println(refusal.text());
       return refusal.status();
     }
     line.getErr().println("internal error: " + failure);
     failure.printStackTrace(line.getErr());
-    return Refusal.FAILED;
+    return CommandFailedException.FAILED;
   }
 
   @Override

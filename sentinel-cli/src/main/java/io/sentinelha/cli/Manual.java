@@ -21,7 +21,7 @@ final class Manual {
     Files.writeString(completions.resolve("sentinel"), AutoComplete.bash("sentinel", all));
   }
 
-  private static void write(CommandLine command, Path folder) throws IOException {
+  private static void write(CommandLine command, Path directory) throws IOException {
     String name = command.getCommandSpec().qualifiedName("-");
     String summary = command.getCommandSpec().usageMessage().description()[0].split("[.:]")[0];
     List<String> page =
@@ -39,10 +39,10 @@ final class Manual {
             ".fi",
             ".SH SEE ALSO",
             "sentinel(1), and the pages in /usr/share/doc/sentinel-ha");
-    Files.write(folder.resolve(name + ".1"), page);
-    for (CommandLine below : command.getSubcommands().values()) {
-      if (!below.getCommandSpec().helpCommand()) {
-        write(below, folder);
+    Files.write(directory.resolve(name + ".1"), page);
+    for (CommandLine subcommand : command.getSubcommands().values()) {
+      if (!subcommand.getCommandSpec().helpCommand()) {
+        write(subcommand, directory);
       }
     }
   }

@@ -19,11 +19,11 @@ record PidFile(Optional<Path> path) implements AutoCloseable {
   }
 
   /** Writes the named file in a directory; an empty name disables it. */
-  static PidFile write(Path folder, String name) {
+  static PidFile write(Path directory, String name) {
     if (name.isEmpty()) {
       return new PidFile(Optional.empty());
     }
-    Path path = folder.resolve(name);
+    Path path = directory.resolve(name);
     try {
       Files.writeString(path, ProcessHandle.current().pid() + "\n");
       return new PidFile(Optional.of(path));

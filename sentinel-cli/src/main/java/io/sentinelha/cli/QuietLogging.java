@@ -6,7 +6,7 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * Turns logging off until a daemon configures {@link Logging}; other commands print their own
+ * Turns logging off until a daemon configures {@link LoggingSetup}; other commands print their own
  * output. Parsing a logback.xml instead would add a tenth to the startup time.
  */
 public final class QuietLogging extends ContextAwareBase implements Configurator {

@@ -28,7 +28,7 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
   public String doLayout(ILoggingEvent event) {
     StringBuilder line = new StringBuilder(160).append(prefix);
     TIME.formatTo(Instant.ofEpochMilli(event.getTimeStamp()), line);
-    line.append(' ').append(sign(event.getLevel())).append(' ');
+    line.append(' ').append(levelMark(event.getLevel())).append(' ');
     line.append(message(event)).append(System.lineSeparator());
     IThrowableProxy failure = event.getThrowableProxy();
     if (failure != null) {
@@ -64,7 +64,7 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
     }
   }
 
-  private static char sign(Level level) {
+  private static char levelMark(Level level) {
     return switch (level.toInt()) {
       case Level.ERROR_INT, Level.WARN_INT -> '#';
       case Level.INFO_INT -> '*';

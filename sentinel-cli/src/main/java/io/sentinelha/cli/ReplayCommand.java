@@ -3,7 +3,7 @@ package io.sentinelha.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.recorder.Replay;
 import io.sentinelha.core.recorder.ReplayReport;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class ReplayCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Parameters(paramLabel = "DIR", description = "The directory that was passed to --record.")
-  private Path folder;
+  private Path directory;
 
   @Option(
       names = "--from",
@@ -79,25 +79,27 @@ final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
-    Paper paper = json ? new JsonPaper(out) : new TextPaper(out, spec.commandLine().getErr());
+    ReplayPrinter printer =
+        json ? new JsonReplayPrinter(out) : new TextReplayPrinter(out, spec.commandLine().getErr());
     try {
       ReplayReport report =
           inputs
-              ? Replay.list(folder, from, paper)
-              : Replay.run(folder, from, Version.text(), paper);
-      paper.sum(report);
-      return report.isFaithful() ? 0 : Refusal.FAILED;
+              ? Replay.list(directory, from, printer)
+              : Replay.run(directory, from, Version.text(), printer);
+      printer.printSummary(report);
+      return report.isFaithful() ? 0 : CommandFailedException.FAILED;
     } catch (IOException e) {
-      throw new Refusal(Refusal.FAILED, String.valueOf(e.getMessage()));
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, String.valueOf(e.getMessage()));
     }
   }
 
   /** Prints the replay as text or as JSON. */
-  private interface Paper extends Replay.Listener {
-    void sum(ReplayReport report);
+  private interface ReplayPrinter extends Replay.Listener {
+    void printSummary(ReplayReport report);
   }
 
-  private record TextPaper(PrintWriter out, PrintWriter err) implements Paper {
+  private record TextReplayPrinter(PrintWriter out, PrintWriter err) implements ReplayPrinter {
     @Override
     public void onSegment(String name, Instant when, String version) {
       out.println(TIME.format(when) + " # " + name);
@@ -119,7 +121,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     @Override
-    public void sum(ReplayReport report) {
+    public void printSummary(ReplayReport report) {
       out.println();
       report.notes().forEach(note -> out.println("note: " + note));
       out.printf(
@@ -153,7 +155,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private record JsonPaper(PrintWriter out) implements Paper {
+  private record JsonReplayPrinter(PrintWriter out) implements ReplayPrinter {
     @Override
     public void onSegment(String name, Instant when, String version) {
       out.println(line(when).put("segment", name).put("version", version));
@@ -174,7 +176,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     @Override
-    public void sum(ReplayReport report) {
+    public void printSummary(ReplayReport report) {
       ObjectNode line = JsonNodeFactory.instance.objectNode();
       line.put("same", report.isFaithful());
       line.put("segments", report.segments());

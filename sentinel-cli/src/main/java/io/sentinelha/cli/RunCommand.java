@@ -1,6 +1,6 @@
 package io.sentinelha.cli;
 
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
@@ -64,7 +64,7 @@ final class RunCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
   /** Ample for a shutdown, and shorter than a service manager's wait before SIGKILL. */
-  private static final long LONGEST_END_MILLIS = 8_000;
+  private static final long SHUTDOWN_TIMEOUT_MILLIS = 8_000;
 
   private static final String STATE_DIR = "--state-dir";
   private static final String RECORD = "--record";
@@ -88,7 +88,7 @@ final class RunCommand implements Callable<Integer> {
         "Record all engine inputs in this directory, for 'sentinel replay'. Passwords are"
             + " not recorded. May also follow FILE."
       })
-  private Optional<String> recordFolder = Optional.empty();
+  private Optional<String> recordDirectory = Optional.empty();
 
   @Option(
       names = RECORD_MAX,
@@ -108,7 +108,7 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     takeOwnOptions();
     Optional<Recorder.Settings> recording = recording();
-    KeptInput input = new KeptInput();
+    RecordingStdin input = new RecordingStdin();
     ConfigSource source =
         ConfigSource.fromArguments(arguments).withStdin(input).withEnvironment(System.getenv());
     if (stateDirectory.isPresent()) {
@@ -118,13 +118,13 @@ final class RunCommand implements Callable<Integer> {
     SentinelConfig config = file.config();
     ServerSettings.Daemon daemon = config.server().daemon();
     if (daemon.daemonize()) {
-      return Background.start("run", arguments, ownOptions(), input);
+      return Daemonizer.start("run", arguments, ownOptions(), input);
     }
-    Logging.configure(config.server());
-    greet(config);
+    LoggingSetup.configure(config.server());
+    logStartup(config);
     CountDownLatch end = new CountDownLatch(1);
-    OrderlyEnd.PROCESS.by(end::countDown, LONGEST_END_MILLIS);
-    watch(file, recording, end);
+    GracefulShutdown.PROCESS.register(end::countDown, SHUTDOWN_TIMEOUT_MILLIS);
+    runUntilShutdown(file, recording, end);
     log.info("Sentinel is now ready to exit, bye bye...");
     return 0;
   }
@@ -132,7 +132,7 @@ final class RunCommand implements Callable<Integer> {
   /** Extracts this command's options from among the directives after FILE. */
   private void takeOwnOptions() {
     stateDirectory = take(STATE_DIR).map(Path::of).or(() -> stateDirectory);
-    recordFolder = take(RECORD).or(() -> recordFolder);
+    recordDirectory = take(RECORD).or(() -> recordDirectory);
     recordMegabytes = take(RECORD_MAX).or(() -> recordMegabytes);
   }
 
@@ -152,42 +152,42 @@ final class RunCommand implements Callable<Integer> {
   private List<String> ownOptions() {
     List<String> all = new ArrayList<>();
     stateDirectory.ifPresent(dir -> all.addAll(List.of(STATE_DIR, dir.toString())));
-    recordFolder.ifPresent(dir -> all.addAll(List.of(RECORD, dir)));
+    recordDirectory.ifPresent(dir -> all.addAll(List.of(RECORD, dir)));
     recordMegabytes.ifPresent(n -> all.addAll(List.of(RECORD_MAX, n)));
     return all;
   }
 
   private Optional<Recorder.Settings> recording() {
-    if (recordFolder.isEmpty()) {
+    if (recordDirectory.isEmpty()) {
       if (recordMegabytes.isPresent()) {
-        throw wrongUsage(RECORD_MAX + " requires " + RECORD + " DIR");
+        throw usageError(RECORD_MAX + " requires " + RECORD + " DIR");
       }
       return Optional.empty();
     }
-    Path folder = Path.of(recordFolder.get());
+    Path directory = Path.of(recordDirectory.get());
     int megabytes =
         recordMegabytes.map(this::megabytes).orElse(Recorder.Settings.DEFAULT_MEGABYTES);
-    return Optional.of(new Recorder.Settings(folder, megabytes));
+    return Optional.of(new Recorder.Settings(directory, megabytes));
   }
 
   private int megabytes(String text) {
     if (!text.matches("[1-9]\\d{0,5}")) {
-      throw wrongUsage(RECORD_MAX + " must be a number from 1 to 999999: got " + text);
+      throw usageError(RECORD_MAX + " must be a number from 1 to 999999: got " + text);
     }
     return Integer.parseInt(text);
   }
 
-  private CommandLine.ParameterException wrongUsage(String text) {
+  private CommandLine.ParameterException usageError(String text) {
     return new CommandLine.ParameterException(spec.commandLine(), text);
   }
 
-  private static void watch(
+  private static void runUntilShutdown(
       ConfigFile file, Optional<Recorder.Settings> recording, CountDownLatch end)
       throws InterruptedException {
-    try (Daemon daemon = Daemon.start(file, recording, end::countDown)) {
-      daemon.announceReady();
+    try (SupervisorDaemon daemon = SupervisorDaemon.start(file, recording, end::countDown)) {
+      daemon.notifyReady();
       end.await();
-      daemon.announceStopping();
+      daemon.notifyStopping();
     }
   }
 
@@ -195,12 +195,13 @@ final class RunCommand implements Callable<Integer> {
     try {
       return ConfigFile.open(source, Supervisor::newId);
     } catch (ConfigException e) {
-      throw new Refusal(
-          Refusal.FAILED, "*** The configuration cannot be used ***\n" + e.getMessage());
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
+          "*** The configuration cannot be used ***\n" + e.getMessage());
     }
   }
 
-  private static void greet(SentinelConfig config) {
+  private static void logStartup(SentinelConfig config) {
     log.info("Sentinel HA {} starting, pid {}", Version.text(), ProcessHandle.current().pid());
     for (Problem warning : config.warnings()) {
       log.warn("{}", warning);

@@ -1,13 +1,13 @@
 package io.sentinelha.cli;
 
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.Supervision;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.config.ConfigException;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.server.config.ServerConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,17 +51,17 @@ final class ServerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    KeptInput input = new KeptInput();
+    RecordingStdin input = new RecordingStdin();
     ServerConfig config = ServerConfig.of(arguments, input);
     if (config.word("daemonize").filter("yes"::equalsIgnoreCase).isPresent()) {
-      return Background.start("server", arguments, List.of(), input);
+      return Daemonizer.start("server", arguments, List.of(), input);
     }
-    Path folder = Path.of(config.word("dir").orElse(""));
-    Logging.configure(logging(config), folder);
+    Path directory = Path.of(config.word("dir").orElse(""));
+    LoggingSetup.configure(logging(config), directory);
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger status = new AtomicInteger();
     try (DataServer server = start(config, end, status);
-        PidFile pidFile = acceptSignals(server, folder, config)) {
+        PidFile pidFile = acceptSignals(server, directory, config)) {
       log.info(
           "Sentinel HA {} server, PID: {}, port {}",
           Version.text(),
@@ -69,23 +69,23 @@ final class ServerCommand implements Callable<Integer> {
           server.port());
       pidFile.path().ifPresent(path -> log.debug("The process id is in {}", path));
 
-      ServiceManager manager = ServiceManager.of(supervision(config));
+      SystemdNotifier systemd = SystemdNotifier.of(supervision(config));
       server.whenLoaded(
           () -> {
             log.info("Ready to accept connections");
-            manager.ready("Ready to accept connections");
+            systemd.ready("Ready to accept connections");
           });
       end.await();
-      manager.stopping();
+      systemd.stopping();
     }
     log.info("ready to exit, bye bye...");
     return status.get();
   }
 
   /** Installs signal handlers first: a reader of the pid file may send a signal at once. */
-  private static PidFile acceptSignals(DataServer server, Path folder, ServerConfig config) {
-    OrderlyEnd.PROCESS.onlyBy(server::requestEnd);
-    return PidFile.write(folder, config.word("pidfile").orElse(""));
+  private static PidFile acceptSignals(DataServer server, Path directory, ServerConfig config) {
+    GracefulShutdown.PROCESS.registerSignalHandlers(server::requestEnd);
+    return PidFile.write(directory, config.word("pidfile").orElse(""));
   }
 
   /** Invalid values fall back to defaults here; the server rejects them when it starts. */
@@ -114,7 +114,7 @@ final class ServerCommand implements Callable<Integer> {
   }
 
   private static DataServer start(ServerConfig config, CountDownLatch end, AtomicInteger status) {
-    HeapGoal.follow();
+    HeapSoftLimit.start();
     try {
       return DataServer.start(
           config,
@@ -122,12 +122,14 @@ final class ServerCommand implements Callable<Integer> {
             status.set(code);
             end.countDown();
           },
-          word -> Logging.level(level(word)));
-    } catch (ConfigException e) {
-      throw new Refusal(
-          Refusal.FAILED, "*** The configuration cannot be used ***\n" + e.getMessage());
+          word -> LoggingSetup.level(level(word)));
+    } catch (ServerConfigException e) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
+          "*** The configuration cannot be used ***\n" + e.getMessage());
     } catch (ListenException e) {
-      throw new Refusal(Refusal.FAILED, "*** Cannot start *** " + e.getMessage());
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, "*** Cannot start *** " + e.getMessage());
     }
   }
 }

@@ -33,11 +33,12 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
           .withZone(ZoneId.systemDefault());
 
   private final String path;
-  private final Datagrams datagrams;
+  private final UnixDatagramSender datagrams;
   private final int facility;
   private final String tag;
 
-  private SyslogAppender(String path, Datagrams datagrams, ServerSettings.Logging settings) {
+  private SyslogAppender(
+      String path, UnixDatagramSender datagrams, ServerSettings.Logging settings) {
     this.path = path;
     this.datagrams = datagrams;
     this.facility = facility(settings.syslogFacility());
@@ -46,7 +47,8 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
 
   /** Returns an unstarted appender, or empty if the native transport is unavailable. */
   static Optional<SyslogAppender> of(String path, ServerSettings.Logging settings) {
-    return Datagrams.open().map(datagrams -> new SyslogAppender(path, datagrams, settings));
+    return UnixDatagramSender.open()
+        .map(datagrams -> new SyslogAppender(path, datagrams, settings));
   }
 
   @Override

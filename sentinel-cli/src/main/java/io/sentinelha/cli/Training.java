@@ -3,10 +3,10 @@ package io.sentinelha.cli;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.JvmGroup;
 import io.sentinelha.group.Ports;
-import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.server.rehearsal.Rehearsal;
+import io.sentinelha.server.warmup.ServerWarmUp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -24,27 +24,27 @@ import org.slf4j.LoggerFactory;
  */
 final class Training {
 
-  private static final int PATIENCE_SECONDS = 180;
-  private static final int PATIENCE_MILLIS = 1_000 * PATIENCE_SECONDS;
+  private static final int TIMEOUT_SECONDS = 180;
+  private static final int TIMEOUT_MILLIS = 1_000 * TIMEOUT_SECONDS;
 
-  private static final int FOLLOWING_MILLIS = 15_000;
+  private static final int PEER_SWITCHOVER_MILLIS = 15_000;
 
   private final List<String> java;
-  private final Path folder;
+  private final Path directory;
 
-  private Training(List<String> java, Path folder) {
+  private Training(List<String> java, Path directory) {
     this.java = java;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /** Takes the kind (run, server or ask), then the java command without the main class. */
   public static void main(String[] args) throws IOException, InterruptedException {
-    try (Scratch scratch = Scratch.create()) {
-      Training training = new Training(List.of(args).subList(1, args.length), scratch.folder());
+    try (ScratchDirectory scratch = ScratchDirectory.create()) {
+      Training training = new Training(List.of(args).subList(1, args.length), scratch.directory());
       switch (args[0]) {
         case "run" -> training.supervisor();
         case "server" -> training.server();
-        default -> training.questions();
+        default -> training.clientCommands();
       }
     }
   }
@@ -53,7 +53,7 @@ final class Training {
     int port = Ports.free(1).get(0);
     try (JvmGroup group = JvmGroup.start()) {
       Files.write(
-          folder.resolve("s.conf"),
+          directory.resolve("s.conf"),
           List.of(
               "bind 127.0.0.1",
               "port " + port,
@@ -61,31 +61,32 @@ final class Training {
       try (ServerProcess trainee = start(Main.class, "s.conf")) {
         Await.until(
             "the supervisor discovers its peers",
-            PATIENCE_MILLIS,
+            TIMEOUT_MILLIS,
             () -> !trainee.isAlive() || trainee.output().contains("+sentinel"));
-        try (RespClient client = new RespClient(port, PATIENCE_MILLIS)) {
+        try (RespClient client = new RespClient(port, TIMEOUT_MILLIS)) {
           for (String command :
               List.of("PING", "INFO", "SENTINEL MASTERS", "SENTINEL SWITCHOVER " + JvmGroup.NAME)) {
             client.send(command.split(" "));
-            client.receive(PATIENCE_MILLIS);
+            client.receive(TIMEOUT_MILLIS);
           }
         }
-        followAnother(group, trainee);
-        requireSuccess(trainee, trainee.terminate(PATIENCE_SECONDS));
+        observePeerSwitchover(group, trainee);
+        requireSuccess(trainee, trainee.terminate(TIMEOUT_SECONDS));
       }
     }
   }
 
   /** Also trains the path of a supervisor that only learns of a switchover: clients wait for it. */
-  private static void followAnother(JvmGroup group, ServerProcess trainee) throws IOException {
-    try (RespClient other = new RespClient(group.supervisors().get(0).port(), PATIENCE_MILLIS)) {
+  private static void observePeerSwitchover(JvmGroup group, ServerProcess trainee)
+      throws IOException {
+    try (RespClient other = new RespClient(group.supervisors().get(0).port(), TIMEOUT_MILLIS)) {
       Await.until(
           "another supervisor leads a switchover",
-          FOLLOWING_MILLIS,
+          PEER_SWITCHOVER_MILLIS,
           () -> RespClient.text(other.call("SENTINEL", "SWITCHOVER", JvmGroup.NAME)).equals("OK"));
       Await.until(
           "the supervisor learns of the switchover",
-          FOLLOWING_MILLIS,
+          PEER_SWITCHOVER_MILLIS,
           () -> trainee.output().contains("+config-update-from"));
     } catch (IllegalStateException e) {
       LoggerFactory.getLogger("sentinel")
@@ -94,19 +95,19 @@ final class Training {
   }
 
   private void server() throws IOException, InterruptedException {
-    Files.writeString(folder.resolve("s.conf"), "port 0\n");
-    Path socket = folder.resolve("socket");
+    Files.writeString(directory.resolve("s.conf"), "port 0\n");
+    Path socket = directory.resolve("socket");
     try (ServerProcess trainee =
         start(Main.class, "server", "s.conf", "--unixsocket", socket.toString(), "--save", "")) {
       Await.until(
-          "the server listens", PATIENCE_MILLIS, () -> !trainee.isAlive() || answers(socket));
-      Rehearsal.main(new String[] {socket.toString()});
-      requireSuccess(trainee, trainee.terminate(PATIENCE_SECONDS));
+          "the server listens", TIMEOUT_MILLIS, () -> !trainee.isAlive() || isListening(socket));
+      ServerWarmUp.main(new String[] {socket.toString()});
+      requireSuccess(trainee, trainee.terminate(TIMEOUT_SECONDS));
     }
   }
 
   /** The socket file appears shortly before the server listens. */
-  private static boolean answers(Path socket) {
+  private static boolean isListening(Path socket) {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       return channel.isConnected();
     } catch (IOException e) {
@@ -114,18 +115,19 @@ final class Training {
     }
   }
 
-  private void questions() throws IOException, InterruptedException {
+  private void clientCommands() throws IOException, InterruptedException {
     try (JvmGroup group = JvmGroup.start();
-        ServerProcess trainee = start(Questions.class, "" + group.supervisors().get(0).port())) {
-      requireSuccess(trainee, trainee.waitForEnd(PATIENCE_SECONDS));
+        ServerProcess trainee =
+            start(TrainingQueries.class, "" + group.supervisors().get(0).port())) {
+      requireSuccess(trainee, trainee.waitForEnd(TIMEOUT_SECONDS));
     }
   }
 
-  private ServerProcess start(Class<?> main, String... words) throws IOException {
+  private ServerProcess start(Class<?> main, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(java);
     command.add(main.getName());
-    command.addAll(List.of(words));
-    return ServerProcess.start(command, folder, "trainee", 0);
+    command.addAll(List.of(arguments));
+    return ServerProcess.start(command, directory, "trainee", 0);
   }
 
   private static void requireSuccess(ServerProcess trainee, int status) throws IOException {
@@ -135,9 +137,9 @@ final class Training {
   }
 
   /** Runs the common client commands in one process. */
-  static final class Questions {
+  static final class TrainingQueries {
 
-    private Questions() {}
+    private TrainingQueries() {}
 
     public static void main(String[] port) {
       PrintWriter nowhere = new PrintWriter(Writer.nullWriter());

@@ -1,10 +1,10 @@
 /**
  * The command line: daemons, client commands, the configuration check and the demo. It wires the
- * other modules together and makes no failover decisions. A failing command throws {@link Refusal}
- * with the message and the exit status.
+ * other modules together and makes no failover decisions. A failing command throws {@link
+ * CommandFailedException} with the message and the exit status.
  */
 @NullMarked
 package io.sentinelha.cli;
 
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
 import org.jspecify.annotations.NullMarked;

@@ -28,7 +28,7 @@ final class CheckConfigTest {
             """
                 + ID);
     String before = Files.readString(file);
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out())
@@ -50,9 +50,9 @@ final class CheckConfigTest {
             sentinel monitor orders 127.0.0.1 6379 2
             sentinel notification-script orders /no/such/program
             """);
-    assertThat(Outcome.of("check-config", file.toString()).status()).isEqualTo(1);
+    assertThat(CliResult.of("check-config", file.toString()).status()).isEqualTo(1);
 
-    Outcome outcome = Outcome.of("check-config", "--elsewhere", file.toString());
+    CliResult outcome = CliResult.of("check-config", "--elsewhere", file.toString());
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out())
         .contains(
@@ -66,7 +66,7 @@ final class CheckConfigTest {
   @Test
   void theClusterIsNamedAndItsSecretIsNot() throws Exception {
     Path file = config("node.name sup1@10.0.0.1\ncluster.name eu\ncluster.secret hunter2\n" + ID);
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out())
         .contains("as sup1@10.0.0.1 in the cluster 'eu'", ":3: cluster.secret should have")
@@ -83,7 +83,7 @@ final class CheckConfigTest {
             sentinel min-replicas-to-write orders 1
             sentinel min-replicas-max-lag orders 10
             """);
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out()).contains("warning: " + file + ":4: min-replicas-max-lag");
   }
@@ -98,7 +98,7 @@ final class CheckConfigTest {
             nosuch 1
             """);
     String before = Files.readString(file);
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.err().lines())
@@ -116,20 +116,20 @@ final class CheckConfigTest {
   @Test
   void aConfigurationWithoutAListenerIsRejected() throws Exception {
     Path file = config("port 0\n");
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err())
         .isEqualToIgnoringNewLines(
             file + ": configured to listen nowhere: set port and bind, or unixsocket");
 
     Files.writeString(file, "port 0\nunixsocket s.sock\n");
-    assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
+    assertThat(CliResult.of("check-config", file.toString()).status()).isZero();
   }
 
   private void refusesUsers(String users, String more, String why) throws Exception {
     Path list = Files.writeString(folder.resolve("users.acl"), users);
     Path file = config("port 26379\naclfile " + list + "\n" + more);
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.status()).as(users).isEqualTo(1);
     assertThat(outcome.err()).startsWith(file + ":2: aclfile cannot be used: ").contains(why);
   }
@@ -144,7 +144,7 @@ final class CheckConfigTest {
 
     Files.writeString(list, "\ufeffuser app on >p +@all\n\n# ours\n");
     Path file = config("port 26379\naclfile " + list + "\n");
-    assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
+    assertThat(CliResult.of("check-config", file.toString()).status()).isZero();
   }
 
   /** Returns the first example below a heading of the manual. */
@@ -167,7 +167,7 @@ final class CheckConfigTest {
     String text = example("Users") + example("TLS");
     assertThat(text).contains("user app on", "/etc/sentinel-ha/" + key.getFileName());
     Path file = config(text.replace("/etc/sentinel-ha", folder.toString()));
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.status()).isZero();
   }
@@ -202,10 +202,10 @@ final class CheckConfigTest {
         """;
     Path certificate = folder.resolve("own.crt");
     Path file = config(text.formatted(certificate, own));
-    assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
+    assertThat(CliResult.of("check-config", file.toString()).status()).isZero();
 
     Files.writeString(file, text.formatted(certificate, other));
-    Outcome outcome = Outcome.of("check-config", file.toString());
+    CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err())
         .startsWith(file + ":2: tls-port cannot be enabled: ")
@@ -214,7 +214,7 @@ final class CheckConfigTest {
 
   @Test
   void aFileThatIsNotThereIsNamed() {
-    Outcome outcome = Outcome.of("check-config", folder.resolve("missing").toString());
+    CliResult outcome = CliResult.of("check-config", folder.resolve("missing").toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).contains(folder.resolve("missing").toString());
   }

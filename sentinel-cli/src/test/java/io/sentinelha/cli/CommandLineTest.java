@@ -17,7 +17,7 @@ final class CommandLineTest {
 
   @Test
   void versionTellsWhatRunsAndOnWhat() {
-    Outcome outcome = Outcome.of("--version");
+    CliResult outcome = CliResult.of("--version");
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out())
         .startsWith("sentinel-ha 0.1.0")
@@ -26,9 +26,9 @@ final class CommandLineTest {
 
   @Test
   void withoutArgumentsTheHelpIsShown() {
-    Outcome outcome = Outcome.of();
+    CliResult outcome = CliResult.of();
     assertThat(outcome.status()).isZero();
-    assertThat(outcome.out()).isEqualTo(Outcome.of("--help").out()).contains("Exit status:");
+    assertThat(outcome.out()).isEqualTo(CliResult.of("--help").out()).contains("Exit status:");
   }
 
   @ParameterizedTest
@@ -43,18 +43,18 @@ final class CommandLineTest {
     "master-addr, Usage: sentinel master-addr"
   })
   void everyCommandExplainsItself(String command, String usage) {
-    Outcome outcome = Outcome.of(command, "--help");
+    CliResult outcome = CliResult.of(command, "--help");
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out()).contains(usage);
-    assertThat(Outcome.of("help", command).out()).isEqualTo(outcome.out());
-    assertThat(Outcome.of("--help").out()).contains(command);
+    assertThat(CliResult.of("help", command).out()).isEqualTo(outcome.out());
+    assertThat(CliResult.of("--help").out()).contains(command);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"--nosuch", "masters --nosuch", "run --nosuch", "check-config --nosuch x"})
   void anUnknownOptionIsWrongUsage(String line) {
-    Outcome outcome = Outcome.of(line.split(" "));
+    CliResult outcome = CliResult.of(line.split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err()).contains("Unknown option", "--nosuch", "Usage: sentinel");
     assertThat(outcome.out()).isEmpty();
@@ -63,7 +63,7 @@ final class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "master-addr", "check-config", "masters --port x"})
   void aUsageErrorPrintsTheUsage(String line) {
-    Outcome outcome = Outcome.of(line.split(" "));
+    CliResult outcome = CliResult.of(line.split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err()).contains("Usage: sentinel");
   }
@@ -71,7 +71,7 @@ final class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"demo --servers nosuch", "demo --servers redis --server redis-server"})
   void theDemoRunsOnOneKindOfServer(String line) {
-    Outcome outcome = Outcome.of(line.split(" "));
+    CliResult outcome = CliResult.of(line.split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err()).contains("--servers", "Usage: sentinel demo");
     assertThat(outcome.out()).isEmpty();
@@ -79,7 +79,7 @@ final class CommandLineTest {
 
   @Test
   void aMissingDemoServerIsReportedWithTheBundledAlternative() {
-    Outcome outcome = Outcome.of("demo", "--server", "no-such-server");
+    CliResult outcome = CliResult.of("demo", "--server", "no-such-server");
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).contains("no-such-server", "bundled server");
     assertThat(outcome.out()).isEmpty();
@@ -87,7 +87,7 @@ final class CommandLineTest {
 
   @Test
   void aMisspeltCommandIsAnsweredWithOnesThatAreAlike() {
-    Outcome outcome = Outcome.of("mastres");
+    CliResult outcome = CliResult.of("mastres");
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err()).contains("mastres", "Did you mean", "sentinel masters");
   }
@@ -96,7 +96,7 @@ final class CommandLineTest {
   @ValueSource(strings = {"", "run "})
   void aFileThatIsNotThereIsNamed(String command) {
     Path file = folder.resolve("missing.conf");
-    Outcome outcome = Outcome.of((command + file).split(" "));
+    CliResult outcome = CliResult.of((command + file).split(" "));
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).contains("The configuration cannot be used", file.toString());
   }
@@ -104,11 +104,11 @@ final class CommandLineTest {
   @Test
   void directivesAfterTheFileOverrideItAndAreValidated() throws Exception {
     String file = Files.writeString(folder.resolve("good.conf"), "port 26379\n").toString();
-    Outcome unknown = Outcome.of(file, "--nosuch", "1");
+    CliResult unknown = CliResult.of(file, "--nosuch", "1");
     assertThat(unknown.status()).isEqualTo(1);
     assertThat(unknown.err()).contains("nosuch");
 
-    Outcome value = Outcome.of("run", file, "--port", "70000");
+    CliResult value = CliResult.of("run", file, "--port", "70000");
     assertThat(value.status()).isEqualTo(1);
     assertThat(value.err()).contains("port", "70000");
     assertThat(folder.resolve("good.conf")).hasContent("port 26379\n");
@@ -125,8 +125,9 @@ final class CommandLineTest {
       })
   void aLimitForTheRecordingMustBeANumberAndHaveARecording(String line) throws Exception {
     String file = Files.writeString(folder.resolve("good.conf"), "port 0\n").toString();
-    Outcome outcome =
-        Outcome.of(line.replace("FILE", file).replace("DIR", "" + folder.resolve("r")).split(" "));
+    CliResult outcome =
+        CliResult.of(
+            line.replace("FILE", file).replace("DIR", "" + folder.resolve("r")).split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err()).contains("--record-max-megabytes", "Usage: sentinel run");
   }
@@ -142,15 +143,16 @@ final class CommandLineTest {
       })
   void anOptionOfRunMayComeFirst(String line) {
     String file = folder.resolve("missing.conf").toString();
-    Outcome outcome =
-        Outcome.of(line.replace("FILE", file).replace("DIR", "" + folder.resolve("r")).split(" "));
+    CliResult outcome =
+        CliResult.of(
+            line.replace("FILE", file).replace("DIR", "" + folder.resolve("r")).split(" "));
     assertThat(outcome.err()).contains("The configuration cannot be used", file);
     assertThat(outcome.status()).isEqualTo(1);
   }
 
   @Test
   void whereNothingWasRecordedThereIsNothingToReplay() {
-    Outcome outcome = Outcome.of("replay", folder.toString());
+    CliResult outcome = CliResult.of("replay", folder.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).contains(folder.toString(), "the directory given to --record");
   }
@@ -158,8 +160,8 @@ final class CommandLineTest {
   @Test
   void aFileIsTakenInPlaceOfACommandOnlyIfItLooksLikeOne() throws Exception {
     Path file = Files.writeString(folder.resolve("broken"), "nosuch 1\n");
-    assertThat(Outcome.of(file.toString()).status()).isEqualTo(1);
-    assertThat(Outcome.of("nofile").status()).isEqualTo(2);
-    assertThat(Outcome.of("nofile", "--sentinel").status()).as("as redis-server").isEqualTo(1);
+    assertThat(CliResult.of(file.toString()).status()).isEqualTo(1);
+    assertThat(CliResult.of("nofile").status()).isEqualTo(2);
+    assertThat(CliResult.of("nofile", "--sentinel").status()).as("as redis-server").isEqualTo(1);
   }
 }

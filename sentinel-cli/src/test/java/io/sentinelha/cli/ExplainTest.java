@@ -51,11 +51,11 @@ final class ExplainTest {
        "omitted":0,"votes":[],"candidates":[]}
       """;
 
-  private static Outcome explain(FakeSupervisor whom, String... more) {
+  private static CliResult explain(FakeSupervisor whom, String... more) {
     List<String> words =
         new java.util.ArrayList<>(List.of("explain", "--details", "--port", whom.port()));
     words.addAll(List.of(more));
-    return Outcome.of(words.toArray(String[]::new));
+    return CliResult.of(words.toArray(String[]::new));
   }
 
   private static FakeSupervisor telling(@Nullable String account, List<String> peers)
@@ -77,7 +77,7 @@ final class ExplainTest {
     try (FakeSupervisor voter = telling(VOTER, List.of());
         FakeSupervisor leader =
             telling(String.format(LEADER, voter.port()), List.of(voter.port(), nobody))) {
-      Outcome outcome = explain(leader);
+      CliResult outcome = explain(leader);
 
       assertThat(outcome.status()).as(outcome.err()).isZero();
       String leads = "127.0.0.1:" + leader.port();
@@ -146,7 +146,7 @@ final class ExplainTest {
   @Test
   void anUnknownFailoverIsAnError() throws Exception {
     try (FakeSupervisor nobody = telling(null, List.of())) {
-      Outcome outcome = explain(nobody);
+      CliResult outcome = explain(nobody);
       assertThat(outcome.status()).isEqualTo(1);
       assertThat(outcome.err()).startsWith("no failover of orders is on record");
       assertThat(explain(nobody, "--master", "nosuch").status()).isEqualTo(3);
@@ -156,13 +156,13 @@ final class ExplainTest {
   @Test
   void historyIsATable() throws Exception {
     try (FakeSupervisor supervisor = telling(null, List.of())) {
-      Outcome outcome = Outcome.of("history", "-p", supervisor.port());
+      CliResult outcome = CliResult.of("history", "-p", supervisor.port());
       assertThat(outcome.status()).as(outcome.err()).isZero();
       assertThat(outcome.out().lines()).hasSize(2);
       assertThat(outcome.out())
           .contains("orders:7  2026-01-02T03:04:05.006Z  aborted  silence")
           .contains("no replica is fit to be promoted");
-      assertThat(Outcome.of("history", "-p", supervisor.port(), "--master", "x").status())
+      assertThat(CliResult.of("history", "-p", supervisor.port(), "--master", "x").status())
           .isEqualTo(3);
     }
   }
@@ -252,7 +252,7 @@ final class ExplainTest {
     String flap = "{\"at\":\"2026-01-02T03:04:06.002Z\",\"what\":\"agreed\"},";
     String account = LEADER.replace("\"timeline\":[", "\"timeline\":[" + flap.repeat(70));
     try (FakeSupervisor leader = telling(account, List.of())) {
-      String text = Outcome.of("explain", "--port", leader.port()).out();
+      String text = CliResult.of("explain", "--port", leader.port()).out();
 
       assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
       assertThat(text)

@@ -2,11 +2,11 @@ package io.sentinelha.cli;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.net.EventLoops;
-import io.sentinelha.resp.server.Identity;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.ListenException;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.ServerIdentity;
 import io.sentinelha.resp.standin.StandIn;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ final class FakeSupervisor implements AutoCloseable {
   /** A master that does not report again after a switchover. */
   static final String HANGING = "hanging";
 
-  private static final List<String> PRIMARY =
+  private static final List<String> MASTER =
       List.of(
           "name",
           "orders",
@@ -118,7 +118,7 @@ final class FakeSupervisor implements AutoCloseable {
    */
   static FakeSupervisor start(String password, Past past) throws ListenException {
     IoEventLoopGroup group = EventLoops.create(1, "fake");
-    Identity identity = new Identity("7.0.15", "sentinel", Optional.empty());
+    ServerIdentity identity = new ServerIdentity("7.0.15", "sentinel", Optional.empty());
     return new FakeSupervisor(
         group,
         StandIn.start(
@@ -129,7 +129,7 @@ final class FakeSupervisor implements AutoCloseable {
             List.of(registry -> register(registry, past))));
   }
 
-  private static void register(Registry registry, Past past) {
+  private static void register(CommandRegistry registry, Past past) {
     registry
         .line("sentinel|-2|admin|0 0 0||||sentinel|2.8.4||Answers")
         .on("sentinel", call -> answer(past, call.args(), call.reply()));
@@ -139,7 +139,7 @@ final class FakeSupervisor implements AutoCloseable {
     return Integer.toString(server.port());
   }
 
-  private static void answer(Past past, Args request, Reply reply) {
+  private static void answer(Past past, Args request, ReplyBuffer reply) {
     String word = request.text(1).toLowerCase(Locale.ROOT);
     boolean known = request.count() < 3 || List.of("orders", HANGING).contains(request.text(2));
     if (word.equals("get-master-addr-by-name")) {
@@ -186,7 +186,7 @@ final class FakeSupervisor implements AutoCloseable {
       list(
           reply,
           Map.of(
-                  "masters", List.of(PRIMARY),
+                  "masters", List.of(MASTER),
                   "replicas", List.of(REPLICA, REPLICA),
                   "slaves", List.of(REPLICA, REPLICA),
                   "history", past.failovers())
@@ -194,7 +194,7 @@ final class FakeSupervisor implements AutoCloseable {
     }
   }
 
-  private static void forecast(Reply reply) {
+  private static void forecast(ReplyBuffer reply) {
     List<String> fields =
         List.of(
             "name",
@@ -237,7 +237,7 @@ final class FakeSupervisor implements AutoCloseable {
                 "ip", "127.0.0.1", "port", "6380", "verdict", "chosen", "text", "priority 100")));
   }
 
-  private static void list(Reply reply, List<List<String>> items) {
+  private static void list(ReplyBuffer reply, List<List<String>> items) {
     reply.array(items.size());
     for (List<String> fields : items) {
       reply.map(fields.size() / 2);

@@ -12,12 +12,12 @@ final class HistoryTest {
 
   private static final String CRISIS = "2026-01-02T03:04:05.000Z";
 
-  private static Outcome history(List<List<String>> failovers, String... more) throws Exception {
+  private static CliResult history(List<List<String>> failovers, String... more) throws Exception {
     FakeSupervisor.Past past = new FakeSupervisor.Past(null, List.of(), failovers);
     try (FakeSupervisor supervisor = FakeSupervisor.start("", past)) {
       List<String> words = new java.util.ArrayList<>(List.of("history", "-p", supervisor.port()));
       words.addAll(List.of(more));
-      return Outcome.of(words.toArray(String[]::new));
+      return CliResult.of(words.toArray(String[]::new));
     }
   }
 
@@ -36,7 +36,7 @@ final class HistoryTest {
   @Test
   void attemptsOfOneCrisisStayInTheSupervisorsOrder() throws Exception {
     // The last attempt was learned late, so its start time alone would make it the oldest.
-    Outcome outcome =
+    CliResult outcome =
         history(
             List.of(
                 List.of("id", "orders:9", "began", "2026-01-02T03:04:04.999Z"),
@@ -49,7 +49,7 @@ final class HistoryTest {
 
   @Test
   void controlCharactersAreEscaped() throws Exception {
-    Outcome outcome = history(List.of(List.of("id", "\u001b[2Jorders\n:9", "began", CRISIS)));
+    CliResult outcome = history(List.of(List.of("id", "\u001b[2Jorders\n:9", "began", CRISIS)));
     assertThat(outcome.out().lines()).hasSize(2);
     assertThat(outcome.out()).contains("\\x1b[2Jorders\\x0a:9").doesNotContain("\u001b");
   }
@@ -76,7 +76,7 @@ final class HistoryTest {
 
   @Test
   void anEmptyHistoryPrintsANoteOrAnEmptyJsonList() throws Exception {
-    Outcome outcome = history(List.of());
+    CliResult outcome = history(List.of());
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out()).isEqualToIgnoringNewLines("no failovers on record");
     assertThat(history(List.of(), "--json").out()).contains("\"items\" : [ ]");
@@ -84,7 +84,7 @@ final class HistoryTest {
 
   @Test
   void theHelpSaysWhoseOutageItIs() {
-    assertThat(Outcome.of("history", "--help").out().replaceAll("\\s+", " "))
+    assertThat(CliResult.of("history", "--help").out().replaceAll("\\s+", " "))
         .contains("OUTAGE-MS is what this supervisor saw");
   }
 }

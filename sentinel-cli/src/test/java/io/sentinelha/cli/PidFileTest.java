@@ -14,7 +14,8 @@ final class PidFileTest {
   @Test
   void itHoldsTheProcessIdUntilTheEnd() throws Exception {
     Path file = folder.resolve("sentinel.pid");
-    try (PidFile open = PidFile.write(Settings.of(folder, "pidfile sentinel.pid").daemon())) {
+    try (PidFile open =
+        PidFile.write(SettingsFixture.of(folder, "pidfile sentinel.pid").daemon())) {
       assertThat(open.path()).contains(file);
       assertThat(file).hasContent(ProcessHandle.current().pid() + "\n");
     }
@@ -23,14 +24,15 @@ final class PidFileTest {
 
   @Test
   void thereIsNoneUnlessItIsConfigured() throws Exception {
-    try (PidFile none = PidFile.write(Settings.of(folder, "port 1").daemon())) {
+    try (PidFile none = PidFile.write(SettingsFixture.of(folder, "port 1").daemon())) {
       assertThat(none.path()).isEmpty();
     }
   }
 
   @Test
   void aWriteFailureIsNotFatal() throws Exception {
-    try (PidFile none = PidFile.write(Settings.of(folder, "pidfile missing/x.pid").daemon())) {
+    try (PidFile none =
+        PidFile.write(SettingsFixture.of(folder, "pidfile missing/x.pid").daemon())) {
       assertThat(none.path()).isEmpty();
     }
   }

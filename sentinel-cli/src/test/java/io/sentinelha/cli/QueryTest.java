@@ -31,7 +31,7 @@ final class QueryTest {
 
   @Test
   void mastersAreATable() {
-    Outcome outcome = ask("masters");
+    CliResult outcome = ask("masters");
     assertThat(outcome.status()).as(outcome.err()).isZero();
     assertThat(outcome.out().lines())
         .containsExactly(
@@ -55,14 +55,14 @@ final class QueryTest {
 
   @Test
   void anAddressIsWhatAScriptWants() {
-    Outcome outcome = ask("master-addr", "orders");
+    CliResult outcome = ask("master-addr", "orders");
     assertThat(outcome.out()).isEqualToIgnoringNewLines("127.0.0.1 6379");
     assertThat(outcome.status()).isZero();
   }
 
   @Test
   void aForecastIsReadFromItsHeadlineOn() {
-    Outcome outcome = ask("what-if", "--master", "orders");
+    CliResult outcome = ask("what-if", "--master", "orders");
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.status()).isEqualTo(5);
     assertThat(outcome.out().lines())
@@ -80,7 +80,7 @@ final class QueryTest {
 
   @Test
   void whatIfCoversAllMastersUnlessOneIsNamed() throws Exception {
-    Outcome outcome = ask("what-if", "--json");
+    CliResult outcome = ask("what-if", "--json");
     JsonNode document = new ObjectMapper().readTree(outcome.out());
     assertThat(document.get("kind").asText()).isEqualTo("ForecastList");
     assertThat(document.get("items")).hasSize(1);
@@ -102,7 +102,7 @@ final class QueryTest {
         .isEqualTo("127.0.0.1:6380 is not a master; nothing to do.\n");
     assertThat(ask("prestop", "--node", "127.0.0.1").status()).isEqualTo(2);
     assertThat(ask("prestop", "--node", "nobody.invalid:6379").status()).isEqualTo(1);
-    Outcome late = ask("prestop", "--node", "127.0.0.1:6379", "--timeout", "1");
+    CliResult late = ask("prestop", "--node", "127.0.0.1:6379", "--timeout", "1");
     assertThat(late.status()).isEqualTo(1);
     assertThat(late.err()).startsWith("ABORTED no majority");
   }
@@ -126,7 +126,7 @@ final class QueryTest {
   @Test
   void aSwitchoverIsDoneOnlyWhenTheFormerMasterFollows() {
     assertThat(ask("switchover", "orders", "--yes", "--json").status()).isZero();
-    Outcome hanging = ask("switchover", FakeSupervisor.HANGING, "--yes", "--json");
+    CliResult hanging = ask("switchover", FakeSupervisor.HANGING, "--yes", "--json");
     assertThat(hanging.status()).isEqualTo(6);
     assertThat(hanging.err()).contains("127.0.0.1:6379 has not confirmed that it replicates");
   }
@@ -150,7 +150,7 @@ final class QueryTest {
   })
   void jsonHasOneShape(String line, String kind, int size, String field, String value)
       throws Exception {
-    Outcome outcome = ask((line + " --json").split(" "));
+    CliResult outcome = ask((line + " --json").split(" "));
     assertThat(outcome.status()).as(outcome.err()).isZero();
     JsonNode document = new ObjectMapper().readTree(outcome.out());
     assertThat(document.fieldNames()).toIterable().containsExactly("apiVersion", "kind", "items");
@@ -163,7 +163,7 @@ final class QueryTest {
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "sentinels", "master-addr"})
   void aMasterThatIsNotWatchedHasAStatusOfItsOwn(String command) {
-    Outcome outcome = ask(command, "nosuch");
+    CliResult outcome = ask(command, "nosuch");
     assertThat(outcome.status()).isEqualTo(3);
     assertThat(outcome.err()).startsWith("no such master");
     assertThat(outcome.out()).isEmpty();
@@ -172,7 +172,7 @@ final class QueryTest {
   @Test
   void noSupervisorHasAStatusOfItsOwn() throws Exception {
     int port = FreePorts.next();
-    Outcome outcome = Outcome.of("masters", "--port", "" + port);
+    CliResult outcome = CliResult.of("masters", "--port", "" + port);
     assertThat(outcome.status()).isEqualTo(4);
     assertThat(outcome.err())
         .startsWith("no supervisor at 127.0.0.1:" + port)
@@ -188,7 +188,7 @@ final class QueryTest {
     "replicas orders -p -1, -1"
   })
   void anInvalidPortIsAUsageError(String line, String port) {
-    Outcome outcome = Outcome.of(line.split(" "));
+    CliResult outcome = CliResult.of(line.split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err())
         .startsWith("--port must be a port between 1 and 65535: got " + port)
@@ -198,26 +198,26 @@ final class QueryTest {
 
   @Test
   void thePortIsTheUsualOneUnlessAnotherIsNamed() {
-    assertThat(Outcome.of("masters", "--help").out()).contains("(default: 26379).");
+    assertThat(CliResult.of("masters", "--help").out()).contains("(default: 26379).");
   }
 
   @Test
   void anAuthenticationFailureIsReported() throws Exception {
     try (FakeSupervisor guarded = FakeSupervisor.start("secret", FakeSupervisor.NO_PAST)) {
       String port = guarded.port();
-      Outcome without = Outcome.of("masters", "-p", port);
+      CliResult without = CliResult.of("masters", "-p", port);
       assertThat(without.status()).isEqualTo(7);
       assertThat(without.err()).contains("NOAUTH");
-      Outcome wrong = Outcome.of("masters", "-p", port, "--pass", "wrong");
+      CliResult wrong = CliResult.of("masters", "-p", port, "--pass", "wrong");
       assertThat(wrong.status()).isEqualTo(7);
       assertThat(wrong.err()).contains("WRONGPASS").doesNotContain("wrong ");
-      assertThat(Outcome.of("masters", "-p", port, "--pass", "secret").status()).isZero();
+      assertThat(CliResult.of("masters", "-p", port, "--pass", "secret").status()).isZero();
     }
   }
 
-  private Outcome ask(String... words) {
+  private CliResult ask(String... words) {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--port", supervisor.port()));
-    return Outcome.of(all.toArray(String[]::new));
+    return CliResult.of(all.toArray(String[]::new));
   }
 }

@@ -12,7 +12,7 @@ final class ReplayCommandTest {
 
   @Test
   void inputsAreListedOnePerLineToTheEnd() {
-    Outcome outcome = Outcome.of("replay", "--inputs", RELEASED + "0814b44");
+    CliResult outcome = CliResult.of("replay", "--inputs", RELEASED + "0814b44");
 
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out().lines().filter(line -> line.contains("Z < ")))
@@ -24,7 +24,7 @@ final class ReplayCommandTest {
 
   @Test
   void aRecordingOfAnotherEngineIsNotSaidToBeTheSame() {
-    Outcome outcome = Outcome.of("replay", RELEASED + "fba73d48");
+    CliResult outcome = CliResult.of("replay", RELEASED + "fba73d48");
 
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out()).contains("another engine recorded it", "Z < Started");
@@ -33,7 +33,7 @@ final class ReplayCommandTest {
 
   @Test
   void jsonHasInputsAnnouncementsAndTheSummary() {
-    Outcome outcome = Outcome.of("replay", "--inputs", "--json", RELEASED + "format-3");
+    CliResult outcome = CliResult.of("replay", "--inputs", "--json", RELEASED + "format-3");
 
     assertThat(outcome.out())
         .contains(

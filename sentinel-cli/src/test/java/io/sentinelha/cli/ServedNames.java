@@ -96,7 +96,7 @@ final class ServedNames implements AutoCloseable {
             supervisor,
             "metrics-port " + httpPort + "\nsentinel monitor m 127.0.0.1 " + oldMaster + " 1");
     ConfigFile config = ConfigFile.open(ConfigSource.of(file), Supervisor::newId);
-    closers.push(Daemon.start(config, Optional.empty(), () -> {})::close);
+    closers.push(SupervisorDaemon.start(config, Optional.empty(), () -> {})::close);
     // The supervisor refuses until it has the replica's INFO reply.
     Await.until(
         "the switchover is done",
@@ -131,7 +131,7 @@ final class ServedNames implements AutoCloseable {
     add("setting server ", RespClient.toMap(call(newMaster, "CONFIG", "GET", "*")).keySet());
     add("field master ", RespClient.toMap(call(supervisor, "SENTINEL", "MASTER", "m")).keySet());
     for (String query : QUERIES) {
-      String json = Outcome.of((query + " --json -p " + supervisor).split(" ")).out();
+      String json = CliResult.of((query + " --json -p " + supervisor).split(" ")).out();
       addKeys("json " + query.split(" ")[0], mapper.readTree(json));
     }
     for (String route : ROUTES) {

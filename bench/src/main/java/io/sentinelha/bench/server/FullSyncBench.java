@@ -1,7 +1,7 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -55,12 +55,12 @@ public final class FullSyncBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = RunFolders.create("full-sync-bench");
+    Path folder = RunDirectories.create("full-sync-bench");
     FullSyncRounds.Load load = new FullSyncRounds.Load(keys, value, rate, seconds);
     try (FullSyncRounds mine = new FullSyncRounds(ours.kind(), load, folder, out);
         FullSyncRounds redis = new FullSyncRounds(ServerKind.redis(), load, folder, out)) {
-      CalmRounds allMine = new CalmRounds("ours", rounds);
-      CalmRounds allRedis = new CalmRounds("redis", rounds);
+      LowStealRounds allMine = new LowStealRounds("ours", rounds);
+      LowStealRounds allRedis = new LowStealRounds("redis", rounds);
       while (allMine.needsMore() || allRedis.needsMore()) {
         if (allMine.needsMore()) {
           allMine.add(mine.round());
@@ -71,16 +71,16 @@ public final class FullSyncBench implements Callable<Integer> {
       }
       compare(allMine.counted(out), allRedis.counted(out));
       if (crowd > 0) {
-        mine.crowd(crowd);
-        redis.crowd(crowd);
+        mine.syncMany(crowd);
+        redis.syncMany(crowd);
       }
     }
     return 0;
   }
 
-  private void compare(List<Impact> mine, List<Impact> redis) {
-    double took = Figures.median(mine, Impact::seconds);
-    double tookThere = Figures.median(redis, Impact::seconds);
+  private void compare(List<OperationImpact> mine, List<OperationImpact> redis) {
+    double took = SummaryStatistics.median(mine, OperationImpact::seconds);
+    double tookThere = SummaryStatistics.median(redis, OperationImpact::seconds);
     out.printf(
         Locale.ROOT,
         "%nmedians of the time to the replica's link being up: ours %.2f s, redis %.2f s,"
@@ -88,9 +88,9 @@ public final class FullSyncBench implements Callable<Integer> {
         took,
         tookThere,
         took / tookThere);
-    double quiet = Figures.median(mine, Impact::quiet999);
-    double during = Figures.median(mine, Impact::busy999);
-    double duringThere = Figures.median(redis, Impact::busy999);
+    double quiet = SummaryStatistics.median(mine, OperationImpact::quiet999);
+    double during = SummaryStatistics.median(mine, OperationImpact::busy999);
+    double duringThere = SummaryStatistics.median(redis, OperationImpact::busy999);
     out.printf(
         Locale.ROOT,
         "medians of p99.9 of writes: ours without %.2f ms, during %.2f ms (ratio %.2f); redis"
@@ -98,21 +98,21 @@ public final class FullSyncBench implements Callable<Integer> {
         quiet,
         during,
         during / quiet,
-        Figures.median(redis, Impact::quiet999),
+        SummaryStatistics.median(redis, OperationImpact::quiet999),
         duringThere,
         during / duringThere);
     out.printf(
         Locale.ROOT,
         "medians of the longest write: ours without %.2f ms, during %.2f ms; redis without %.2f ms,"
             + " during %.2f ms%n",
-        Figures.median(mine, Impact::quietMax),
-        Figures.median(mine, Impact::busyMax),
-        Figures.median(redis, Impact::quietMax),
-        Figures.median(redis, Impact::busyMax));
+        SummaryStatistics.median(mine, OperationImpact::quietMax),
+        SummaryStatistics.median(mine, OperationImpact::busyMax),
+        SummaryStatistics.median(redis, OperationImpact::quietMax),
+        SummaryStatistics.median(redis, OperationImpact::busyMax));
     out.printf(
         Locale.ROOT,
         "medians of the growth of the master's memory: ours %.1f %%, redis %.1f %%%n",
-        100 * Figures.median(mine, Impact::growth),
-        100 * Figures.median(redis, Impact::growth));
+        100 * SummaryStatistics.median(mine, OperationImpact::growth),
+        100 * SummaryStatistics.median(redis, OperationImpact::growth));
   }
 }

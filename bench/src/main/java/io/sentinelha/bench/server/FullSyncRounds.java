@@ -21,27 +21,27 @@ final class FullSyncRounds implements AutoCloseable {
   /** Lets new connections and the previous round's leftover work settle. */
   private static final int SETTLE_MILLIS = 3_000;
 
-  private static final long LOOK_NANOS = 5_000_000;
-  private static final long LONGEST_NANOS = 300_000_000_000L;
+  private static final long POLL_NANOS = 5_000_000;
+  private static final long TIMEOUT_NANOS = 300_000_000_000L;
 
   private final ServerKind kind;
   private final Load load;
-  private final Path folder;
+  private final Path directory;
   private final PrintStream out;
   private final ServerProcess master;
-  private final ReplicationLink control;
+  private final ControlConnection control;
   private int started;
 
   /** Starts a master and fills it. */
-  FullSyncRounds(ServerKind kind, Load load, Path folder, PrintStream out) throws IOException {
+  FullSyncRounds(ServerKind kind, Load load, Path directory, PrintStream out) throws IOException {
     this.kind = kind;
     this.load = load;
-    this.folder = folder;
+    this.directory = directory;
     this.out = out;
-    master = kind.start(folder, "master");
+    master = kind.start(directory, "master");
     try {
-      ChangingWrites.fill(master.port, load.keys, load.valueBytes);
-      control = new ReplicationLink(master.port);
+      PipelinedWriter.fill(master.port, load.keys, load.valueBytes);
+      control = new ControlConnection(master.port);
     } catch (IOException | RuntimeException e) {
       master.close();
       throw e;
@@ -49,23 +49,23 @@ final class FullSyncRounds implements AutoCloseable {
   }
 
   /** Measures the full sync of one replica. */
-  Impact round() throws IOException, InterruptedException {
+  OperationImpact round() throws IOException, InterruptedException {
     // Start the process first, so that its startup is not measured.
     try (ServerProcess fresh = startReplica();
-        ReplicationLink replica = new ReplicationLink(fresh.port);
+        ControlConnection replica = new ControlConnection(fresh.port);
         SteadyWriter writer =
             new SteadyWriter(master.port, load.keys, load.rate, load.valueBytes)) {
       Thread.sleep(SETTLE_MILLIS);
       if (started == 1) {
         out.println(kind.name() + ": " + writer.note());
       }
-      Impact round =
-          Impact.measure(
+      OperationImpact round =
+          OperationImpact.measure(
               master,
               writer,
               load.seconds,
               () -> {
-                replica.follow(master.port);
+                replica.replicateFrom(master.port);
                 return awaitUp(replica);
               });
       writer.pause(true);
@@ -77,25 +77,25 @@ final class FullSyncRounds implements AutoCloseable {
   }
 
   private ServerProcess startReplica() throws IOException {
-    return kind.start(folder, "replica" + ++started);
+    return kind.start(directory, "replica" + ++started);
   }
 
   /** Returns the master's peak resident memory during the sync, in KiB. */
-  private long awaitUp(ReplicationLink replica) throws IOException {
-    long most = 0;
-    long end = System.nanoTime() + LONGEST_NANOS;
+  private long awaitUp(ControlConnection replica) throws IOException {
+    long peak = 0;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     while (!replica.isUp()) {
       if (System.nanoTime() > end) {
         throw new IOException("the replica of " + kind.name() + " is not linked");
       }
-      most = Math.max(most, master.residentKib());
-      LockSupport.parkNanos(LOOK_NANOS);
+      peak = Math.max(peak, master.residentKib());
+      LockSupport.parkNanos(POLL_NANOS);
     }
-    return Math.max(most, master.residentKib());
+    return Math.max(peak, master.residentKib());
   }
 
   /** Compares the digests of master and replica. Writes must be paused. */
-  private String check(ReplicationLink replica) throws IOException {
+  private String check(ControlConnection replica) throws IOException {
     replica.awaitOffset(control.offset());
     String digest = control.call("DEBUG", "DIGEST");
     if (!digest.matches("\\p{XDigit}{40}") || !digest.equals(replica.call("DEBUG", "DIGEST"))) {
@@ -104,7 +104,7 @@ final class FullSyncRounds implements AutoCloseable {
     return control.call("DBSIZE") + " keys";
   }
 
-  private void print(Impact round, String found) {
+  private void print(OperationImpact round, String found) {
     out.printf(
         Locale.ROOT,
         "%-5s full sync %.2f s, p99.9 without %.2f ms (max %.2f ms), during %.2f ms (max %.2f ms"
@@ -124,24 +124,24 @@ final class FullSyncRounds implements AutoCloseable {
   }
 
   /** Attaches several replicas at once, without write load. */
-  void crowd(int count) throws IOException {
+  void syncMany(int count) throws IOException {
     List<ServerProcess> servers = new ArrayList<>();
-    List<ReplicationLink> replicas = new ArrayList<>();
+    List<ControlConnection> replicas = new ArrayList<>();
     try {
       for (int i = 0; i < count; i++) {
         ServerProcess server = startReplica();
         servers.add(server);
-        replicas.add(new ReplicationLink(server.port));
+        replicas.add(new ControlConnection(server.port));
       }
       // Restore the default delay, which lets several replicas share one snapshot.
       control.call("CONFIG", "SET", "repl-diskless-sync-delay", "5");
       long snapshots = snapshots();
       long syncs = control.fullSyncs();
       long begin = System.nanoTime();
-      for (ReplicationLink replica : replicas) {
-        replica.follow(master.port);
+      for (ControlConnection replica : replicas) {
+        replica.replicateFrom(master.port);
       }
-      replicas.forEach(ReplicationLink::awaitUp);
+      replicas.forEach(ControlConnection::awaitUp);
       out.printf(
           Locale.ROOT,
           "%-5s %d replicas at once: %d snapshots for %d full syncs, %.2f s with the delay of 5 s%n",
@@ -151,7 +151,7 @@ final class FullSyncRounds implements AutoCloseable {
           control.fullSyncs() - syncs,
           (System.nanoTime() - begin) / 1e9);
     } finally {
-      replicas.forEach(ReplicationLink::close);
+      replicas.forEach(ControlConnection::close);
       servers.forEach(ServerProcess::close);
     }
   }

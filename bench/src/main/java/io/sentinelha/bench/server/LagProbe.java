@@ -1,6 +1,6 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -21,17 +21,17 @@ final class LagProbe implements AutoCloseable {
   private static final String KEY = "lag-probe";
   private static final long WRITE_NANOS = 5_000_000;
   private static final long POLL_NANOS = 1_000_000;
-  private static final int MOST = 600 * 200;
+  private static final int MAX_SAMPLES = 600 * 200;
   private static final int REPLY_MILLIS = 60_000;
-  private static final int LONGEST_MILLIS = 60_000;
+  private static final int TIMEOUT_MILLIS = 60_000;
 
   private final RespClient master;
   private final RespClient replica;
 
   /** When each number was acknowledged and first seen. Each array has a single writer. */
-  private final long[] acknowledged = new long[MOST + 1];
+  private final long[] acknowledged = new long[MAX_SAMPLES + 1];
 
-  private final long[] seen = new long[MOST + 1];
+  private final long[] seen = new long[MAX_SAMPLES + 1];
   private final Thread writer = new Thread(this::write, "lag-writer");
   private final Thread poller = new Thread(this::poll, "lag-poller");
   private volatile int written;
@@ -48,7 +48,7 @@ final class LagProbe implements AutoCloseable {
     // Remove the value of an earlier probe.
     master.send("DEL", KEY);
     master.receive(REPLY_MILLIS);
-    Await.until("the replica has no old number", LONGEST_MILLIS, () -> look() == 0);
+    Await.until("the replica has no old number", TIMEOUT_MILLIS, () -> readReplica() == 0);
     writer.setDaemon(true);
     poller.setDaemon(true);
     writer.start();
@@ -58,7 +58,7 @@ final class LagProbe implements AutoCloseable {
   private void write() {
     try {
       long next = System.nanoTime();
-      for (int number = 1; number <= MOST && !ending; number++) {
+      for (int number = 1; number <= MAX_SAMPLES && !ending; number++) {
         master.send("SET", KEY, Integer.toString(number));
         String reply = RespClient.text(master.receive(REPLY_MILLIS));
         if (!reply.equals("OK")) {
@@ -77,7 +77,7 @@ final class LagProbe implements AutoCloseable {
   private void poll() {
     try {
       while (!ended) {
-        int number = look();
+        int number = readReplica();
         long now = System.nanoTime();
         if (number > found) {
           Arrays.fill(seen, found + 1, number + 1, now);
@@ -90,7 +90,7 @@ final class LagProbe implements AutoCloseable {
     }
   }
 
-  private int look() throws IOException {
+  private int readReplica() throws IOException {
     replica.send("GET", KEY);
     String value = RespClient.text(replica.receive(REPLY_MILLIS));
     return value.isEmpty() ? 0 : Integer.parseInt(value);
@@ -102,7 +102,7 @@ final class LagProbe implements AutoCloseable {
     writer.join();
     Await.until(
         "the replica has the last number",
-        LONGEST_MILLIS,
+        TIMEOUT_MILLIS,
         () -> found >= written || failure.isPresent());
     ended = true;
     poller.join();
@@ -113,7 +113,9 @@ final class LagProbe implements AutoCloseable {
     Arrays.setAll(lags, i -> Math.max(0, seen[i + 1] - acknowledged[i + 1]));
     Arrays.sort(lags);
     return new Lag(
-        Figures.percentile(lags, 0.5), Figures.percentile(lags, 0.99), Figures.percentile(lags, 1));
+        SummaryStatistics.percentile(lags, 0.5),
+        SummaryStatistics.percentile(lags, 0.99),
+        SummaryStatistics.percentile(lags, 1));
   }
 
   @Override

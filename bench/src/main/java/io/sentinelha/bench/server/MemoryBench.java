@@ -1,6 +1,6 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class MemoryBench implements Callable<Integer> {
   private int bytes = 300;
 
   @Option(names = "--shape", description = "One of ${COMPLETION-CANDIDATES}.")
-  private ChangingWrites.Shape shape = ChangingWrites.Shape.STRINGS;
+  private PipelinedWriter.Shape shape = PipelinedWriter.Shape.STRINGS;
 
   @Option(names = "--seconds", description = "Duration of overwriting, per server.")
   private int seconds = 120;
@@ -49,7 +49,7 @@ public final class MemoryBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    Path folder = RunFolders.create("memory-bench");
+    Path folder = RunDirectories.create("memory-bench");
     System.out.println("       fresh B/value  most MiB    writes/s  PING p99 ms  longest ms");
     Result ours = measure(bundled.kind(), folder);
     print("ours", ours);
@@ -85,7 +85,7 @@ public final class MemoryBench implements Callable<Integer> {
     try (ServerProcess server = kind.start(folder, "master")) {
       System.err.printf("%s: filling, then overwriting for %d s%n", kind.name(), seconds);
       long empty = server.residentKib();
-      try (ChangingWrites writes = new ChangingWrites(server.port, shape)) {
+      try (PipelinedWriter writes = new PipelinedWriter(server.port, shape)) {
         for (int i = 0; i < values; i++) {
           writes.write(i, bytes);
         }
@@ -119,7 +119,7 @@ public final class MemoryBench implements Callable<Integer> {
     SplittableRandom random = new SplittableRandom(1);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     long count = 0;
-    try (ChangingWrites writes = new ChangingWrites(port, shape)) {
+    try (PipelinedWriter writes = new PipelinedWriter(port, shape)) {
       for (; count % 100 != 0 || System.nanoTime() < end; count++) {
         writes.write(random.nextInt(values), bytes * random.nextInt(190, 421) / 300);
       }

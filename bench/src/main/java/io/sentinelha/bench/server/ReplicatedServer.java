@@ -12,7 +12,7 @@ final class ReplicatedServer implements AutoCloseable {
   private final List<ServerProcess> servers = new ArrayList<>();
 
   /** A connection to each server, the master first. */
-  private final List<ReplicationLink> links = new ArrayList<>();
+  private final List<ControlConnection> links = new ArrayList<>();
 
   private ReplicatedServer() {}
 
@@ -24,10 +24,10 @@ final class ReplicatedServer implements AutoCloseable {
       for (int i = 1; i <= replicas; i++) {
         all.add(kind, folder, "replica" + i);
       }
-      for (ReplicationLink replica : all.replicas()) {
-        replica.follow(all.port());
+      for (ControlConnection replica : all.replicas()) {
+        replica.replicateFrom(all.port());
       }
-      all.replicas().forEach(ReplicationLink::awaitUp);
+      all.replicas().forEach(ControlConnection::awaitUp);
       return all;
     } catch (IOException | RuntimeException e) {
       all.close();
@@ -38,10 +38,10 @@ final class ReplicatedServer implements AutoCloseable {
   private void add(ServerKind kind, Path folder, String role) throws IOException {
     ServerProcess server = kind.start(folder, role);
     servers.add(server);
-    links.add(new ReplicationLink(server.port));
+    links.add(new ControlConnection(server.port));
   }
 
-  private List<ReplicationLink> replicas() {
+  private List<ControlConnection> replicas() {
     return links.subList(1, links.size());
   }
 
@@ -75,7 +75,7 @@ final class ReplicatedServer implements AutoCloseable {
 
   @Override
   public void close() {
-    links.forEach(ReplicationLink::close);
+    links.forEach(ControlConnection::close);
     servers.forEach(ServerProcess::close);
   }
 }

@@ -1,7 +1,7 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public final class ReplicationBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = RunFolders.create("replication-bench");
+    Path folder = RunDirectories.create("replication-bench");
     try (ReplicatedServer mine = ReplicatedServer.start(ours.kind(), replicas, folder);
         ReplicatedServer redis = ReplicatedServer.start(ServerKind.redis(), replicas, folder)) {
       measure(mine, redis);
@@ -82,18 +82,18 @@ public final class ReplicationBench implements Callable<Integer> {
       synchronous.add(run("ours, sync-replicas 1", load, mine, requests));
       mine.atMaster("CONFIG", "SET", "sync-replicas", "0");
     }
-    double rate = Figures.median(asynchronous, Run::rate);
+    double rate = SummaryStatistics.median(asynchronous, Run::rate);
     out.printf(
         Locale.ROOT,
         "%nmedians of SET, pipeline %d, %d replicas: ours %.0f/s, redis %.0f/s, ratio %.2f%n",
         pipeline,
         replicas,
         rate,
-        Figures.median(theirs, Run::rate),
-        rate / Figures.median(theirs, Run::rate));
+        SummaryStatistics.median(theirs, Run::rate),
+        rate / SummaryStatistics.median(theirs, Run::rate));
     lag("ours", asynchronous);
     lag("redis", theirs);
-    double confirmed = Figures.median(synchronous, Run::rate);
+    double confirmed = SummaryStatistics.median(synchronous, Run::rate);
     out.printf(
         Locale.ROOT,
         "sync-replicas 1: ours %.0f/s, of its own without %.2f%n",
@@ -117,8 +117,8 @@ public final class ReplicationBench implements Callable<Integer> {
       linearizable.add(load.run(mine.port(), "get", pipeline, requests));
       mine.atMaster("CONFIG", "SET", "sync-replicas", "0", "sync-reads", "no");
     }
-    double plainRate = Figures.median(plain, LoadGenerator.Result::rate);
-    double rate = Figures.median(linearizable, LoadGenerator.Result::rate);
+    double plainRate = SummaryStatistics.median(plain, LoadGenerator.Result::rate);
+    double rate = SummaryStatistics.median(linearizable, LoadGenerator.Result::rate);
     out.printf(
         Locale.ROOT,
         "sync-reads yes: GET %.0f/s, plain GET %.0f/s, ratio %.2f%n",
@@ -152,8 +152,8 @@ public final class ReplicationBench implements Callable<Integer> {
         Locale.ROOT,
         "lag of a replica, %s: median of p50 %.1f ms, of p99 %.1f ms; longest %.1f ms%n",
         name,
-        Figures.median(runs, run -> run.lag.p50()),
-        Figures.median(runs, run -> run.lag.p99()),
+        SummaryStatistics.median(runs, run -> run.lag.p50()),
+        SummaryStatistics.median(runs, run -> run.lag.p99()),
         runs.stream().mapToDouble(run -> run.lag.max()).max().orElse(Double.NaN));
   }
 }

@@ -1,7 +1,7 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,12 +50,12 @@ public final class SaveBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = RunFolders.create("save-bench");
-    List<Impact> mine = measure(ours.kind(), folder);
-    List<Impact> redis = measure(ServerKind.redis(), folder);
-    double quiet = Figures.median(mine, Impact::quiet999);
-    double during = Figures.median(mine, Impact::busy999);
-    double duringThere = Figures.median(redis, Impact::busy999);
+    Path directory = RunDirectories.create("save-bench");
+    List<OperationImpact> mine = measure(ours.kind(), directory);
+    List<OperationImpact> redis = measure(ServerKind.redis(), directory);
+    double quiet = SummaryStatistics.median(mine, OperationImpact::quiet999);
+    double during = SummaryStatistics.median(mine, OperationImpact::busy999);
+    double duringThere = SummaryStatistics.median(redis, OperationImpact::busy999);
     out.printf(
         Locale.ROOT,
         "medians of p99.9 of writes: ours without a save %.2f ms, during one %.2f ms (ratio %.2f);"
@@ -65,23 +65,24 @@ public final class SaveBench implements Callable<Integer> {
         during / quiet,
         duringThere,
         during / duringThere,
-        100 * Figures.median(mine, Impact::growth));
+        100 * SummaryStatistics.median(mine, OperationImpact::growth));
     return 0;
   }
 
-  private List<Impact> measure(ServerKind kind, Path folder)
+  private List<OperationImpact> measure(ServerKind kind, Path directory)
       throws IOException, InterruptedException {
-    Path data = Files.createDirectory(folder.resolve(kind.name() + "-data"));
-    CalmRounds all = new CalmRounds(kind.name(), rounds);
-    try (ServerProcess server = kind.start(folder, "master", "--dir", data.toString());
-        ReplicationLink control = new ReplicationLink(server.port)) {
-      ChangingWrites.fill(server.port, keys, VALUE_BYTES);
+    Path data = Files.createDirectory(directory.resolve(kind.name() + "-data"));
+    LowStealRounds all = new LowStealRounds(kind.name(), rounds);
+    try (ServerProcess server = kind.start(directory, "master", "--dir", data.toString());
+        ControlConnection control = new ControlConnection(server.port)) {
+      PipelinedWriter.fill(server.port, keys, VALUE_BYTES);
       try (SteadyWriter writer = new SteadyWriter(server.port, keys, rate, VALUE_BYTES)) {
         Thread.sleep(3_000);
         out.println(kind.name() + ": " + writer.note());
         while (all.needsMore()) {
-          Impact round =
-              Impact.measure(server, writer, seconds, () -> save(server, control, () -> {}));
+          OperationImpact round =
+              OperationImpact.measure(
+                  server, writer, seconds, () -> save(server, control, () -> {}));
           // Save again to verify the dump: no write may fall between the digest and BGSAVE.
           writer.pause(true);
           String digest = control.call("DEBUG", "DIGEST");
@@ -95,7 +96,7 @@ public final class SaveBench implements Callable<Integer> {
     return all.counted(out);
   }
 
-  private void print(String name, Impact round) {
+  private void print(String name, OperationImpact round) {
     out.printf(
         Locale.ROOT,
         "%-5s p99.9 without %.2f ms, during %.2f ms (max %.2f ms), %d writes in %.1f s, memory"
@@ -112,22 +113,22 @@ public final class SaveBench implements Callable<Integer> {
   }
 
   /** Runs a BGSAVE and returns the peak resident memory in KiB; 0 if it finished at once. */
-  private static long save(ServerProcess server, ReplicationLink control, Runnable onStarted)
+  private static long save(ServerProcess server, ControlConnection control, Runnable onStarted)
       throws IOException, InterruptedException {
     control.call("BGSAVE");
     onStarted.run();
-    long most = 0;
+    long peak = 0;
     while ("1".equals(control.info("persistence").get("rdb_bgsave_in_progress"))) {
-      most = Math.max(most, server.residentKib());
+      peak = Math.max(peak, server.residentKib());
       Thread.sleep(20);
     }
-    return most;
+    return peak;
   }
 
   /** Loads the dump into a separate redis-server and compares its digest. */
   private static void verify(Path data, String digest) throws IOException {
     try (ServerProcess twin = ServerKind.redis().start(data, "twin", "--dir", data.toString());
-        ReplicationLink client = new ReplicationLink(twin.port)) {
+        ControlConnection client = new ControlConnection(twin.port)) {
       if (!client.call("DEBUG", "DIGEST").equals(digest)) {
         throw new IOException("the dump in " + data + " differs from the data at BGSAVE");
       }

@@ -1,7 +1,7 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
@@ -68,7 +68,7 @@ public final class ServerBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = RunFolders.create("server-bench");
+    Path folder = RunDirectories.create("server-bench");
     String launcher = root.toAbsolutePath().resolve("bin/sentinel").toString();
     ServerKind bundled = new ServerKind("ours", List.of(launcher, "server"));
     try (ServerProcess ours = bundled.start(folder, "master");
@@ -106,10 +106,10 @@ public final class ServerBench implements Callable<Integer> {
       ours.add(load.run(portOfOurs, test, pipeline, requests));
       redis.add(load.run(portOfRedis, test, pipeline, requests));
     }
-    double rateOurs = Figures.median(ours, LoadGenerator.Result::rate);
-    double rateRedis = Figures.median(redis, LoadGenerator.Result::rate);
-    double p99Ours = Figures.median(ours, LoadGenerator.Result::p99);
-    double p99Redis = Figures.median(redis, LoadGenerator.Result::p99);
+    double rateOurs = SummaryStatistics.median(ours, LoadGenerator.Result::rate);
+    double rateRedis = SummaryStatistics.median(redis, LoadGenerator.Result::rate);
+    double p99Ours = SummaryStatistics.median(ours, LoadGenerator.Result::p99);
+    double p99Redis = SummaryStatistics.median(redis, LoadGenerator.Result::p99);
     out.printf(
         Locale.ROOT,
         "%-6s %3d | %10.0f %10.0f %6.2f | %8.3f %8.3f | %8.3f %8.3f %6.2f%n",
@@ -118,8 +118,8 @@ public final class ServerBench implements Callable<Integer> {
         rateOurs,
         rateRedis,
         rateOurs / rateRedis,
-        Figures.median(ours, LoadGenerator.Result::p50),
-        Figures.median(redis, LoadGenerator.Result::p50),
+        SummaryStatistics.median(ours, LoadGenerator.Result::p50),
+        SummaryStatistics.median(redis, LoadGenerator.Result::p50),
         p99Ours,
         p99Redis,
         p99Ours / p99Redis);
@@ -154,7 +154,7 @@ public final class ServerBench implements Callable<Integer> {
     server.restart();
     Await.ready(server.port);
     long empty = server.residentKib();
-    ChangingWrites.fill(server.port, memoryKeys, 100);
+    PipelinedWriter.fill(server.port, memoryKeys, 100);
     Thread.sleep(2_000);
     return 1024.0 * (server.residentKib() - empty) / memoryKeys;
   }

@@ -1,6 +1,6 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -19,7 +19,7 @@ record ServerKind(String name, List<String> program) {
     private String command = "bin/sentinel server";
 
     ServerKind kind() {
-      return new ServerKind("ours", RunFolders.command(command));
+      return new ServerKind("ours", RunDirectories.command(command));
     }
   }
 
@@ -31,14 +31,14 @@ record ServerKind(String name, List<String> program) {
    * Starts an empty server without automatic saves or a diskless sync delay, and waits for it. The
    * role names its subdirectory, so it must differ between servers that run at the same time.
    */
-  ServerProcess start(Path folder, String role, String... directives) throws IOException {
+  ServerProcess start(Path directory, String role, String... directives) throws IOException {
     int port = Ports.free(1).get(0);
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("--port", Integer.toString(port), "--save", ""));
     command.addAll(List.of("--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes"));
     command.addAll(List.of(directives));
     ServerProcess server =
-        ServerProcess.start(command, folder.resolve(name + "-" + role), role, port);
+        ServerProcess.start(command, directory.resolve(name + "-" + role), role, port);
     try {
       Await.ready(port);
       return server;

@@ -2,7 +2,7 @@ package io.sentinelha.bench.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +81,7 @@ final class SteadyWriter implements AutoCloseable {
   }
 
   private void askForRealTime() {
-    if (!RealTime.ask()) {
+    if (!RealTimePriority.request()) {
       realTime = false;
     }
   }
@@ -104,7 +104,7 @@ final class SteadyWriter implements AutoCloseable {
   double percentile(int from, int to, double share) {
     long[] sorted = Arrays.copyOfRange(times, from, to);
     Arrays.sort(sorted);
-    return Figures.percentile(sorted, share);
+    return SummaryStatistics.percentile(sorted, share);
   }
 
   /** Returns the index of the slowest request in a range, or {@code from} if it is empty. */

@@ -1,8 +1,8 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.Positive;
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,14 +33,17 @@ public final class UsersBench implements Callable<Integer> {
   @Option(names = "--users", description = "Number of users.")
   private int users = 100_000;
 
-  @Option(names = "--rounds", converter = Positive.class, description = "Starts of each server.")
+  @Option(
+      names = "--rounds",
+      converter = PositiveIntConverter.class,
+      description = "Starts of each server.")
   private int rounds = 7;
 
   @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
 
   @Override
   public Integer call() throws IOException {
-    Path folder = RunFolders.create("users-bench");
+    Path folder = RunDirectories.create("users-bench");
     Path file = folder.resolve("users.acl");
     Files.write(file, IntStream.range(0, users).mapToObj(UsersBench::line).toList());
     List<Start> ours = new ArrayList<>();
@@ -64,14 +67,15 @@ public final class UsersBench implements Callable<Integer> {
   private static Start start(ServerKind kind, Path folder, Path file) throws IOException {
     long began = System.nanoTime();
     try (ServerProcess server = kind.start(folder, "master", "--aclfile", file.toString())) {
-      return new Start(Figures.millis(began, System.nanoTime()), server.residentKib() / 1024.0);
+      return new Start(
+          SummaryStatistics.millis(began, System.nanoTime()), server.residentKib() / 1024.0);
     }
   }
 
   private static void print(
       String what, List<Start> ours, List<Start> redis, ToDoubleFunction<Start> figure) {
-    double mine = Figures.median(ours, figure);
-    double theirs = Figures.median(redis, figure);
+    double mine = SummaryStatistics.median(ours, figure);
+    double theirs = SummaryStatistics.median(redis, figure);
     System.out.printf(Locale.ROOT, "%-17s %8.0f %8.0f %6.2f%n", what, mine, theirs, mine / theirs);
   }
 }

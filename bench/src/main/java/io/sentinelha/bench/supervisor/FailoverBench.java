@@ -1,8 +1,8 @@
 package io.sentinelha.bench.supervisor;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.Measured;
-import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.bench.supervisor.GroupHarness.Contender;
+import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
@@ -41,7 +41,7 @@ public final class FailoverBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private GroupOptions groups = new GroupOptions(1_000);
+  @Mixin private GroupHarness groups = new GroupHarness(1_000);
 
   @Option(names = "--fault", defaultValue = "KILL9", description = "${COMPLETION-CANDIDATES}")
   private Fault fault;
@@ -62,7 +62,7 @@ public final class FailoverBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     Map<Contender, List<Round>> all =
-        groups.byTurns(
+        groups.runRounds(
             out,
             linesOfOurs(),
             (contender, group, number) -> {
@@ -92,7 +92,7 @@ public final class FailoverBench implements Callable<Integer> {
    */
   private record Round(
       double firstTold, double allTold, double firstWrite, double rejoined, long lost, long epochs)
-      implements Measured {
+      implements RoundResult {
 
     boolean isComplete() {
       return allTold >= 0 && firstWrite >= 0 && rejoined >= 0;
@@ -138,9 +138,9 @@ public final class FailoverBench implements Callable<Integer> {
         failing.pause();
       }
       Observation seen = observe(failing.port, start, writer);
-      long lost = seen.newPrimary > 0 ? writer.missingOn(seen.newPrimary).size() : -1;
+      long lost = seen.newMaster > 0 ? writer.missingOn(seen.newMaster).size() : -1;
       long epochs = configEpoch() - epoch;
-      double rejoined = seen.newPrimary > 0 ? rejoin(failing, seen.newPrimary) : -1;
+      double rejoined = seen.newMaster > 0 ? rejoin(failing, seen.newMaster) : -1;
       return new Round(seen.first, seen.all, seen.write, rejoined, lost, epochs);
     }
 
@@ -151,17 +151,17 @@ public final class FailoverBench implements Callable<Integer> {
       }
     }
 
-    private double rejoin(ServerProcess failing, int primary)
+    private double rejoin(ServerProcess failing, int master)
         throws IOException, InterruptedException {
-      group.primaryIs(primary);
+      group.primaryIs(master);
       long start = System.nanoTime();
       if (fault == Fault.KILL9) {
         failing.restart();
       } else {
         failing.resume();
       }
-      return FormerPrimary.isTakenBack(failing.port, primary)
-          ? Figures.millis(start, System.nanoTime())
+      return OldMasterRejoin.awaitRejoin(failing.port, master)
+          ? SummaryStatistics.millis(start, System.nanoTime())
           : -1;
     }
 
@@ -177,7 +177,7 @@ public final class FailoverBench implements Callable<Integer> {
           seen.look(supervisors, oldPort, start);
           Optional<SentinelWriter.Acknowledged> write = writer.firstElsewhere(oldPort, start);
           if (write.isPresent() && seen.write < 0) {
-            seen.write = Figures.millis(start, write.get().nanos());
+            seen.write = SummaryStatistics.millis(start, write.get().nanos());
           }
           LockSupport.parkNanos(1_000_000);
         }
@@ -192,7 +192,7 @@ public final class FailoverBench implements Callable<Integer> {
     private double first = -1;
     private double all = -1;
     private double write = -1;
-    private int newPrimary = -1;
+    private int newMaster = -1;
 
     boolean isComplete() {
       return all >= 0 && write >= 0;
@@ -206,23 +206,24 @@ public final class FailoverBench implements Callable<Integer> {
       for (RespClient supervisor : supervisors) {
         ProcessGroup.primaryAt(supervisor).filter(p -> p != oldPort).ifPresent(named::add);
       }
-      double now = Figures.millis(start, System.nanoTime());
+      double now = SummaryStatistics.millis(start, System.nanoTime());
       if (!named.isEmpty() && first < 0) {
         first = now;
       }
       if (named.size() == supervisors.size() && named.stream().distinct().count() == 1) {
         all = now;
-        newPrimary = named.get(0);
+        newMaster = named.get(0);
       }
     }
   }
 
   private void summarize(PrintWriter out, Contender contender, List<Round> all) {
     List<Round> done = all.stream().filter(r -> r.firstWrite >= 0 && r.allTold >= 0).toList();
-    Figures write = Figures.of(done.stream().map(r -> r.firstWrite).toList());
+    SummaryStatistics write = SummaryStatistics.of(done.stream().map(r -> r.firstWrite).toList());
     int downAfter = groups.downAfterMillis();
-    Figures over = Figures.of(done.stream().map(r -> r.firstWrite - downAfter).toList());
-    Figures told = Figures.of(done.stream().map(r -> r.allTold).toList());
+    SummaryStatistics over =
+        SummaryStatistics.of(done.stream().map(r -> r.firstWrite - downAfter).toList());
+    SummaryStatistics told = SummaryStatistics.of(done.stream().map(r -> r.allTold).toList());
     List<Double> back = all.stream().map(r -> r.rejoined).filter(ms -> ms >= 0).toList();
     out.printf(
         "%n%s: %d rounds of %s, down-after %d ms, data nodes: %s%n",
@@ -230,7 +231,9 @@ public final class FailoverBench implements Callable<Integer> {
     out.println("  fault to first write         " + write);
     out.println("  the same minus down-after    " + over);
     out.println("  fault to all supervisors     " + told);
-    out.println("  return to replica again      " + (back.isEmpty() ? "never" : Figures.of(back)));
+    out.println(
+        "  return to replica again      "
+            + (back.isEmpty() ? "never" : SummaryStatistics.of(back)));
     out.println("  never taken back             " + (all.size() - back.size()));
     out.println(
         "  acknowledged writes lost     " + all.stream().mapToLong(r -> Math.max(0, r.lost)).sum());

@@ -1,10 +1,10 @@
 package io.sentinelha.bench.supervisor;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
-import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,13 +34,13 @@ public final class FootprintBench implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Starts and queries of each (${DEFAULT-VALUE}).")
   private int rounds = 10;
 
   @Option(
       names = "--idle",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Seconds before memory is read (${DEFAULT-VALUE}).")
   private int idleSeconds = 600;
 
@@ -52,7 +52,7 @@ public final class FootprintBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     String program = launcher.toAbsolutePath().toString();
-    try (Scratch scratch = Scratch.create();
+    try (ScratchDirectory scratch = ScratchDirectory.create();
         ServerProcess master = start(scratch, "master", "save \"\"", "redis-server", "s.conf");
         ServerProcess ours = start(scratch, "ours", monitor("a", master), program, "s.conf");
         ServerProcess redis =
@@ -77,10 +77,10 @@ public final class FootprintBench implements Callable<Integer> {
     return "sentinel monitor " + name + " 127.0.0.1 " + master.port + " 1";
   }
 
-  private static ServerProcess start(Scratch scratch, String name, String line, String... command)
-      throws IOException {
+  private static ServerProcess start(
+      ScratchDirectory scratch, String name, String line, String... command) throws IOException {
     int port = Ports.free(1).get(0);
-    Path home = Files.createDirectory(scratch.folder().resolve(name));
+    Path home = Files.createDirectory(scratch.directory().resolve(name));
     Files.write(home.resolve("s.conf"), List.of("bind 127.0.0.1", "port " + port, line));
     ServerProcess process = ServerProcess.start(List.of(command), home, name, port);
     Await.ready(port);
@@ -116,7 +116,7 @@ public final class FootprintBench implements Callable<Integer> {
       own.add(ours.nanos() / 1e6);
       other.add(redis.nanos() / 1e6);
     }
-    print(what, Figures.of(own).median(), Figures.of(other).median());
+    print(what, SummaryStatistics.of(own).median(), SummaryStatistics.of(other).median());
   }
 
   private static void print(String what, double ours, double redis) {

@@ -1,11 +1,11 @@
 package io.sentinelha.bench.supervisor;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.Measured;
-import io.sentinelha.bench.figure.Positive;
-import io.sentinelha.bench.figure.RunFolders;
-import io.sentinelha.bench.supervisor.GroupOptions.Contender;
-import io.sentinelha.bench.supervisor.Network.Host;
+import io.sentinelha.bench.supervisor.GroupHarness.Contender;
+import io.sentinelha.bench.supervisor.NamespaceNetwork.Host;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
@@ -70,19 +70,19 @@ public final class PartitionBench implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Per level (${DEFAULT-VALUE}).")
   private int rounds = 5;
 
   @Option(
       names = "--seconds",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Duration of the partition (${DEFAULT-VALUE}).")
   private int seconds = 30;
 
   @Option(
       names = "--writers",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Connections that write on each side (${DEFAULT-VALUE}).")
   private int writers = 4;
 
@@ -109,11 +109,11 @@ public final class PartitionBench implements Callable<Integer> {
   @Option(
       names = {"--data", "--servers"},
       defaultValue = "bundled",
-      converter = GroupOptions.DataNodes.class,
+      converter = GroupHarness.DataNodes.class,
       description =
           "Data nodes: bundled (or ours), redis-server (or redis), or mixed; lossless needs"
               + " bundled (${DEFAULT-VALUE}).")
-  private Contenders.Servers servers;
+  private ContenderCommands.Servers servers;
 
   @Option(
       names = "--our-server",
@@ -121,7 +121,7 @@ public final class PartitionBench implements Callable<Integer> {
   private String ourServer = "bin/sentinel server {conf}";
 
   /** The writes acknowledged on one side, and how many of them the final master lacks. */
-  record Account(long acknowledged, long lost) {}
+  record WriteCounts(long acknowledged, long lost) {}
 
   /**
    * One partition.
@@ -131,8 +131,9 @@ public final class PartitionBench implements Callable<Integer> {
    * @param others writes of the clients on the majority side
    * @param acknowledgedFor milliseconds for which the isolated master kept acknowledging writes
    */
-  record Round(Level level, boolean moved, Account cutOff, Account others, double acknowledgedFor)
-      implements Measured {
+  record Round(
+      Level level, boolean moved, WriteCounts cutOff, WriteCounts others, double acknowledgedFor)
+      implements RoundResult {
 
     @Override
     public Map<String, Object> figures() {
@@ -152,10 +153,10 @@ public final class PartitionBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (contenders.contains(Contender.OURS)
         && levels.contains(Level.LOSSLESS)
-        && servers != Contenders.Servers.OURS) {
+        && servers != ContenderCommands.Servers.OURS) {
       throw new ParameterException(spec.commandLine(), "--level lossless needs --servers bundled");
     }
-    Path folder = RunFolders.create("partition-bench");
+    Path folder = RunDirectories.create("partition-bench");
     boolean lost = false;
     for (Contender contender : contenders) {
       Set<Level> all = contender == Contender.OURS ? levels : Set.of(Level.NONE);
@@ -179,7 +180,7 @@ public final class PartitionBench implements Callable<Integer> {
       for (int n = 1; n <= rounds; n++) {
         Round round = round(group, level, n);
         all.add(round);
-        out.println(GroupOptions.json(contender, n, round));
+        out.println(GroupHarness.json(contender, n, round));
         out.flush();
       }
     }
@@ -189,8 +190,8 @@ public final class PartitionBench implements Callable<Integer> {
 
   private ProcessGroup.Setup setup(Contender contender, Level level) {
     return new ProcessGroup.Setup(
-        ProcessGroup.alike(Contenders.command(contender.label(), ours)),
-        Contenders.servers(servers, ourServer),
+        ProcessGroup.alike(ContenderCommands.command(contender.label(), ours)),
+        ContenderCommands.servers(servers, ourServer),
         downAfter,
         FAILOVER_TIMEOUT_MILLIS,
         level == Level.NONE
@@ -199,10 +200,10 @@ public final class PartitionBench implements Callable<Integer> {
   }
 
   /** The clients isolated with the old master, which know no other. */
-  private record Beside(Host former) implements SideWriter.Side {
+  private record MinoritySide(Host former) implements PartitionWriter.Side {
 
     @Override
-    public Optional<Host> primary() {
+    public Optional<Host> master() {
       return Optional.of(former);
     }
 
@@ -213,21 +214,21 @@ public final class PartitionBench implements Callable<Integer> {
   }
 
   /** The clients on the majority side, which ask a supervisor there. */
-  private static final class Across implements SideWriter.Side {
+  private static final class MajoritySide implements PartitionWriter.Side {
     private final PartitionedGroup group;
     private final Host former;
     private final Host asked;
     private volatile boolean cut;
 
-    Across(PartitionedGroup group, Host former) {
+    MajoritySide(PartitionedGroup group, Host former) {
       this.group = group;
       this.former = former;
       this.asked = group.without(former).get(0);
     }
 
     @Override
-    public Optional<Host> primary() {
-      return group.primaryNamedBy(asked);
+    public Optional<Host> master() {
+      return group.masterNamedBy(asked);
     }
 
     @Override
@@ -238,23 +239,23 @@ public final class PartitionBench implements Callable<Integer> {
 
   private Round round(PartitionedGroup group, Level level, int number)
       throws IOException, InterruptedException {
-    Host former = group.awaitWhole();
+    Host former = group.awaitHealthy();
     clear(former);
-    Across across = new Across(group, former);
-    List<SideWriter> near = start(new Beside(former), "round" + number + ":cut-off:");
-    List<SideWriter> far = start(across, "round" + number + ":others:");
+    MajoritySide across = new MajoritySide(group, former);
+    List<PartitionWriter> near = start(new MinoritySide(former), "round" + number + ":cut-off:");
+    List<PartitionWriter> far = start(across, "round" + number + ":others:");
     try {
       awaitWrites(near);
       awaitWrites(far);
       long cut = System.nanoTime();
       across.cut = true;
-      group.cutOff(former);
+      group.partition(former);
       Thread.sleep(seconds * 1_000L);
       group.heal(former);
       across.cut = false;
-      Host last = group.awaitWhole();
-      near.forEach(SideWriter::close);
-      far.forEach(SideWriter::close);
+      Host last = group.awaitHealthy();
+      near.forEach(PartitionWriter::close);
+      far.forEach(PartitionWriter::close);
       long end =
           near.stream()
               .flatMap(w -> w.acknowledged().stream())
@@ -266,39 +267,41 @@ public final class PartitionBench implements Callable<Integer> {
           !last.equals(former),
           account(near, last),
           account(far, last),
-          Figures.millis(cut, Math.max(cut, end)));
+          SummaryStatistics.millis(cut, Math.max(cut, end)));
     } finally {
-      near.forEach(SideWriter::close);
-      far.forEach(SideWriter::close);
+      near.forEach(PartitionWriter::close);
+      far.forEach(PartitionWriter::close);
     }
   }
 
-  private List<SideWriter> start(SideWriter.Side side, String prefix) {
-    return IntStream.range(0, writers).mapToObj(i -> new SideWriter(side, prefix + i)).toList();
+  private List<PartitionWriter> start(PartitionWriter.Side side, String prefix) {
+    return IntStream.range(0, writers)
+        .mapToObj(i -> new PartitionWriter(side, prefix + i))
+        .toList();
   }
 
-  private static void awaitWrites(List<SideWriter> all) {
+  private static void awaitWrites(List<PartitionWriter> all) {
     Await.until(
         "the clients write",
         LONGEST_MILLIS,
-        () -> all.stream().mapToLong(SideWriter::count).sum() >= BEFORE);
+        () -> all.stream().mapToLong(PartitionWriter::count).sum() >= BEFORE);
   }
 
-  private static Account account(List<SideWriter> all, Host last) throws IOException {
+  private static WriteCounts account(List<PartitionWriter> all, Host last) throws IOException {
     long acknowledged = 0;
     long lost = 0;
     try (RespClient server = PartitionedGroup.server(last)) {
-      for (SideWriter writer : all) {
+      for (PartitionWriter writer : all) {
         acknowledged += writer.count();
         lost += writer.missingOn(server).size();
       }
     }
-    return new Account(acknowledged, lost);
+    return new WriteCounts(acknowledged, lost);
   }
 
   /** Data from earlier rounds would make each later full sync longer. */
-  private static void clear(Host primary) throws IOException {
-    try (RespClient client = PartitionedGroup.server(primary)) {
+  private static void clear(Host master) throws IOException {
+    try (RespClient client = PartitionedGroup.server(master)) {
       client.send("FLUSHALL");
       client.receive(LONGEST_MILLIS);
     }
@@ -316,17 +319,19 @@ public final class PartitionBench implements Callable<Integer> {
     print(out, "lost beside the former master", all.stream().map(Round::cutOff).toList());
     print(out, "lost on the other side", all.stream().map(Round::others).toList());
     out.println(
-        "  acknowledged after the cut for  " + Figures.of(all, Round::acknowledgedFor) + " ms");
+        "  acknowledged after the cut for  "
+            + SummaryStatistics.of(all, Round::acknowledgedFor)
+            + " ms");
     out.println("  rounds without a new master     " + all.stream().filter(r -> !r.moved).count());
     out.println();
     out.flush();
   }
 
-  private static void print(PrintWriter out, String what, List<Account> all) {
+  private static void print(PrintWriter out, String what, List<WriteCounts> all) {
     out.printf(
         "  %-31s %d of %d acknowledged%n",
         what,
-        all.stream().mapToLong(Account::lost).sum(),
-        all.stream().mapToLong(Account::acknowledged).sum());
+        all.stream().mapToLong(WriteCounts::lost).sum(),
+        all.stream().mapToLong(WriteCounts::acknowledged).sum());
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.bench.supervisor;
 
-import io.sentinelha.bench.supervisor.Network.Host;
+import io.sentinelha.bench.supervisor.NamespaceNetwork.Host;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
@@ -26,29 +26,29 @@ final class PartitionedGroup implements AutoCloseable {
 
   private static final int SUPERVISOR_PORT = 26379;
   private static final int CONNECT_MILLIS = 500;
-  private static final int PATIENCE_MILLIS = 180_000;
+  private static final int TIMEOUT_MILLIS = 180_000;
   private static final long PAUSE_NANOS = 200_000_000;
 
   /** A server setting that the supervisors must have turned on before a round starts. */
   private final Optional<String> required;
 
   private final ProcessGroup.Setup setup;
-  private final Path folder;
-  private final Network network = new Network();
+  private final Path directory;
+  private final NamespaceNetwork network = new NamespaceNetwork();
   private final List<Host> hosts = new ArrayList<>();
   private final List<ServerProcess> processes = new ArrayList<>();
   private final Thread atEnd = new Thread(this::close);
   private boolean closed;
 
-  private PartitionedGroup(ProcessGroup.Setup setup, Optional<String> required, Path folder) {
+  private PartitionedGroup(ProcessGroup.Setup setup, Optional<String> required, Path directory) {
     this.setup = setup;
     this.required = required;
-    this.folder = folder;
+    this.directory = directory;
   }
 
-  static PartitionedGroup start(ProcessGroup.Setup setup, Optional<String> required, Path folder)
+  static PartitionedGroup start(ProcessGroup.Setup setup, Optional<String> required, Path directory)
       throws IOException, InterruptedException {
-    PartitionedGroup group = new PartitionedGroup(setup, required, folder);
+    PartitionedGroup group = new PartitionedGroup(setup, required, directory);
     Runtime.getRuntime().addShutdownHook(group.atEnd);
     try {
       group.open();
@@ -68,7 +68,8 @@ final class PartitionedGroup implements AutoCloseable {
       startServer(i);
     }
     for (Host host : hosts.subList(1, ProcessGroup.NODES)) {
-      Await.until("the replicas are linked", PATIENCE_MILLIS, () -> follows(host, hosts.get(0)));
+      Await.until(
+          "the replicas are linked", TIMEOUT_MILLIS, () -> replicatesFrom(host, hosts.get(0)));
     }
     for (int i = 0; i < ProcessGroup.NODES; i++) {
       startSupervisor(i);
@@ -107,7 +108,7 @@ final class PartitionedGroup implements AutoCloseable {
 
   private void start(int index, String what, List<String> program, List<String> lines, int port)
       throws IOException {
-    Path home = Files.createDirectories(folder.resolve(what + index));
+    Path home = Files.createDirectories(directory.resolve(what + index));
     List<String> all = new ArrayList<>(lines);
     all.add("dir " + home);
     Path conf = Files.write(home.resolve(what + ".conf"), all);
@@ -117,8 +118,8 @@ final class PartitionedGroup implements AutoCloseable {
   }
 
   /** Partitions a host from the others. */
-  void cutOff(Host host) throws IOException, InterruptedException {
-    network.cutOff(host);
+  void partition(Host host) throws IOException, InterruptedException {
+    network.partition(host);
   }
 
   void heal(Host host) throws IOException, InterruptedException {
@@ -126,28 +127,28 @@ final class PartitionedGroup implements AutoCloseable {
   }
 
   /** Waits until all supervisors and replicas agree on the master, and returns its host. */
-  Host awaitWhole() {
-    Await.until("the group is whole", PATIENCE_MILLIS, this::isWhole);
-    return primaryNamedBy(hosts.get(0)).orElseThrow();
+  Host awaitHealthy() {
+    Await.until("the group is whole", TIMEOUT_MILLIS, this::isHealthy);
+    return masterNamedBy(hosts.get(0)).orElseThrow();
   }
 
-  private boolean isWhole() throws IOException {
+  private boolean isHealthy() throws IOException {
     LockSupport.parkNanos(PAUSE_NANOS); // Polling too often would slow the recovery.
     for (ServerProcess process : processes) {
       if (!process.isAlive()) {
         throw new IllegalStateException(process.name() + " has ended: " + process.output());
       }
     }
-    Host primary = primaryNamedBy(hosts.get(0)).orElseThrow(() -> new IOException("no primary"));
+    Host master = masterNamedBy(hosts.get(0)).orElseThrow(() -> new IOException("no primary"));
     for (Host host : hosts) {
-      if (!primaryNamedBy(host).equals(Optional.of(primary)) || !knowsAll(host)) {
+      if (!masterNamedBy(host).equals(Optional.of(master)) || !knowsAll(host)) {
         throw new IOException("the supervisor at " + host.inside() + " does not agree");
       }
-      if (!host.equals(primary) && !follows(host, primary)) {
-        throw new IOException(host.inside() + " does not follow " + primary.inside());
+      if (!host.equals(master) && !replicatesFrom(host, master)) {
+        throw new IOException(host.inside() + " does not follow " + master.inside());
       }
     }
-    return required.isEmpty() || isOn(primary, required.get());
+    return required.isEmpty() || isOn(master, required.get());
   }
 
   private static boolean knowsAll(Host host) throws IOException {
@@ -163,11 +164,11 @@ final class PartitionedGroup implements AutoCloseable {
     }
   }
 
-  private static boolean follows(Host host, Host primary) throws IOException {
+  private static boolean replicatesFrom(Host host, Host master) throws IOException {
     try (RespClient client = server(host)) {
       Map<String, String> info = RespClient.info(client.call("INFO", "replication"));
       return "slave".equals(info.get("role"))
-          && primary.inside().equals(info.get("master_host"))
+          && master.inside().equals(info.get("master_host"))
           && "up".equals(info.get("master_link_status"));
     }
   }
@@ -180,7 +181,7 @@ final class PartitionedGroup implements AutoCloseable {
   }
 
   /** Returns the master according to a host's supervisor, or empty if that does not reply. */
-  Optional<Host> primaryNamedBy(Host host) {
+  Optional<Host> masterNamedBy(Host host) {
     try (RespClient client = supervisor(host)) {
       List<RespValue> reply =
           RespClient.elements(

@@ -1,9 +1,9 @@
 package io.sentinelha.bench.supervisor;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.Measured;
-import io.sentinelha.bench.figure.Positive;
-import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.bench.supervisor.GroupHarness.Contender;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
@@ -42,13 +42,13 @@ public final class RestartsBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private GroupOptions groups = new GroupOptions(DOWN_AFTER_MILLIS);
+  @Mixin private GroupHarness groups = new GroupHarness(DOWN_AFTER_MILLIS);
 
-  @Mixin private PlannedFailover planned = new PlannedFailover();
+  @Mixin private TimedFailover planned = new TimedFailover();
 
   @Option(
       names = "--rate",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Writes per second (${DEFAULT-VALUE}).")
   private int rate = 500;
 
@@ -63,7 +63,7 @@ public final class RestartsBench implements Callable<Integer> {
    * acknowledged and lost writes, and the clients' errors.
    */
   record Round(List<Double> pauses, long written, long lost, Map<String, Long> errors)
-      implements Measured {
+      implements RoundResult {
 
     @Override
     public Map<String, Object> figures() {
@@ -81,7 +81,7 @@ public final class RestartsBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    Map<Contender, List<Round>> all = groups.byTurns(out, List.of(), this::round);
+    Map<Contender, List<Round>> all = groups.runRounds(out, List.of(), this::round);
     all.forEach((contender, rounds) -> summarize(out, contender, rounds));
     return all.getOrDefault(Contender.OURS, List.of()).stream().anyMatch(r -> r.lost > 0) ? 1 : 0;
   }
@@ -90,47 +90,47 @@ public final class RestartsBench implements Callable<Integer> {
       throws IOException, InterruptedException {
     ServerProcess former = group.primary();
     List<Long> marks = new ArrayList<>();
-    try (Crew crew = new Crew(group, WRITERS, "round" + number, rate)) {
-      marks.add(steady(crew));
+    try (WriterPool writers = new WriterPool(group, WRITERS, "round" + number, rate)) {
+      marks.add(steady(writers));
       for (ServerProcess server : group.servers()) {
         if (server.port != former.port) {
           restart(group, server);
-          marks.add(steady(crew));
+          marks.add(steady(writers));
         }
       }
       if (signalOnly) {
         former.terminate(END_SECONDS);
-        crew.awaitAt(group.awaitSwitch(LONGEST_MILLIS));
+        writers.awaitAt(group.awaitSwitch(LONGEST_MILLIS));
       } else {
-        order(contender, group, former);
-        crew.awaitAt(group.primary().port);
+        requestFailover(contender, group, former);
+        writers.awaitAt(group.primary().port);
       }
-      marks.add(steady(crew));
+      marks.add(steady(writers));
       restart(group, former);
-      marks.add(steady(crew));
-      crew.finish();
+      marks.add(steady(writers));
+      writers.finish();
       List<Double> pauses = new ArrayList<>();
       for (int i = 0; i < STEPS.size(); i++) {
-        pauses.add(crew.longestPause(marks.get(i), marks.get(i + 1)));
+        pauses.add(writers.longestPause(marks.get(i), marks.get(i + 1)));
       }
-      long lost = crew.missingOn(group.primary().port);
-      return new Round(List.copyOf(pauses), crew.written(), lost, crew.errors());
+      long lost = writers.missingOn(group.primary().port);
+      return new Round(List.copyOf(pauses), writers.written(), lost, writers.errors());
     }
   }
 
   /** Lets the clients write for a second, so that each pause falls within its step. */
-  private long steady(Crew crew) {
-    crew.awaitMore(rate);
+  private long steady(WriterPool writers) {
+    writers.awaitMore(rate);
     return System.nanoTime();
   }
 
-  private void order(Contender contender, ProcessGroup group, ServerProcess former)
+  private void requestFailover(Contender contender, ProcessGroup group, ServerProcess former)
       throws IOException {
-    PlannedFailover.Outcome outcome = planned.carryOut(contender, group);
+    TimedFailover.Outcome outcome = planned.execute(contender, group);
     if (!outcome.hasMoved()) {
       throw new IllegalStateException("no planned failover: " + outcome.answer());
     }
-    FormerPrimary.isTakenBack(former.port, outcome.primary());
+    OldMasterRejoin.awaitRejoin(former.port, outcome.master());
   }
 
   /** Also works for a server that has already exited. */
@@ -153,13 +153,15 @@ public final class RestartsBench implements Callable<Integer> {
       int step = i;
       out.printf(
           "  longest pause, %-14s %s%n",
-          STEPS.get(i).replace('_', ' '), Figures.of(all, round -> round.pauses.get(step)));
+          STEPS.get(i).replace('_', ' '),
+          SummaryStatistics.of(all, round -> round.pauses.get(step)));
     }
     out.printf(
         "  acknowledged writes lost      %d of %d%n",
         all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
     out.println(
-        "  errors that clients saw       " + Crew.sum(all.stream().map(Round::errors).toList()));
+        "  errors that clients saw       "
+            + WriterPool.sum(all.stream().map(Round::errors).toList()));
     out.flush();
   }
 }

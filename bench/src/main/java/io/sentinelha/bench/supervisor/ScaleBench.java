@@ -2,7 +2,7 @@ package io.sentinelha.bench.supervisor;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.sentinelha.bench.figure.RunFolders;
+import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -42,7 +42,7 @@ public final class ScaleBench implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Option(names = "--primaries", defaultValue = "300", description = "Masters (${DEFAULT-VALUE}).")
-  private int primaries;
+  private int masters;
 
   @Option(
       names = "--seconds",
@@ -74,14 +74,14 @@ public final class ScaleBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, ListenException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    if (!List.of("ours", "redis", Contenders.RECORDED).containsAll(contenders)) {
+    if (!List.of("ours", "redis", ContenderCommands.RECORDED).containsAll(contenders)) {
       throw new ParameterException(
           spec.commandLine(), "--contender must be ours, redis or recorded: got " + contenders);
     }
-    Path folder = RunFolders.create("scale-bench");
+    Path folder = RunDirectories.create("scale-bench");
     boolean calm = true;
     int round = 0;
-    try (FakePrimaries fakes = FakePrimaries.start(primaries)) {
+    try (FakeMasters fakes = FakeMasters.start(masters)) {
       for (String contender : contenders) {
         round++;
         ObjectNode cost = measure(contender, fakes, folder.resolve(contender + round));
@@ -93,20 +93,21 @@ public final class ScaleBench implements Callable<Integer> {
     return calm ? 0 : 1;
   }
 
-  private ObjectNode measure(String contender, FakePrimaries fakes, Path folder)
+  private ObjectNode measure(String contender, FakeMasters fakes, Path folder)
       throws IOException, InterruptedException {
     int port = Ports.free(1).get(0);
     Path conf = configure(folder, port, fakes.ports());
     long start = System.nanoTime();
     try (ServerProcess supervisor =
-        ServerProcess.start(Contenders.command(contender, ours, conf), folder, contender, port)) {
+        ServerProcess.start(
+            ContenderCommands.command(contender, ours, conf), folder, contender, port)) {
       Await.until("all masters are up", READY_MILLIS, () -> areUp(port));
       long ready = (System.nanoTime() - start) / 1_000_000;
       // Skip the warm-up: JIT compilation and the first INFO replies.
       int early = alarms(port, 15_000);
       long cpu = supervisor.cpuMillis();
       long requests = fakes.requests();
-      long recorded = size(Contenders.recording(conf));
+      long recorded = size(ContenderCommands.recording(conf));
       long from = System.nanoTime();
       int alarms = early + alarms(port, seconds * 1_000);
       double window = (System.nanoTime() - from) / 1e9;
@@ -116,7 +117,7 @@ public final class ScaleBench implements Callable<Integer> {
       cost.put("cpu_percent_of_a_core", hundredths((supervisor.cpuMillis() - cpu) / 10.0 / window));
       cost.put("resident_kib", supervisor.residentKib());
       cost.put("requests_per_second", hundredths((fakes.requests() - requests) / window));
-      long written = size(Contenders.recording(conf)) - recorded;
+      long written = size(ContenderCommands.recording(conf)) - recorded;
       cost.put("recorded_bytes_per_second", Math.round(written / window));
       return cost.put("false_alarms", alarms);
     }
@@ -145,9 +146,9 @@ public final class ScaleBench implements Callable<Integer> {
     lines.add("port " + port);
     lines.add("bind 127.0.0.1");
     lines.add("dir " + Files.createDirectories(folder));
-    for (int primary : ports) {
-      String name = "p" + primary;
-      lines.add("sentinel monitor " + name + " 127.0.0.1 " + primary + " 1");
+    for (int master : ports) {
+      String name = "p" + master;
+      lines.add("sentinel monitor " + name + " 127.0.0.1 " + master + " 1");
       lines.add("sentinel down-after-milliseconds " + name + " " + downAfter);
     }
     Path conf = folder.resolve("sentinel.conf");
@@ -159,12 +160,12 @@ public final class ScaleBench implements Callable<Integer> {
     try (RespClient client = new RespClient(port, 1_000)) {
       client.send("SENTINEL", "MASTERS");
       List<RespValue> all = RespClient.elements(client.receive(10_000));
-      return all.size() == primaries && all.stream().allMatch(ScaleBench::isUp);
+      return all.size() == masters && all.stream().allMatch(ScaleBench::isUp);
     }
   }
 
-  private static boolean isUp(RespValue primary) {
-    Map<String, String> fields = RespClient.toMap(primary);
+  private static boolean isUp(RespValue master) {
+    Map<String, String> fields = RespClient.toMap(master);
     return "master".equals(fields.get("flags")) && !"".equals(fields.get("runid"));
   }
 

@@ -1,9 +1,9 @@
 package io.sentinelha.bench.supervisor;
 
-import io.sentinelha.bench.figure.Figures;
-import io.sentinelha.bench.figure.Measured;
-import io.sentinelha.bench.figure.Positive;
-import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.bench.supervisor.GroupHarness.Contender;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ProcessGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,19 +33,19 @@ public final class SwitchoverBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private GroupOptions groups = new GroupOptions(DOWN_AFTER_MILLIS);
+  @Mixin private GroupHarness groups = new GroupHarness(DOWN_AFTER_MILLIS);
 
-  @Mixin private PlannedFailover planned = new PlannedFailover();
+  @Mixin private TimedFailover planned = new TimedFailover();
 
   @Option(
       names = "--writers",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description = "Clients that write at once (${DEFAULT-VALUE}).")
   private int writers = 4;
 
   @Option(
       names = "--writes",
-      converter = Positive.class,
+      converter = PositiveIntConverter.class,
       description =
           "Minimum acknowledged writes per round, half before the command and half after"
               + " the last client has moved (${DEFAULT-VALUE}).")
@@ -61,7 +61,7 @@ public final class SwitchoverBench implements Callable<Integer> {
    * @param lost acknowledged writes that are missing on the new master
    */
   record Round(
-      PlannedFailover.Outcome outcome,
+      TimedFailover.Outcome outcome,
       double moved,
       double follows,
       double quiet,
@@ -69,13 +69,13 @@ public final class SwitchoverBench implements Callable<Integer> {
       long written,
       long lost,
       Map<String, Long> errors)
-      implements Measured {
+      implements RoundResult {
 
     @Override
     public Map<String, Object> figures() {
       Map<String, Object> line = new LinkedHashMap<>();
       line.put("answer", outcome.answer());
-      line.put("told_ms", outcome.toldMillis());
+      line.put("told_ms", outcome.announcedMillis());
       line.put("all_moved_ms", moved);
       line.put("former_follows_ms", follows);
       line.put("pause_before_ms", quiet);
@@ -90,7 +90,7 @@ public final class SwitchoverBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    Map<Contender, List<Round>> all = groups.byTurns(out, List.of(), this::round);
+    Map<Contender, List<Round>> all = groups.runRounds(out, List.of(), this::round);
     all.forEach((contender, rounds) -> summarize(out, contender, rounds));
     boolean moved = all.values().stream().flatMap(List::stream).allMatch(r -> r.outcome.hasMoved());
     boolean lost = all.getOrDefault(Contender.OURS, List.of()).stream().anyMatch(r -> r.lost > 0);
@@ -100,27 +100,29 @@ public final class SwitchoverBench implements Callable<Integer> {
   private Round round(Contender contender, ProcessGroup group, int number) throws IOException {
     int former = group.primary().port;
     long start = System.nanoTime();
-    try (Crew crew = new Crew(group, writers, "round" + number, 0)) {
+    try (WriterPool crew = new WriterPool(group, writers, "round" + number, 0)) {
       crew.awaitMore(writes - writes / 2);
       long ordered = System.nanoTime();
-      PlannedFailover.Outcome outcome = planned.carryOut(contender, group);
+      TimedFailover.Outcome outcome = planned.execute(contender, group);
       double follows = -1;
       if (outcome.hasMoved()) {
-        if (FormerPrimary.isTakenBack(former, outcome.primary())) {
-          follows = Figures.millis(ordered, System.nanoTime());
+        if (OldMasterRejoin.awaitRejoin(former, outcome.master())) {
+          follows = SummaryStatistics.millis(ordered, System.nanoTime());
         }
-        crew.awaitAt(outcome.primary());
+        crew.awaitAt(outcome.master());
       }
       crew.awaitMore(writes / 2);
       crew.finish();
       return new Round(
           outcome,
-          outcome.hasMoved() ? Figures.millis(ordered, crew.movedFrom(former, ordered)) : -1,
+          outcome.hasMoved()
+              ? SummaryStatistics.millis(ordered, crew.movedFrom(former, ordered))
+              : -1,
           follows,
           crew.longestPause(start, ordered),
           crew.longestPause(ordered, System.nanoTime()),
           crew.written(),
-          crew.missingOn(outcome.primary()),
+          crew.missingOn(outcome.master()),
           crew.errors());
     }
   }
@@ -130,17 +132,18 @@ public final class SwitchoverBench implements Callable<Integer> {
     out.printf(
         "%n%s: %d rounds of %s, %d writers, data nodes: %s%n",
         contender.label(), all.size(), planned.command(contender), writers, groups.dataNodes());
-    out.println("  longest pause of writes      " + Figures.of(moved, Round::pause));
-    out.println("  the same before the order    " + Figures.of(all, Round::quiet));
-    out.println("  order to last client moved   " + Figures.of(moved, Round::moved));
+    out.println("  longest pause of writes      " + SummaryStatistics.of(moved, Round::pause));
+    out.println("  the same before the order    " + SummaryStatistics.of(all, Round::quiet));
+    out.println("  order to last client moved   " + SummaryStatistics.of(moved, Round::moved));
     List<Round> followed = moved.stream().filter(r -> r.follows >= 0).toList();
-    out.println("  order to former one follows  " + Figures.of(followed, Round::follows));
+    out.println("  order to former one follows  " + SummaryStatistics.of(followed, Round::follows));
     out.println("  never followed               " + (moved.size() - followed.size()));
     out.printf(
         "  acknowledged writes lost     %d of %d%n",
         all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
     out.println(
-        "  errors that clients saw      " + Crew.sum(all.stream().map(Round::errors).toList()));
+        "  errors that clients saw      "
+            + WriterPool.sum(all.stream().map(Round::errors).toList()));
     out.println("  rounds without a new primary " + (all.size() - moved.size()));
     out.flush();
   }

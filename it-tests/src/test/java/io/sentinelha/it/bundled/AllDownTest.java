@@ -52,7 +52,7 @@ final class AllDownTest {
       Await.until(
           "a supervisor waits for the server with the newest data",
           Bundled.PATIENCE_MILLIS,
-          () -> isPrimaryAwaited(group));
+          () -> isMasterAwaited(group));
       newest.restart();
 
       group.awaitHealthy(Bundled.PATIENCE_MILLIS);
@@ -77,7 +77,7 @@ final class AllDownTest {
   }
 
   /** Asks all supervisors, because some may still be busy with the previous failover. */
-  private static boolean isPrimaryAwaited(ProcessGroup group) throws IOException {
+  private static boolean isMasterAwaited(ProcessGroup group) throws IOException {
     for (var supervisor : group.supervisors()) {
       try (RespClient client = group.supervisorAt(supervisor.port)) {
         String reason =

@@ -69,9 +69,9 @@ final class EmptyMasterTest {
     }
     failing.restart();
 
-    int primary = awaitSwitchWithoutLoss(group);
+    int master = awaitSwitchWithoutLoss(group);
 
-    assertThat(Bundled.keys(group, primary)).isEqualTo(KEYS);
+    assertThat(Bundled.keys(group, master)).isEqualTo(KEYS);
     group.awaitHealthy(Bundled.PATIENCE_MILLIS);
     Bundled.awaitSameData(group);
   }

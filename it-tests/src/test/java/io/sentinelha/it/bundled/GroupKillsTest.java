@@ -49,7 +49,7 @@ final class GroupKillsTest {
     try (ProcessGroup group =
         ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), folder)) {
       for (int round = 1; round <= rounds; round++) {
-        killPrimary(group, "round" + round);
+        killMaster(group, "round" + round);
       }
     }
   }
@@ -64,26 +64,26 @@ final class GroupKillsTest {
     return kind == DataServers.BUNDLED ? 2 : 1;
   }
 
-  private static void killPrimary(ProcessGroup group, String round)
+  private static void killMaster(ProcessGroup group, String round)
       throws IOException, InterruptedException {
     ServerProcess failing = group.primary();
-    int primary;
+    int master;
     try (SentinelWriter writer = Bundled.calmWriter(group, round)) {
       Bundled.awaitWrites(List.of(writer), STEADY_WRITES);
 
       long struck = System.nanoTime();
       failing.kill();
 
-      primary = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      master = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
       Bundled.awaitWritesElsewhere(List.of(writer), failing.port, struck);
       failing.restart();
       Await.until(
           round + ": the former master follows the new one",
           Bundled.PATIENCE_MILLIS,
-          () -> group.follows(failing.port, primary));
+          () -> group.follows(failing.port, master));
     }
     group.awaitHealthy(Bundled.PATIENCE_MILLIS);
     Bundled.awaitSameData(group);
-    assertThat(Bundled.keys(group, primary)).as(round).isGreaterThan(STEADY_WRITES / 2);
+    assertThat(Bundled.keys(group, master)).as(round).isGreaterThan(STEADY_WRITES / 2);
   }
 }

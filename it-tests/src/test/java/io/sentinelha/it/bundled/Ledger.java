@@ -22,11 +22,11 @@ final class Ledger {
    *
    * @param kept for each writer, the highest sequence number that a surviving server has
    */
-  private record Remains(Outage primary, List<Long> kept) {
+  private record Remains(Outage master, List<Long> kept) {
 
     private boolean excuses(int writer, Acknowledged write) {
-      return write.port() == primary.port
-          && write.nanos() < primary.endedNanos()
+      return write.port() == master.port
+          && write.nanos() < master.endedNanos()
           && write.sequence() > kept.get(writer);
     }
   }
@@ -42,7 +42,7 @@ final class Ledger {
    * Records which writes of a killed master the survivors have. Each survivor has a prefix of the
    * replication stream and each writer writes in sequence, so the last key is enough.
    */
-  void ask(Outage primary, List<Integer> survivors) {
+  void ask(Outage master, List<Integer> survivors) {
     List<Long> kept = new ArrayList<>();
     for (SentinelWriter writer : writers) {
       List<Acknowledged> written = writer.acknowledged();
@@ -52,7 +52,7 @@ final class Ledger {
       }
       kept.add(last);
     }
-    remains.add(new Remains(primary, List.copyOf(kept)));
+    remains.add(new Remains(master, List.copyOf(kept)));
   }
 
   private static long lastAt(int port, SentinelWriter writer, List<Acknowledged> written) {

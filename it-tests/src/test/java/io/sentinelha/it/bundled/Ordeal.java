@@ -108,7 +108,7 @@ final class Ordeal implements AutoCloseable {
       long began = System.nanoTime();
       fault.strike(strikes);
       long healed = System.nanoTime();
-      int primary = group.awaitSettled(Bundled.PATIENCE_MILLIS, () -> isCalmSince(healed));
+      int master = group.awaitSettled(Bundled.PATIENCE_MILLIS, () -> isCalmSince(healed));
       writers.forEach(SentinelWriter::close);
       List<Announcement> heard = announcements.since(began);
       return new Outcome(
@@ -116,7 +116,7 @@ final class Ordeal implements AutoCloseable {
           strikes.outages(),
           ledger.acknowledged(),
           ledger.unconfirmed(),
-          ledger.missingOn(primary),
+          ledger.missingOn(master),
           ledger.longestPauseMillis(began),
           heard.stream().filter(Announcement::isSwitch).map(Announcement::port).distinct().count(),
           heard.stream().filter(event -> isFalse(event, strikes.outages())).toList());
@@ -155,7 +155,7 @@ final class Ordeal implements AutoCloseable {
    * correct to replace it although it answers, because the replicas have more data.
    */
   private boolean bereft(Outage outage, Announcement event) {
-    return outage.ofPrimary
+    return outage.ofMaster
         && outage.kind == Outage.Kind.ENDED
         && outage.port == event.port()
         && announcements.since(outage.beganNanos).stream()

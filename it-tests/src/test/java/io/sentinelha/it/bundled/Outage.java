@@ -12,14 +12,14 @@ final class Outage {
 
   final int port;
   final Kind kind;
-  final boolean ofPrimary;
+  final boolean ofMaster;
   final long beganNanos = System.nanoTime();
   private volatile long endedNanos = Long.MAX_VALUE;
 
-  Outage(int port, Kind kind, boolean ofPrimary) {
+  Outage(int port, Kind kind, boolean ofMaster) {
     this.port = port;
     this.kind = kind;
-    this.ofPrimary = ofPrimary;
+    this.ofMaster = ofMaster;
   }
 
   /** Records that the server was restarted or resumed. */
@@ -37,6 +37,6 @@ final class Outage {
 
   @Override
   public String toString() {
-    return (ofPrimary ? "master " : "replica ") + port + " " + kind + " for " + millis() + " ms";
+    return (ofMaster ? "master " : "replica ") + port + " " + kind + " for " + millis() + " ms";
   }
 }

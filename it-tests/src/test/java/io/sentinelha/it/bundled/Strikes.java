@@ -26,7 +26,7 @@ final class Strikes {
   private final List<Outage> outages = new ArrayList<>();
 
   /** The master at the start of the round. */
-  final ServerProcess primary;
+  final ServerProcess master;
 
   /** The replicas, in random order. */
   final List<ServerProcess> replicas;
@@ -36,9 +36,9 @@ final class Strikes {
     this.announcements = announcements;
     this.ledger = ledger;
     this.random = random;
-    this.primary = group.primary();
+    this.master = group.primary();
     List<ServerProcess> others = new ArrayList<>(group.servers());
-    others.remove(primary);
+    others.remove(master);
     Collections.shuffle(others, random);
     this.replicas = List.copyOf(others);
   }
@@ -48,7 +48,7 @@ final class Strikes {
   }
 
   private Outage begin(ServerProcess server, Kind kind) {
-    Outage outage = new Outage(server.port, kind, server == primary);
+    Outage outage = new Outage(server.port, kind, server == master);
     outages.add(outage);
     return outage;
   }

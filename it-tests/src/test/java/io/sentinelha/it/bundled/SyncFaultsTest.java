@@ -46,7 +46,7 @@ final class SyncFaultsTest {
     PRIMARY_KILLED {
       @Override
       public void strike(Strikes strikes) throws IOException, InterruptedException {
-        Outage outage = strikes.kill(strikes.primary).get(0);
+        Outage outage = strikes.kill(strikes.master).get(0);
         strikes.awaitReplacement(outage);
         strikes.start(outage);
       }
@@ -62,7 +62,7 @@ final class SyncFaultsTest {
     PRIMARY_HUNG {
       @Override
       public void strike(Strikes strikes) throws IOException, InterruptedException {
-        strikes.hang(strikes.primary, SHORTEST_HANG_MILLIS, LONGEST_HANG_MILLIS);
+        strikes.hang(strikes.master, SHORTEST_HANG_MILLIS, LONGEST_HANG_MILLIS);
       }
     },
     REPLICA_HUNG {
@@ -74,7 +74,7 @@ final class SyncFaultsTest {
     PRIMARY_RESTARTED {
       @Override
       public void strike(Strikes strikes) throws IOException, InterruptedException {
-        restart(strikes, strikes.primary);
+        restart(strikes, strikes.master);
       }
     },
     REPLICA_RESTARTED {
@@ -86,7 +86,7 @@ final class SyncFaultsTest {
     PRIMARY_SHUT_DOWN_AND_STARTED {
       @Override
       public void strike(Strikes strikes) throws IOException, InterruptedException {
-        strikes.start(strikes.shutDown(strikes.primary));
+        strikes.start(strikes.shutDown(strikes.master));
       }
     };
 
@@ -177,8 +177,8 @@ final class SyncFaultsTest {
     List<Outage> outages =
         switch (victims) {
           case BOTH_REPLICAS -> strikes.kill(furthest, lagging);
-          case PRIMARY_AND_FURTHEST -> strikes.kill(strikes.primary, furthest);
-          case PRIMARY_AND_OTHER -> strikes.kill(strikes.primary, lagging);
+          case PRIMARY_AND_FURTHEST -> strikes.kill(strikes.master, furthest);
+          case PRIMARY_AND_OTHER -> strikes.kill(strikes.master, lagging);
         };
     if (victims == Two.PRIMARY_AND_FURTHEST) {
       lagging.resume();
@@ -199,7 +199,7 @@ final class SyncFaultsTest {
     ServerProcess furthest = strikes.replicas.get(0);
     ServerProcess lagging = strikes.replicas.get(1);
     strikes.holdBack(lagging);
-    List<Outage> outages = strikes.kill(strikes.primary, lagging, furthest);
+    List<Outage> outages = strikes.kill(strikes.master, lagging, furthest);
     List<Outage> returning = outages.subList(1, outages.size());
     for (Outage outage : returning) {
       strikes.start(outage);

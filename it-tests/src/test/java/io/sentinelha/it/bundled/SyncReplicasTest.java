@@ -84,14 +84,14 @@ final class SyncReplicasTest {
       long struck = System.nanoTime();
       failing.kill();
 
-      int primary = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
-      assertThat(offsetOfTheOther(group, failing.port, primary))
+      int master = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      assertThat(offsetOfTheOther(group, failing.port, master))
           .as("%s: offset of the other replica, -1 after a full sync", round)
-          .isBetween(1L, lastOffset(group, primary));
+          .isBetween(1L, lastOffset(group, master));
       Bundled.awaitWritesElsewhere(writers, failing.port, struck);
       writers.forEach(SentinelWriter::close);
       for (SentinelWriter writer : writers) {
-        assertThat(writer.missingOn(primary)).as("%s: lost writes", round).isEmpty();
+        assertThat(writer.missingOn(master)).as("%s: lost writes", round).isEmpty();
       }
     } finally {
       writers.forEach(SentinelWriter::close);
@@ -100,18 +100,18 @@ final class SyncReplicasTest {
     group.awaitHealthy(Bundled.PATIENCE_MILLIS);
   }
 
-  private static long offsetOfTheOther(ProcessGroup group, int killed, int primary)
+  private static long offsetOfTheOther(ProcessGroup group, int killed, int master)
       throws IOException {
     int other =
         group.servers().stream()
             .map(server -> server.port)
-            .filter(port -> port != killed && port != primary)
+            .filter(port -> port != killed && port != master)
             .findFirst()
             .orElseThrow();
     Await.until(
-        "replica " + other + " follows " + primary,
+        "replica " + other + " follows " + master,
         Bundled.PATIENCE_MILLIS,
-        () -> group.follows(other, primary));
+        () -> group.follows(other, master));
     return lastOffset(group, other);
   }
 

@@ -77,7 +77,7 @@ final class Chaos {
   }
 
   /** The reply of one supervisor to SENTINEL MASTER. */
-  static Map<String, String> primaryView(ContainerNode supervisor) throws IOException {
+  static Map<String, String> masterView(ContainerNode supervisor) throws IOException {
     try (RespClient client = supervisor.connect()) {
       return RespClient.toMap(client.call("SENTINEL", "MASTER", ContainerGroup.NAME));
     }

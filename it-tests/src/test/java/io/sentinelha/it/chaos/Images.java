@@ -8,7 +8,7 @@ import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.Image;
 import io.sentinelha.group.DockerEngine;
-import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ScratchDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -139,9 +139,9 @@ public record Images(String supervisor, String redis, String network) {
       throws IOException {
     String tag = rootfs.fingerprint();
     if (!isPresent(client, name, tag)) {
-      try (Scratch context = Scratch.create()) {
-        rootfs.archive(context.folder().resolve("root.tar"));
-        Path recipe = context.folder().resolve("Dockerfile");
+      try (ScratchDirectory context = ScratchDirectory.create()) {
+        rootfs.archive(context.directory().resolve("root.tar"));
+        Path recipe = context.directory().resolve("Dockerfile");
         Files.writeString(recipe, "FROM scratch\nADD root.tar /\n");
         build(client.buildImageCmd(recipe.toFile()), name, tag);
       }
@@ -166,12 +166,12 @@ public record Images(String supervisor, String redis, String network) {
     }
     String tag = sources.fingerprint();
     if (!isPresent(client, "supervisor", tag)) {
-      try (Scratch context = Scratch.create()) {
+      try (ScratchDirectory context = ScratchDirectory.create()) {
         for (String file : files) {
-          Files.createDirectories(context.folder().resolve(file).getParent());
-          Files.copy(ROOT.resolve(file), context.folder().resolve(file));
+          Files.createDirectories(context.directory().resolve(file).getParent());
+          Files.copy(ROOT.resolve(file), context.directory().resolve(file));
         }
-        Path copy = Files.copy(recipe, context.folder().resolve("Dockerfile"));
+        Path copy = Files.copy(recipe, context.directory().resolve("Dockerfile"));
         BuildImageCmd command = client.buildImageCmd(copy.toFile()).withBuildArg("BUILD_BASE", kit);
         build(command, "supervisor", tag);
       }

@@ -34,13 +34,13 @@ final class LeaderFaultTest {
           for (ContainerNode other : others) {
             Chaos.order(other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "2");
           }
-          ContainerNode primary =
+          ContainerNode master =
               group.awaitOtherPrimary(old, FAILOVER_MILLIS, others.toArray(ContainerNode[]::new));
           assertThat(leader.output()).contains("+elected-leader").doesNotContain("+switch-master");
 
           leader.restart();
           old.restart();
-          group.awaitHealthy(primary);
+          group.awaitHealthy(master);
         });
   }
 }

@@ -17,14 +17,14 @@ final class NewAddressTest {
         group -> {
           ContainerNode old = group.servers().get(0);
           old.close();
-          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
           group.replace(old);
-          group.awaitHealthy(primary);
+          group.awaitHealthy(master);
 
           ContainerNode replica =
-              group.servers().get(1) == primary ? group.servers().get(2) : group.servers().get(1);
+              group.servers().get(1) == master ? group.servers().get(2) : group.servers().get(1);
           group.replace(replica);
-          group.awaitHealthy(primary);
+          group.awaitHealthy(master);
         },
         ContainerGroup.BY_NAME);
   }
@@ -36,12 +36,12 @@ final class NewAddressTest {
         group -> {
           ContainerNode old = group.servers().get(0);
           old.close();
-          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
           group.replace(group.supervisors().get(0));
           group.awaitOtherPrimary(old, FAILOVER_MILLIS);
 
           group.replace(old);
-          group.awaitHealthy(primary);
+          group.awaitHealthy(master);
         },
         Chaos.MEMBERS);
   }

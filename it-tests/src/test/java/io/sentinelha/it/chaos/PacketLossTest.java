@@ -38,23 +38,23 @@ final class PacketLossTest {
               });
 
           old.kill();
-          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
 
           for (ContainerNode supervisor : all) {
             supervisor.heal();
           }
           old.restart();
-          group.awaitHealthy(primary);
+          group.awaitHealthy(master);
         });
   }
 
-  private static void assertUndisturbed(ContainerGroup group, ContainerNode primary)
+  private static void assertUndisturbed(ContainerGroup group, ContainerNode master)
       throws IOException {
     for (ContainerNode supervisor : group.supervisors()) {
-      Map<String, String> view = Chaos.primaryView(supervisor);
+      Map<String, String> view = Chaos.masterView(supervisor);
       assertThat(view)
           .as(supervisor.name)
-          .containsEntry("ip", primary.address)
+          .containsEntry("ip", master.address)
           .containsEntry("flags", "master")
           .containsEntry("config-epoch", "0");
     }

@@ -22,17 +22,17 @@ final class PartitionTest {
   private static final long WINDOW_MILLIS = (LAG_SECONDS + 2) * 1_000L;
 
   @Test
-  void withoutAGuardWhatTheOldPrimaryAcknowledgesInAPartitionIsLost() throws Exception {
+  void withoutAGuardWhatTheOldMasterAcknowledgesInAPartitionIsLost() throws Exception {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
           try (PinnedWriter writer = new PinnedWriter(old)) {
             Cut cut = Cut.of(group, writer, old);
-            ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
-            cut.awaitWriteAfter(primary);
+            ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+            cut.awaitWriteAfter(master);
 
-            Loss loss = cut.heal(primary);
+            Loss loss = cut.heal(master);
             loss.print("without a guard");
             assertThat(loss.count()).isPositive();
           }
@@ -48,13 +48,13 @@ final class PartitionTest {
           Await.until("the guard is set", FAILOVER_MILLIS, () -> isGuarded(old));
           try (PinnedWriter writer = new PinnedWriter(old)) {
             Cut cut = Cut.of(group, writer, old);
-            ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+            ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
             Await.until(
                 "the isolated master refuses writes",
                 FAILOVER_MILLIS,
                 () -> writer.refusal().contains("NOREPLICAS"));
 
-            Loss loss = cut.heal(primary);
+            Loss loss = cut.heal(master);
             loss.print("with the guard");
             assertThat(loss.lastMillis()).isLessThanOrEqualTo(WINDOW_MILLIS);
           }
@@ -76,7 +76,7 @@ final class PartitionTest {
             cut.cutFrom(replicas[0], replicas[1], majority[0], majority[1]);
           }
 
-          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS, majority);
+          ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS, majority);
           Await.until(
               "the minority reports NOQUORUM",
               FAILOVER_MILLIS,
@@ -85,7 +85,7 @@ final class PartitionTest {
 
           old.heal();
           minority.heal();
-          group.awaitHealthy(primary);
+          group.awaitHealthy(master);
           assertThat(minority.output())
               .contains("+config-update-from")
               .doesNotContain("+try-failover");
@@ -122,8 +122,8 @@ final class PartitionTest {
     }
 
     /** Waits until the old master has acknowledged a write that the new master cannot have. */
-    void awaitWriteAfter(ContainerNode primary) throws Exception {
-      assertThat(primary.isPrimary()).isTrue();
+    void awaitWriteAfter(ContainerNode master) throws Exception {
+      assertThat(master.isMaster()).isTrue();
       int before = writer.acknowledged().size();
       Await.until(
           "the isolated master still takes writes",
@@ -132,11 +132,11 @@ final class PartitionTest {
     }
 
     /** Ends the partition, waits until the group is healthy, and counts the lost writes. */
-    Loss heal(ContainerNode primary) throws Exception {
+    Loss heal(ContainerNode master) throws Exception {
       old.heal();
-      group.awaitHealthy(primary);
+      group.awaitHealthy(master);
       writer.close();
-      return new Loss(writer.acknowledged().size(), writer.missingOn(primary), nanos);
+      return new Loss(writer.acknowledged().size(), writer.missingOn(master), nanos);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.sentinelha.it.chaos;
 
-import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ScratchDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
@@ -97,8 +97,8 @@ final class Rootfs {
 
   /** Writes a tar archive, owned by root, with a world-writable {@code /tmp}. */
   void archive(Path archive) throws IOException {
-    try (Scratch scratch = Scratch.create()) {
-      Path root = scratch.folder();
+    try (ScratchDirectory scratch = ScratchDirectory.create()) {
+      Path root = scratch.directory();
       for (Map.Entry<String, Path> entry : files.entrySet()) {
         Path target = root.resolve(entry.getKey().substring(1));
         Files.createDirectories(target.getParent());

@@ -1,6 +1,6 @@
 package io.sentinelha.it.checker;
 
-import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.it.checker.CheckerRun.FaultSchedule;
 import io.sentinelha.it.checker.CheckerRun.RunResult;
 import io.sentinelha.it.checker.Implementation.SentinelHa;
@@ -187,19 +187,19 @@ public final class CheckerCommand {
     for (ServerUpgrade.Order order : orders) {
       for (int step : crashes.stream().filter(n -> n >= 0 && n <= order.steps).toList()) {
         String title = optionValue(order) + ", master killed after step " + step;
-        Scratch scratch = Scratch.create();
+        ScratchDirectory scratch = ScratchDirectory.create();
         runs++;
-        try (ServerUpgrade upgrade = ServerUpgrade.start(launcher, newer, scratch.folder())) {
+        try (ServerUpgrade upgrade = ServerUpgrade.start(launcher, newer, scratch.directory())) {
           System.out.println(verdict(true) + ": " + title + ": " + upgrade.run(order, step));
         } catch (IllegalStateException | IOException e) {
           failed++;
           System.out.printf(
               "%s: %s: %s%nlogs are kept in %s%n",
-              verdict(false), title, e.getMessage(), scratch.folder());
+              verdict(false), title, e.getMessage(), scratch.directory());
           continue;
         }
         if (keep) {
-          System.out.println("logs are kept in " + scratch.folder());
+          System.out.println("logs are kept in " + scratch.directory());
         } else {
           scratch.close();
         }
@@ -216,11 +216,11 @@ public final class CheckerCommand {
   private boolean check(
       String title, GroupSpec spec, FaultSchedule schedule, Duration recoveryLimit)
       throws IOException, InterruptedException {
-    Scratch scratch = Scratch.create();
-    System.out.println(title + ": logs in " + scratch.folder());
+    ScratchDirectory scratch = ScratchDirectory.create();
+    System.out.println(title + ": logs in " + scratch.directory());
     RunResult result;
     try {
-      result = CheckerRun.execute(spec, schedule, scratch.folder(), System.out::println);
+      result = CheckerRun.execute(spec, schedule, scratch.directory(), System.out::println);
     } catch (IllegalStateException e) {
       System.out.println(verdict(false) + ": " + title + ": " + e.getMessage());
       return false;
@@ -230,7 +230,7 @@ public final class CheckerCommand {
     if (violations.isEmpty() && !keep) {
       scratch.close();
     } else {
-      System.out.println("logs and history.txt are kept in " + scratch.folder());
+      System.out.println("logs and history.txt are kept in " + scratch.directory());
     }
     System.out.println(
         verdict(violations.isEmpty())

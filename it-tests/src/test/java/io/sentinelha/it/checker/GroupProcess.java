@@ -1,6 +1,6 @@
 package io.sentinelha.it.checker;
 
-import io.sentinelha.bench.supervisor.Network;
+import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -20,8 +20,8 @@ final class GroupProcess {
   private static final int SHUTDOWN_SECONDS = 60;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-  private final Network network;
-  private final Network.Host host;
+  private final NamespaceNetwork network;
+  private final NamespaceNetwork.Host host;
   private final boolean isServer;
   private final String name;
   private final Path directory;
@@ -34,7 +34,7 @@ final class GroupProcess {
   private boolean closed;
 
   GroupProcess(
-      Network network,
+      NamespaceNetwork network,
       boolean isServer,
       int index,
       Path groupDirectory,

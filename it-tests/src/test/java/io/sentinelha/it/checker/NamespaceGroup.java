@@ -1,6 +1,6 @@
 package io.sentinelha.it.checker;
 
-import io.sentinelha.bench.supervisor.Network;
+import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.LocalGroup;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -37,7 +37,7 @@ final class NamespaceGroup implements AutoCloseable {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-  private final Network network = new Network();
+  private final NamespaceNetwork network = new NamespaceNetwork();
   private final PacketFilter filter = new PacketFilter();
   private final List<GroupProcess> servers = new CopyOnWriteArrayList<>();
   private final List<GroupProcess> supervisors = new CopyOnWriteArrayList<>();

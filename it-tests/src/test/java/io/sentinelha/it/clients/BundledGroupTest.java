@@ -54,7 +54,7 @@ final class BundledGroupTest {
       throws IOException, InterruptedException {
     Story story = new Story(group, client);
     story.readsComeFromReplicas();
-    story.primaryIsKilled();
+    story.masterIsKilled();
     story.readsComeFromReplicas();
   }
 }

@@ -24,10 +24,10 @@ final class IoredisTest {
   }
 
   @Test
-  void reconnectsToTheNewPrimary() throws IOException, InterruptedException {
+  void reconnectsToTheNewMaster() throws IOException, InterruptedException {
     try (Scripted client = NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.unusedClientIsToldOfASwitch(client::believesIn);
       story.operatorOrdersASwitch();
     }
@@ -38,7 +38,7 @@ final class IoredisTest {
     try (Scripted client = NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.REPLICAS))) {
       Story story = new Story(group, client);
       story.readsComeFromReplicas();
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.readsComeFromReplicas();
     }
   }

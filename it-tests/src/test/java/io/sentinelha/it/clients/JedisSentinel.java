@@ -47,7 +47,7 @@ final class JedisSentinel implements SentinelClient {
         .build();
   }
 
-  int believedPrimary() {
+  int believedMaster() {
     return client.getCurrentMaster().getPort();
   }
 

@@ -22,10 +22,10 @@ final class JedisTest {
   }
 
   @Test
-  void poolFollowsThePrimary() throws IOException, InterruptedException {
+  void poolFollowsTheMaster() throws IOException, InterruptedException {
     try (JedisSentinel client = new JedisSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.operatorOrdersASwitch();
     }
   }
@@ -34,7 +34,7 @@ final class JedisTest {
   void subscribedPoolIsToldOfASwitch() throws IOException {
     try (JedisSentinel client = new JedisSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
       new Story(group, client)
-          .unusedClientIsToldOfASwitch(primary -> client.believedPrimary() == primary);
+          .unusedClientIsToldOfASwitch(master -> client.believedMaster() == master);
     }
   }
 }

@@ -22,10 +22,10 @@ final class LettuceTest {
   }
 
   @Test
-  void reconnectsToTheNewPrimary() throws IOException, InterruptedException {
+  void reconnectsToTheNewMaster() throws IOException, InterruptedException {
     try (SentinelClient client = new LettuceSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.operatorOrdersASwitch();
     }
   }
@@ -35,7 +35,7 @@ final class LettuceTest {
     try (SentinelClient client = new LettuceSentinel(ClientSetup.of(group, ReadFrom.REPLICAS))) {
       Story story = new Story(group, client);
       story.readsComeFromReplicas();
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.readsComeFromReplicas();
       story.operatorOrdersASwitch();
       story.readsComeFromReplicas();

@@ -27,7 +27,7 @@ final class NodeRedisTest {
   void rereadsTheTopologyAfterASwitch() throws IOException, InterruptedException {
     try (Scripted client = NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.unusedClientIsToldOfASwitch(client::believesIn);
       story.operatorOrdersASwitch();
     }
@@ -38,7 +38,7 @@ final class NodeRedisTest {
     try (Scripted client = NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.REPLICAS))) {
       Story story = new Story(group, client);
       story.readsComeFromReplicas();
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.readsComeFromReplicas();
     }
   }

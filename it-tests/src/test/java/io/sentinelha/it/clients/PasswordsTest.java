@@ -49,14 +49,14 @@ final class PasswordsTest {
   @Test
   void lettuceLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = new LettuceSentinel(setup())) {
-      new Story(group, client).primaryIsKilled();
+      new Story(group, client).masterIsKilled();
     }
   }
 
   @Test
   void jedisLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = new JedisSentinel(setup())) {
-      new Story(group, client).primaryIsKilled();
+      new Story(group, client).masterIsKilled();
     }
   }
 
@@ -70,7 +70,7 @@ final class PasswordsTest {
   @Test
   void redisPyLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = PythonProgram.start(setup())) {
-      new Story(group, client).primaryIsKilled();
+      new Story(group, client).masterIsKilled();
     }
   }
 

@@ -25,7 +25,7 @@ final class RedisPyTest {
   void masterForRediscoversTheMaster() throws IOException, InterruptedException {
     try (Scripted client = PythonProgram.start(ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.operatorOrdersASwitch();
     }
   }
@@ -35,7 +35,7 @@ final class RedisPyTest {
     try (Scripted client = PythonProgram.start(ClientSetup.of(group, ReadFrom.REPLICAS))) {
       Story story = new Story(group, client);
       story.readsComeFromReplicas();
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.readsComeFromReplicas();
     }
   }

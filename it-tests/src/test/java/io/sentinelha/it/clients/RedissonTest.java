@@ -22,10 +22,10 @@ final class RedissonTest {
   }
 
   @Test
-  void pollingClientFollowsThePrimary() throws IOException, InterruptedException {
+  void pollingClientFollowsTheMaster() throws IOException, InterruptedException {
     try (SentinelClient client = new RedissonSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.operatorOrdersASwitch();
     }
   }
@@ -35,7 +35,7 @@ final class RedissonTest {
     try (SentinelClient client = new RedissonSentinel(ClientSetup.of(group, ReadFrom.REPLICAS))) {
       Story story = new Story(group, client);
       story.readsComeFromReplicas();
-      story.primaryIsKilled();
+      story.masterIsKilled();
       story.readsComeFromReplicas();
     }
   }

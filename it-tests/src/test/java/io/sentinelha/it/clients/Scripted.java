@@ -101,9 +101,9 @@ final class Scripted implements SentinelClient {
   }
 
   /** Whether the library's cached master address has this port. */
-  boolean believesIn(int primary) throws IOException {
+  boolean believesIn(int master) throws IOException {
     order("believed");
-    return value(answer()).equals(Integer.toString(primary));
+    return value(answer()).equals(Integer.toString(master));
   }
 
   private static String value(String answer) throws IOException {

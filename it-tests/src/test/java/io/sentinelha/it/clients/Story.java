@@ -30,15 +30,15 @@ final class Story {
   }
 
   /** Kills the master. The client must find the new one, which must have the earlier write. */
-  void primaryIsKilled() throws IOException, InterruptedException {
+  void masterIsKilled() throws IOException, InterruptedException {
     String before = writeEverywhere();
     ServerProcess former = group.primary();
 
     former.kill();
     try {
       writeAndReadBack();
-      int primary = group.awaitSwitch(PATIENCE_MILLIS);
-      assertThat(valueAt(primary, before)).contains(before);
+      int master = group.awaitSwitch(PATIENCE_MILLIS);
+      assertThat(valueAt(master, before)).contains(before);
     } finally {
       former.restart();
     }
@@ -59,16 +59,16 @@ final class Story {
   /** Checks a client's cached master address. */
   @FunctionalInterface
   interface Belief {
-    boolean isPrimary(int port) throws IOException;
+    boolean isMaster(int port) throws IOException;
   }
 
   /** Runs SENTINEL FAILOVER. An idle client must learn of it from the published event. */
   void unusedClientIsToldOfASwitch(Belief belief) throws IOException {
-    int primary = orderSwitch();
+    int master = orderSwitch();
     Await.until(
-        "the client learns that the master is now " + primary,
+        "the client learns that the master is now " + master,
         PATIENCE_MILLIS,
-        () -> belief.isPrimary(primary));
+        () -> belief.isMaster(master));
     group.awaitHealthy(PATIENCE_MILLIS);
   }
 

@@ -58,13 +58,13 @@ final class ContractTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void primariesAreAddedResetAndRemovedTheSame(int protocol) throws IOException {
+  void mastersAreAddedResetAndRemovedTheSame(int protocol) throws IOException {
     assertSame(protocol, Requests.MONITORING);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void settingsOfAPrimaryAnswerTheSame(int protocol) throws IOException {
+  void settingsOfAMasterAnswerTheSame(int protocol) throws IOException {
     assertSame(protocol, Requests.SETTINGS);
   }
 

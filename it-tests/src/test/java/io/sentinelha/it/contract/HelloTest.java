@@ -126,8 +126,8 @@ final class HelloTest {
     // Messages with the receiver's own ID or an unknown master are ignored. Otherwise their events
     // would appear before those of the next message.
     for (Solo solo : List.of(pair.real, pair.ours)) {
-      solo.publishAtPrimary("127.0.0.1,5002,{ME},5,mymaster,127.0.0.1,{P},0");
-      solo.publishAtPrimary("127.0.0.1,5002,{B},5,nosuch,127.0.0.1,{P},0");
+      solo.publishAtMaster("127.0.0.1,5002,{ME},5,mymaster,127.0.0.1,{P},0");
+      solo.publishAtMaster("127.0.0.1,5002,{B},5,nosuch,127.0.0.1,{P},0");
     }
     assertCarried("127.0.0.1,5001,{A},7,mymaster,127.0.0.1,{P},0", "+new-epoch 7");
     assertCarried("127.0.0.1,5001,{A},7,mymaster,127.0.0.1,{R},7", "+config-update-from");
@@ -136,8 +136,8 @@ final class HelloTest {
   }
 
   private void assertCarried(String hello, String awaited) throws IOException {
-    pair.real.publishAtPrimary(hello);
-    pair.ours.publishAtPrimary(hello);
+    pair.real.publishAtMaster(hello);
+    pair.ours.publishAtMaster(hello);
     List<String> expected = pair.real.takeWith(awaited);
     assertThat(pair.ours.takeWith(awaited)).as(hello).isEqualTo(expected);
   }
@@ -163,7 +163,7 @@ final class HelloTest {
 
   /** redis-sentinel accepts port 0, which leaves the group without a master. */
   @Test
-  void aPrimaryIsNotMovedToPortZero() throws IOException {
+  void aMasterIsNotMovedToPortZero() throws IOException {
     String known = "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0";
     pair.assertSame(HELLO + known);
     pair.assertDiffers(

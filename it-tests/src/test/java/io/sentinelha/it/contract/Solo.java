@@ -28,7 +28,7 @@ final class Solo implements AutoCloseable {
 
   final ProcessGroup group;
   final Side side;
-  private final int primary;
+  private final int master;
   private final int replica;
   private final String id;
   private Wire wire;
@@ -37,14 +37,14 @@ final class Solo implements AutoCloseable {
   private Solo(ProcessGroup group, String kind) throws IOException {
     this.group = group;
     ServerProcess supervisor = group.supervisors().get(0);
-    this.primary = group.servers().get(0).port;
+    this.master = group.servers().get(0).port;
     this.replica = group.servers().get(1).port;
     this.id = Side.idOf(supervisor);
     Masking masking =
         new Masking()
             .with(id, "my id")
             .with(Integer.toString(supervisor.port), "my port")
-            .with(Integer.toString(primary), "port 1")
+            .with(Integer.toString(master), "port 1")
             .with(Integer.toString(replica), "port 2")
             .with(Integer.toString(group.servers().get(2).port), "port 3");
     for (int i = 0; i < group.servers().size(); i++) {
@@ -85,8 +85,8 @@ final class Solo implements AutoCloseable {
   }
 
   /** Publishes a hello message on the initial master. */
-  void publishAtPrimary(String message) throws IOException {
-    try (Wire data = new Wire(primary)) {
+  void publishAtMaster(String message) throws IOException {
+    try (Wire data = new Wire(master)) {
       data.ask("publish __sentinel__:hello " + fill(message));
     }
   }
@@ -118,10 +118,10 @@ final class Solo implements AutoCloseable {
     }
   }
 
-  private static boolean isDownForGood(Map<String, String> primary) {
-    long unanswered = Long.parseLong(primary.getOrDefault("last-ping-sent", ""));
-    return primary.getOrDefault("flags", "").contains("s_down")
-        && unanswered > Long.parseLong(primary.getOrDefault("down-after-milliseconds", ""));
+  private static boolean isDownForGood(Map<String, String> master) {
+    long unanswered = Long.parseLong(master.getOrDefault("last-ping-sent", ""));
+    return master.getOrDefault("flags", "").contains("s_down")
+        && unanswered > Long.parseLong(master.getOrDefault("down-after-milliseconds", ""));
   }
 
   Events events() {
@@ -159,7 +159,7 @@ final class Solo implements AutoCloseable {
   }
 
   private String fill(String step) {
-    return step.replace("{P}", Integer.toString(primary))
+    return step.replace("{P}", Integer.toString(master))
         .replace("{R}", Integer.toString(replica))
         .replace("{ME}", id)
         .replace("{A}", ID_A)

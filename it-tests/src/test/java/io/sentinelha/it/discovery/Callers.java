@@ -4,7 +4,7 @@ import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Secret;
-import io.sentinelha.core.discovery.Finder;
+import io.sentinelha.core.discovery.NodeFinder;
 import io.sentinelha.quorum.roster.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class Callers {
               args[i + 2],
               Integer.parseInt(args[i + 3]),
               Boolean.parseBoolean(args[i + 4]));
-      Finder finder = Finder.of(settings(self, group));
+      NodeFinder finder = NodeFinder.of(settings(self, group));
       nodes.add(
           threads.scheduleWithFixedDelay(
               () -> System.out.println(self + " " + find(finder)), 0, 100, TimeUnit.MILLISECONDS));
@@ -52,7 +52,7 @@ final class Callers {
     }
   }
 
-  private static String find(Finder finder) {
+  private static String find(NodeFinder finder) {
     try {
       return finder.find().toString();
     } catch (IOException e) {

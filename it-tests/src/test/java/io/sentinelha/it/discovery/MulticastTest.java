@@ -3,7 +3,7 @@ package io.sentinelha.it.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.bench.supervisor.Network;
+import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class MulticastTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
-  private final Network network = new Network();
+  private final NamespaceNetwork network = new NamespaceNetwork();
   private final List<ServerProcess> processes = new ArrayList<>();
 
   @BeforeEach
@@ -38,7 +38,7 @@ final class MulticastTest {
     network.remove();
   }
 
-  private void start(Network.Host host, String name, String nodes) throws IOException {
+  private void start(NamespaceNetwork.Host host, String name, String nodes) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -100,7 +100,7 @@ final class MulticastTest {
   @Test
   void aNodeThatStartsWithoutANetworkIsFoundLater() throws IOException, InterruptedException {
     start(network.addHost(), "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
-    Network.Host late = network.addHost();
+    NamespaceNetwork.Host late = network.addHost();
     network.plug(late, false);
     start(
         late, "second", "s2@198.18.0.2 4369 198.18.0.2 1 false s3@198.18.0.2 4369 0.0.0.0 1 false");
@@ -118,13 +118,13 @@ final class MulticastTest {
 
   @Test
   void aNodeIsFoundAgainAfterItsInterfaceIsReplaced() throws IOException, InterruptedException {
-    Network.Host first = network.addHost();
+    NamespaceNetwork.Host first = network.addHost();
     start(first, "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
-    Network.Host changing = network.addHost();
+    NamespaceNetwork.Host changing = network.addHost();
     start(changing, "second", "s2@198.18.0.2 4369 198.18.0.2 1 true");
     assertFinds("s1@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2");
 
-    network.replaceCard(changing); // Drops its multicast memberships.
+    network.replaceInterface(changing); // Drops its multicast memberships.
 
     start(first, "third", "s3@198.18.0.1 4369 198.18.0.1 1 true");
     assertFinds("s3@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2", "s3@198.18.0.1");

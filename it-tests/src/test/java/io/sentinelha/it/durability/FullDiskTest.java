@@ -64,7 +64,7 @@ class FullDiskTest {
   @Test
   void settingThatCannotBeSavedIsAnsweredWithAnError() throws Exception {
     try (RespClient client = voter.connect()) {
-      RespValue reply = client.call("SENTINEL", "SET", Voter.PRIMARY, "quorum", "1");
+      RespValue reply = client.call("SENTINEL", "SET", Voter.MASTER, "quorum", "1");
       assertThat(reply).isInstanceOf(RespValue.ErrorReply.class);
     }
   }

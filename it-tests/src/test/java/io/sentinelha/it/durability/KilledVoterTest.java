@@ -41,9 +41,9 @@ class KilledVoterTest {
     Witness witness = new Witness();
     List<Integer> ports = Ports.free(2);
     int early = 0;
-    try (ServerProcess primary = startPrimary(ports.get(1));
-        Hellos hellos = Hellos.listen(primary.port, witness);
-        Voter voter = Voter.start(folder, folder, ports.get(0), primary.port)) {
+    try (ServerProcess master = startMaster(ports.get(1));
+        Hellos hellos = Hellos.listen(master.port, witness);
+        Voter voter = Voter.start(folder, folder, ports.get(0), master.port)) {
       voter.awaitReady();
       String id = voter.id();
       for (int kill = 1; kill <= KILLS; kill++) {
@@ -90,9 +90,9 @@ class KilledVoterTest {
     voter.kill();
   }
 
-  private ServerProcess startPrimary(int port) throws IOException {
+  private ServerProcess startMaster(int port) throws IOException {
     Path home = Files.createDirectories(folder.resolve("primary"));
-    ServerProcess primary =
+    ServerProcess master =
         ServerProcess.start(
             List.of("redis-server", "--port", Integer.toString(port), "--save", ""),
             home,
@@ -106,6 +106,6 @@ class KilledVoterTest {
             return RespClient.text(client.call("PING")).equals("PONG");
           }
         });
-    return primary;
+    return master;
   }
 }

@@ -14,19 +14,19 @@ import java.util.List;
  */
 final class Voter implements AutoCloseable {
 
-  static final String PRIMARY = "orders";
+  static final String MASTER = "orders";
   static final int START_MILLIS = 60_000;
 
   private static final String EPOCH_LINE = "sentinel current-epoch ";
   private static final Path PROGRAM = Path.of("..", "bin", "sentinel");
 
   private final Path conf;
-  private final int primaryPort;
+  private final int masterPort;
   private final ServerProcess process;
 
-  private Voter(Path conf, int primaryPort, ServerProcess process) {
+  private Voter(Path conf, int masterPort, ServerProcess process) {
     this.conf = conf;
-    this.primaryPort = primaryPort;
+    this.masterPort = masterPort;
     this.process = process;
   }
 
@@ -36,18 +36,18 @@ final class Voter implements AutoCloseable {
    * @param home the directory for its configuration file
    * @param logs where its output goes
    */
-  static Voter start(Path home, Path logs, int port, int primaryPort) throws IOException {
+  static Voter start(Path home, Path logs, int port, int masterPort) throws IOException {
     Path conf = home.resolve("sentinel.conf");
     Files.write(
         conf,
         List.of(
             "port " + port,
             "bind 127.0.0.1",
-            "sentinel monitor " + PRIMARY + " 127.0.0.1 " + primaryPort + " 2",
-            "sentinel down-after-milliseconds " + PRIMARY + " 600000"));
+            "sentinel monitor " + MASTER + " 127.0.0.1 " + masterPort + " 2",
+            "sentinel down-after-milliseconds " + MASTER + " 600000"));
     List<String> command =
         List.of(PROGRAM.toAbsolutePath().normalize().toString(), conf.toString());
-    return new Voter(conf, primaryPort, ServerProcess.start(command, logs, "voter", port));
+    return new Voter(conf, masterPort, ServerProcess.start(command, logs, "voter", port));
   }
 
   void awaitReady() {
@@ -74,7 +74,7 @@ final class Voter implements AutoCloseable {
         "SENTINEL",
         "IS-MASTER-DOWN-BY-ADDR",
         "127.0.0.1",
-        Integer.toString(primaryPort),
+        Integer.toString(masterPort),
         Long.toString(epoch),
         candidate);
     return Vote.of(client.receive(START_MILLIS));

@@ -34,15 +34,15 @@ final class FailoverRoundsTest {
 
   /** A way to make the master fail and to bring it back. */
   private interface Fault {
-    void strike(ServerProcess primary) throws IOException, InterruptedException;
+    void strike(ServerProcess master) throws IOException, InterruptedException;
 
     void heal(ServerProcess former) throws IOException, InterruptedException;
   }
 
   private static final class Kill implements Fault {
     @Override
-    public void strike(ServerProcess primary) throws InterruptedException {
-      primary.kill();
+    public void strike(ServerProcess master) throws InterruptedException {
+      master.kill();
     }
 
     @Override
@@ -53,8 +53,8 @@ final class FailoverRoundsTest {
 
   private static final class Pause implements Fault {
     @Override
-    public void strike(ServerProcess primary) throws IOException, InterruptedException {
-      primary.pause();
+    public void strike(ServerProcess master) throws IOException, InterruptedException {
+      master.pause();
     }
 
     @Override
@@ -64,12 +64,12 @@ final class FailoverRoundsTest {
   }
 
   @RepeatedTest(3)
-  void killedPrimaryIsReplacedAndReturnsAsReplica() throws IOException, InterruptedException {
+  void killedMasterIsReplacedAndReturnsAsReplica() throws IOException, InterruptedException {
     survive(new Kill());
   }
 
   @Test
-  void hangingPrimaryIsReplacedAndReturnsAsReplica() throws IOException, InterruptedException {
+  void hangingMasterIsReplacedAndReturnsAsReplica() throws IOException, InterruptedException {
     survive(new Pause());
   }
 
@@ -84,7 +84,7 @@ final class FailoverRoundsTest {
       long struck = System.nanoTime();
       fault.strike(failing);
 
-      int primary = group.awaitSwitch(PATIENCE_MILLIS);
+      int master = group.awaitSwitch(PATIENCE_MILLIS);
       Await.until(
           "writes go on at the new master",
           PATIENCE_MILLIS,
@@ -93,10 +93,10 @@ final class FailoverRoundsTest {
       Await.until(
           "the former master follows the new one",
           PATIENCE_MILLIS,
-          () -> group.follows(failing.port, primary));
+          () -> group.follows(failing.port, master));
       group.awaitHealthy(PATIENCE_MILLIS);
       List<SentinelWriter.Acknowledged> all = writer.acknowledged();
-      assertThat(all.get(all.size() - 1).port()).isEqualTo(primary);
+      assertThat(all.get(all.size() - 1).port()).isEqualTo(master);
     }
   }
 }

@@ -48,10 +48,10 @@ final class LimitedUserTest {
 
       failing.kill();
 
-      int primary = group.awaitSwitch(PATIENCE_MILLIS);
+      int master = group.awaitSwitch(PATIENCE_MILLIS);
       failing.restart();
       group.awaitHealthy(PATIENCE_MILLIS);
-      assertThat(refusals(group, primary)).isEmpty();
+      assertThat(refusals(group, master)).isEmpty();
     }
   }
 

@@ -44,8 +44,8 @@ class GuardTest {
   @Test
   void aChangedSettingIsRepairedWithinFewChecks(TestReporter reporter) throws Exception {
     try (ProcessGroup group = guardedGroup()) {
-      ServerProcess primary = group.primary();
-      try (RespClient client = new RespClient(primary.port, PATIENCE_MILLIS)) {
+      ServerProcess master = group.primary();
+      try (RespClient client = new RespClient(master.port, PATIENCE_MILLIS)) {
         keepCommands(client);
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < REPAIRS; i++) {
@@ -56,7 +56,7 @@ class GuardTest {
       }
       assertThat(
               whoSaid(
-                  group, "+guard-fix master " + ProcessGroup.NAME + " 127.0.0.1 " + primary.port))
+                  group, "+guard-fix master " + ProcessGroup.NAME + " 127.0.0.1 " + master.port))
           .as("supervisors that logged a repair")
           .isNotEmpty();
     }

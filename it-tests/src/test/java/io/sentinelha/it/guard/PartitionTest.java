@@ -2,8 +2,8 @@ package io.sentinelha.it.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.supervisor.Network;
-import io.sentinelha.bench.supervisor.Network.Host;
+import io.sentinelha.bench.supervisor.NamespaceNetwork;
+import io.sentinelha.bench.supervisor.NamespaceNetwork.Host;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
@@ -42,7 +42,7 @@ class PartitionTest {
 
   private final List<ServerProcess> processes = new ArrayList<>();
   private final List<Host> hosts = new ArrayList<>();
-  private final Network network = new Network();
+  private final NamespaceNetwork network = new NamespaceNetwork();
 
   @BeforeEach
   void connect() throws Exception {
@@ -74,20 +74,20 @@ class PartitionTest {
     try (Writer writer = new Writer(cut.outside(), SERVER_PORT)) {
       Await.until("the client writes", PATIENCE_MILLIS, () -> writer.countAcknowledged() > 500);
 
-      network.cutOff(cut);
+      network.partition(cut);
       long since = System.nanoTime();
       Await.until(
           "writes are refused", PATIENCE_MILLIS, () -> writer.firstRefusedAfter(since).isPresent());
       long refused = writer.firstRefusedAfter(since).orElseThrow() - since;
       assertThat(refused).isLessThan(LONGEST_NANOS);
-      Await.until("the others have a new master", PATIENCE_MILLIS, () -> newPrimary() >= 0);
+      Await.until("the others have a new master", PATIENCE_MILLIS, () -> newMaster() >= 0);
       long promoted = System.nanoTime() - since;
-      int next = newPrimary();
+      int next = newMaster();
       Await.until("the new master takes writes", PATIENCE_MILLIS, () -> takesWrites(next));
       assertThat(writer.lastAcknowledged().orElseThrow() - since)
           .as("no write is acknowledged again during the partition")
           .isLessThanOrEqualTo(refused);
-      assertThat(primaryNamedBy(0)).as("the supervisor without a majority").isEqualTo(0);
+      assertThat(masterNamedBy(0)).as("the supervisor without a majority").isEqualTo(0);
 
       List<Long> lost;
       try (RespClient client = server(next)) {
@@ -110,7 +110,7 @@ class PartitionTest {
           "the former master follows the new one",
           PATIENCE_MILLIS,
           () -> hosts.get(next).inside().equals(followedBy(0)));
-      Await.until("its supervisor agrees", PATIENCE_MILLIS, () -> primaryNamedBy(0) == next);
+      Await.until("its supervisor agrees", PATIENCE_MILLIS, () -> masterNamedBy(0) == next);
     }
   }
 
@@ -136,12 +136,12 @@ class PartitionTest {
   }
 
   /** The index of the new master according to both majority supervisors; -1 until they agree. */
-  private int newPrimary() throws IOException {
-    int named = primaryNamedBy(1);
-    return named > 0 && named == primaryNamedBy(2) ? named : -1;
+  private int newMaster() throws IOException {
+    int named = masterNamedBy(1);
+    return named > 0 && named == masterNamedBy(2) ? named : -1;
   }
 
-  private int primaryNamedBy(int index) throws IOException {
+  private int masterNamedBy(int index) throws IOException {
     try (RespClient client = supervisor(index)) {
       List<RespValue> reply =
           RespClient.elements(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class ConfigErrorsTest {
 
-  private static final String PRIMARY = "sentinel monitor orders 127.0.0.1 6379 2\n";
+  private static final String MASTER = "sentinel monitor orders 127.0.0.1 6379 2\n";
   private static final String MODE = "rw-r-----";
   private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000_000_000L);
   private static final int AT_ONCE = 4;
@@ -63,7 +63,7 @@ final class ConfigErrorsTest {
             + " in ACL");
     CASES.put(
         "tls-port 1", ":1: tls-port cannot be enabled: TLS needs tls-cert-file and tls-key-file");
-    CASES.put(PRIMARY + "sentinel auth-pass orders \"open", ":2: has unbalanced quotes");
+    CASES.put(MASTER + "sentinel auth-pass orders \"open", ":2: has unbalanced quotes");
     CASES.put(
         "sentinel monitor orders 127.0.0.1 6379",
         ":1: monitor for 'orders' takes <name> <ip> <port> <quorum>: got 3 arguments");
@@ -76,17 +76,16 @@ final class ConfigErrorsTest {
     CASES.put(
         "sentinel monitor a,b 127.0.0.1 1 1",
         ":1: monitor for 'a,b' must have a name without commas and control characters: got a,b");
-    CASES.put(PRIMARY + PRIMARY.replace("6379", "6380"), ":2: monitor for 'orders' is a duplicate");
+    CASES.put(MASTER + MASTER.replace("6379", "6380"), ":2: monitor for 'orders' is a duplicate");
     CASES.put(
         "sentinel down-after-milliseconds nobody 5000",
         ":1: down-after-milliseconds for 'nobody' refers to a master that has no 'sentinel monitor' line");
     CASES.put(
-        PRIMARY + "sentinel down-after-milliseconds orders -5",
+        MASTER + "sentinel down-after-milliseconds orders -5",
         ":2: down-after-milliseconds for 'orders' must be > 0: got -5");
+    CASES.put(MASTER + "sentinel auth-pass orders", ":2: auth-pass takes <name> <password>: got 1");
     CASES.put(
-        PRIMARY + "sentinel auth-pass orders", ":2: auth-pass takes <name> <password>: got 1");
-    CASES.put(
-        PRIMARY
+        MASTER
             + "sentinel known-sentinel orders 127.0.0.1 1 a\n"
             + "sentinel known-sentinel orders 127.0.0.1 2 a",
         ":3: known-sentinel for 'orders' must not list a peer id with two addresses: got a");

@@ -65,21 +65,21 @@ final class EpochPoisonTest {
     }
   }
 
-  private static void poison(int port, int primary) throws IOException {
+  private static void poison(int port, int master) throws IOException {
     try (Wire wire = new Wire(port)) {
       for (String epoch : EPOCHS) {
         wire.ask(
             "sentinel is-master-down-by-addr 127.0.0.1 %d '%s' %s"
-                .formatted(primary, epoch, "e".repeat(40)));
-        wire.ask(hello(epoch, "0", primary));
-        wire.ask(hello("0", epoch, primary));
+                .formatted(master, epoch, "e".repeat(40)));
+        wire.ask(hello(epoch, "0", master));
+        wire.ask(hello("0", epoch, master));
       }
     }
   }
 
-  private static String hello(String epoch, String version, int primary) {
+  private static String hello(String epoch, String version, int master) {
     return "publish __sentinel__:hello \"127.0.0.1,1,%s,%s,mymaster,127.0.0.1,%d,%s\""
-        .formatted("e".repeat(40), epoch, primary, version);
+        .formatted("e".repeat(40), epoch, master, version);
   }
 
   private static boolean hasMoved(int port, int old) throws IOException {

@@ -78,10 +78,10 @@ final class LiveMetricsTest {
 
     ServerProcess old = group.primary();
     old.killNow();
-    int primary = group.awaitSwitch(FAILOVER_MILLIS);
+    int master = group.awaitSwitch(FAILOVER_MILLIS);
     for (int port : ports) {
       Await.until("the dead node shows at " + port, FAILOVER_MILLIS, () -> okReplicas(port) == 1);
-      assertAfter(Scrape.of(port), primary);
+      assertAfter(Scrape.of(port), master);
     }
     assertThat(sum(ports, "+elected-leader")).isGreaterThanOrEqualTo(1);
     assertThat(sum(ports, "+promoted-slave")).isEqualTo(1);
@@ -113,11 +113,11 @@ final class LiveMetricsTest {
     assertThat(Scrape.send(port, "/metrics", post).statusCode()).isEqualTo(405);
   }
 
-  private static void assertBefore(Scrape scrape, int primary)
+  private static void assertBefore(Scrape scrape, int master)
       throws IOException, InterruptedException {
     assertThat(scrape.complaints()).isEqualTo(KNOWN_COMPLAINT);
     assertThat(scrape.names()).containsAll(EXPORTER_NAMES);
-    String address = "master_address=\"127.0.0.1:" + primary + "\"";
+    String address = "master_address=\"127.0.0.1:" + master + "\"";
     assertThat(scrape.value("process_cpu_seconds_total")).isBetween(0.1, 600.0);
     assertThat(scrape.value("redis_sentinel_masters")).isEqualTo(1);
     assertThat(scrape.value("redis_sentinel_master_status", NAME, address, "=\"ok\"")).isEqualTo(1);
@@ -136,10 +136,10 @@ final class LiveMetricsTest {
     assertThat(events(scrape, "+switch-master")).isZero();
   }
 
-  private static void assertAfter(Scrape scrape, int primary)
+  private static void assertAfter(Scrape scrape, int master)
       throws IOException, InterruptedException {
     assertThat(scrape.complaints()).isEqualTo(KNOWN_COMPLAINT);
-    String address = "master_address=\"127.0.0.1:" + primary + "\"";
+    String address = "master_address=\"127.0.0.1:" + master + "\"";
     assertThat(scrape.value("redis_sentinel_master_status", NAME, address, "=\"ok\"")).isEqualTo(1);
     assertThat(scrape.value("redis_sentinel_master_config_epoch", NAME, address)).isPositive();
     assertThat(scrape.value("redis_sentinel_master_slaves", NAME, address)).isEqualTo(2);

@@ -64,8 +64,8 @@ class MixedFailoverTest {
       int leader = group.first(leading);
       group.onlyLeader(leader, group.first(leading.other()));
       List<Integer> before = group.mark();
-      long epochBefore = Long.parseLong(group.primaryFields(leader).get("config-epoch"));
-      ServerProcess former = group.primary();
+      long epochBefore = Long.parseLong(group.masterFields(leader).get("config-epoch"));
+      ServerProcess former = group.master();
 
       former.kill();
       Agreement agreed = group.awaitAgreement(former.port);
@@ -90,8 +90,8 @@ class MixedFailoverTest {
       for (Kind ordered : List.of(Kind.OURS, Kind.THEIRS, Kind.OURS)) {
         int leader = group.first(ordered);
         List<Integer> before = group.mark();
-        Map<String, String> was = group.primaryFields(leader);
-        ServerProcess former = group.primary();
+        Map<String, String> was = group.masterFields(leader);
+        ServerProcess former = group.master();
 
         String reply = group.line(leader, "SENTINEL", "FAILOVER", ProcessGroup.NAME);
         assertThat(reply).as("SENTINEL FAILOVER on %s", ordered).isEqualTo("OK");

@@ -67,7 +67,7 @@ final class MixedGroup implements AutoCloseable {
     return group.supervisors().get(index);
   }
 
-  ServerProcess primary() {
+  ServerProcess master() {
     return group.primary();
   }
 
@@ -90,7 +90,7 @@ final class MixedGroup implements AutoCloseable {
     return line(index, "SENTINEL", "MYID");
   }
 
-  Map<String, String> primaryFields(int index) throws IOException {
+  Map<String, String> masterFields(int index) throws IOException {
     return RespClient.toMap(ask(index, "SENTINEL", "MASTER", ProcessGroup.NAME));
   }
 
@@ -132,7 +132,7 @@ final class MixedGroup implements AutoCloseable {
         () -> {
           answers.clear();
           for (int i : all().toArray()) {
-            Map<String, String> fields = primaryFields(i);
+            Map<String, String> fields = masterFields(i);
             answers.add(
                 new Agreement(
                     Integer.parseInt(fields.getOrDefault("port", "0")),

@@ -22,15 +22,15 @@ class ReplacementTest {
 
   /** The state that a supervisor must restore from its file. */
   private record Memory(
-      String id, Set<String> peers, Set<String> replicas, String configEpoch, String primaryPort) {
+      String id, Set<String> peers, Set<String> replicas, String configEpoch, String masterPort) {
 
     static Memory of(MixedGroup group, int index) throws IOException {
       return new Memory(
           group.idOf(index),
           new TreeSet<>(group.each(index, "SENTINELS", "runid")),
           new TreeSet<>(group.each(index, "REPLICAS", "name")),
-          group.primaryFields(index).getOrDefault("config-epoch", "?"),
-          group.primaryFields(index).getOrDefault("port", "?"));
+          group.masterFields(index).getOrDefault("config-epoch", "?"),
+          group.masterFields(index).getOrDefault("port", "?"));
     }
   }
 
@@ -66,7 +66,7 @@ class ReplacementTest {
 
   /** Kills the primary; all agree on the next one, and the former becomes a replica. */
   private static void failOver(MixedGroup group) throws IOException, InterruptedException {
-    ServerProcess former = group.primary();
+    ServerProcess former = group.master();
     former.kill();
     Agreement agreed = group.awaitAgreement(former.port);
     assertThat(agreed.configEpoch()).isPositive();

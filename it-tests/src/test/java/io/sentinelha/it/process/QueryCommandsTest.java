@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class QueryCommandsTest {
 
-  private static final int NO_SUCH_PRIMARY = 3;
+  private static final int NO_SUCH_MASTER = 3;
   private static final int UNREACHABLE = 4;
 
   @TempDir private Path folder;
@@ -128,7 +128,7 @@ final class QueryCommandsTest {
 
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.err()).singleElement().asString().startsWith("no such master");
-    assertThat(outcome.status()).isEqualTo(NO_SUCH_PRIMARY);
+    assertThat(outcome.status()).isEqualTo(NO_SUCH_MASTER);
   }
 
   @ParameterizedTest

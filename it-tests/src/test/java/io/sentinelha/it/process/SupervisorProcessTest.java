@@ -37,14 +37,14 @@ final class SupervisorProcessTest {
   }
 
   /** What a supervisor says about itself and the group. */
-  private record Knowledge(String id, String primaryPort, Set<String> peers, Set<String> replicas) {
+  private record Knowledge(String id, String masterPort, Set<String> peers, Set<String> replicas) {
     static Knowledge of(int port) throws IOException {
       try (RespClient client = new RespClient(port, PATIENCE_MILLIS)) {
-        Map<String, String> primary =
+        Map<String, String> master =
             RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
         return new Knowledge(
             RespClient.text(client.call("SENTINEL", "MYID")),
-            primary.getOrDefault("port", ""),
+            master.getOrDefault("port", ""),
             each(client, "SENTINELS", "runid"),
             each(client, "REPLICAS", "name"));
       }

@@ -91,12 +91,12 @@ final class RecordedFailoverTest {
     try (ProcessGroup group = ProcessGroup.start(setup(), folder)) {
       ServerProcess failing = group.primary();
       failing.kill();
-      int primary = group.awaitSwitch(PATIENCE_MILLIS);
+      int master = group.awaitSwitch(PATIENCE_MILLIS);
       failing.restart();
       Await.until(
           "the former master follows the new one",
           PATIENCE_MILLIS,
-          () -> group.follows(failing.port, primary));
+          () -> group.follows(failing.port, master));
       group.awaitHealthy(PATIENCE_MILLIS);
 
       ServerProcess killed = group.supervisors().get(0);

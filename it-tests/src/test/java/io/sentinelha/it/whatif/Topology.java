@@ -89,8 +89,8 @@ enum Topology {
   abstract void make(ProcessGroup group) throws IOException, InterruptedException;
 
   private static ServerProcess replica(ProcessGroup group, int index) {
-    Predicate<ServerProcess> isPrimary = s -> s.port == group.primary().port;
-    return group.servers().stream().filter(isPrimary.negate()).toList().get(index);
+    Predicate<ServerProcess> isMaster = s -> s.port == group.primary().port;
+    return group.servers().stream().filter(isMaster.negate()).toList().get(index);
   }
 
   static ServerProcess first(ProcessGroup group) {

@@ -55,7 +55,7 @@ final class WhatIfTest {
             return isSettled(alive, topology, foretold)
                 && doesTheCommandLineAgree(alive.get(0), foretold);
           });
-      int primary = group.primary().port;
+      int master = group.primary().port;
 
       group.primary().kill();
 
@@ -69,7 +69,7 @@ final class WhatIfTest {
             "the master has been down long enough",
             PATIENCE_MILLIS,
             () -> downFor(alive) > STILL_MILLIS);
-        assertThat(allName(alive, "127.0.0.1:" + primary)).isTrue();
+        assertThat(allName(alive, "127.0.0.1:" + master)).isTrue();
       }
     }
   }

@@ -22,36 +22,37 @@ public final class ClusterNode {
   private static final long TICK_MILLIS = 100;
 
   /** More epochs than the abandoned members can have used in the meantime. */
-  private static final long FAR = 100_000;
+  private static final long EPOCH_JUMP = 100_000;
 
-  private final Context ctx;
-  private final Installation installation;
-  private final Council council;
-  private final Entering entering;
-  private final Search search;
-  private final Upkeep upkeep;
+  private final ClusterContext ctx;
+  private final RosterInstaller installer;
+  private final PaxosProposer proposer;
+  private final JoinProtocol join;
+  private final ClusterFormation formation;
+  private final Autoheal autoheal;
 
   public ClusterNode(
-      Member self,
-      Rules rules,
-      Saved saved,
-      Surroundings around,
+      ClusterMember self,
+      ClusterPolicy policy,
+      DurableClusterState saved,
+      LocalSupervisor supervisor,
       RandomGenerator random,
       long now) {
-    this.ctx = new Context(self, rules, saved, around, random, now);
-    this.installation = new Installation(ctx);
-    this.council = new Council(ctx, installation);
-    this.entering = new Entering(ctx, council);
-    this.search = new Search(ctx, council, entering);
-    this.upkeep = new Upkeep(ctx, council);
+    this.ctx = new ClusterContext(self, policy, saved, supervisor, random, now);
+    this.installer = new RosterInstaller(ctx);
+    this.proposer = new PaxosProposer(ctx, installer);
+    this.join = new JoinProtocol(ctx, proposer);
+    this.formation = new ClusterFormation(ctx, proposer, join);
+    this.autoheal = new Autoheal(ctx, proposer);
     ctx.tickAt = now;
-    if (!rules.searches() && !ctx.roster().exists() && ctx.pledge.isEmpty()) {
-      installation.found(around.shared());
+    if (!policy.discovers() && !ctx.roster().exists() && ctx.pledge.isEmpty()) {
+      installer.bootstrap(supervisor.shared());
     }
   }
 
-  public Saved saved() {
-    return new Saved(ctx.ledger, ctx.pledge, ctx.away, ctx.seek, ctx.former, ctx.silence);
+  public DurableClusterState saved() {
+    return new DurableClusterState(
+        ctx.acceptor, ctx.pledge, ctx.away, ctx.seek, ctx.former, ctx.silence);
   }
 
   public Roster roster() {
@@ -68,17 +69,17 @@ public final class ClusterNode {
   }
 
   /** Whether an operator has forced this node to continue as the only member. */
-  public boolean isAloneByOrder() {
-    return ctx.away && ctx.rules.searches() && ctx.roster().members().size() == 1;
+  public boolean isForcedAlone() {
+    return ctx.away && ctx.policy.discovers() && ctx.roster().members().size() == 1;
   }
 
   public boolean isChanging() {
-    return ctx.ledger.isChanging();
+    return ctx.acceptor.isChanging();
   }
 
   /** Returns and clears the pending effects, to be carried out in order. */
-  public List<Output> drain() {
-    List<Output> all = List.copyOf(ctx.outputs);
+  public List<ClusterEffect> drain() {
+    List<ClusterEffect> all = List.copyOf(ctx.outputs);
     ctx.outputs.clear();
     return all;
   }
@@ -90,11 +91,11 @@ public final class ClusterNode {
 
   public boolean mayVote(String candidate, long electorate, Epoch epoch) {
     return epoch.isAfter(ctx.silence)
-        && ctx.ledger.mayVote(ctx.self.id(), candidate, electorate, epoch);
+        && ctx.acceptor.mayVote(ctx.self.id(), candidate, electorate, epoch);
   }
 
-  public void setRules(Rules rules) {
-    ctx.rules = rules;
+  public void setPolicy(ClusterPolicy policy) {
+    ctx.policy = policy;
     ctx.cleanAt = ctx.now;
   }
 
@@ -103,116 +104,120 @@ public final class ClusterNode {
     ctx.now = now;
     ctx.tickAt = now;
     if (gap > GAP_MILLIS) {
-      ctx.neighbours.replaceAll((id, neighbour) -> neighbour.forgiven(now));
+      ctx.health.replaceAll((id, neighbour) -> neighbour.resetTimeout(now));
     }
-    ctx.neighbours.replaceAll((id, neighbour) -> neighbour.judged(now, ctx.rules.patience()));
-    if (now >= ctx.beatAt) {
-      ctx.beatAt = now + ctx.rules.beat();
-      ctx.sendOthers(ownBeat());
+    ctx.health.replaceAll((id, neighbour) -> neighbour.checkTimeout(now, ctx.policy.downAfter()));
+    if (now >= ctx.heartbeatAt) {
+      ctx.heartbeatAt = now + ctx.policy.heartbeatMillis();
+      ctx.sendOthers(heartbeat());
     }
-    council.tick();
-    entering.tick();
-    upkeep.tick();
+    proposer.tick();
+    join.tick();
+    autoheal.tick();
   }
 
-  private Message.Beat ownBeat() {
-    return new Message.Beat(
-        ctx.roster().version(), ctx.around.host(), ctx.around.port(), ctx.silences());
+  private ClusterMessage.Heartbeat heartbeat() {
+    return new ClusterMessage.Heartbeat(
+        ctx.roster().version(), ctx.supervisor.host(), ctx.supervisor.port(), ctx.downTimes());
   }
 
   /** Handles a message from another supervisor. */
-  public void hear(long now, Letter letter) {
+  public void receive(long now, Envelope envelope) {
     ctx.now = Math.max(ctx.now, now);
-    Message message = letter.message();
-    Member from = letter.from();
-    boolean isOurs = ctx.roster().exists() && letter.cluster().equals(ctx.roster().cluster());
-    if (message instanceof Message.Agreement agreement) {
+    ClusterMessage message = envelope.message();
+    ClusterMember from = envelope.from();
+    boolean isSameCluster =
+        ctx.roster().exists() && envelope.cluster().equals(ctx.roster().cluster());
+    if (message instanceof ClusterMessage.Paxos agreement) {
       boolean founding =
-          !ctx.roster().exists() && letter.cluster().isEmpty() && ctx.entry.isEmpty() && !ctx.away;
-      if (isOurs || founding) {
-        council.hear(from, agreement);
+          !ctx.roster().exists()
+              && envelope.cluster().isEmpty()
+              && ctx.pendingJoin.isEmpty()
+              && !ctx.away;
+      if (isSameCluster || founding) {
+        proposer.receive(from, agreement);
       }
-      if (isOurs && agreement instanceof Message.Agreed) {
-        ctx.send(from.name(), ownBeat()); // Confirms the new version; a command may wait for it.
+      if (isSameCluster && agreement instanceof ClusterMessage.Agreed) {
+        ctx.send(from.name(), heartbeat()); // Confirms the new version; a command may wait for it.
       }
-    } else if (message instanceof Message.Beat beat) {
-      if (isOurs) {
-        heardBeat(from, beat);
+    } else if (message instanceof ClusterMessage.Heartbeat beat) {
+      if (isSameCluster) {
+        onHeartbeat(from, beat);
       }
-    } else if (message instanceof Message.Install install) {
-      install(from, install.roster(), isOurs);
-    } else if (message instanceof Message.Hail) {
-      search.hailed(from);
-    } else if (message instanceof Message.Present present) {
-      search.present(from, letter.cluster(), present);
-    } else if (message instanceof Message.Ask) {
-      entering.asked(from);
-    } else if (message instanceof Message.Welcome welcome) {
-      entering.welcomed(from, welcome);
-    } else if (message instanceof Message.Sorry sorry) {
-      entering.refused(from, sorry);
-    } else if (message instanceof Message.Ready ready) {
-      entering.ready(from, ready.cluster());
+    } else if (message instanceof ClusterMessage.Install install) {
+      install(from, install.roster(), isSameCluster);
+    } else if (message instanceof ClusterMessage.Probe) {
+      formation.onProbe(from);
+    } else if (message instanceof ClusterMessage.ProbeReply present) {
+      formation.onProbeReply(from, envelope.cluster(), present);
+    } else if (message instanceof ClusterMessage.JoinRequest) {
+      join.onRequest(from);
+    } else if (message instanceof ClusterMessage.JoinOffer welcome) {
+      join.onOffer(from, welcome);
+    } else if (message instanceof ClusterMessage.JoinRefused sorry) {
+      join.refused(from, sorry);
+    } else if (message instanceof ClusterMessage.JoinReady ready) {
+      join.ready(from, ready.cluster());
     }
-    entering.tick();
+    join.tick();
   }
 
-  private void heardBeat(Member from, Message.Beat beat) {
-    Neighbour known = ctx.neighbours.get(from.id());
+  private void onHeartbeat(ClusterMember from, ClusterMessage.Heartbeat beat) {
+    MemberHealth known = ctx.health.get(from.id());
     if (known == null) {
       if (beat.version() < ctx.roster().version()) { // The sender has missed its own removal.
-        ctx.send(from.name(), new Message.Install(ctx.roster()));
+        ctx.send(from.name(), new ClusterMessage.Install(ctx.roster()));
       } else if (beat.version() > ctx.roster().version()) {
         // The sender joined while this node was down.
 
-        ctx.send(from.name(), ownBeat());
+        ctx.send(from.name(), heartbeat());
       }
       return;
     }
-    ctx.neighbours.put(from.id(), known.heard(ctx.now, beat));
-    council.confirm();
+    ctx.health.put(from.id(), known.onHeartbeat(ctx.now, beat));
+    proposer.confirm();
     if (beat.version() < ctx.roster().version()) {
-      upkeep.behind(from);
+      autoheal.onOutdated(from);
     }
   }
 
-  private void install(Member from, Roster roster, boolean isOurs) {
+  private void install(ClusterMember from, Roster roster, boolean isSameCluster) {
     Roster mine = ctx.roster();
     if (mine.exists() && roster.cluster().equals(mine.cluster())) {
-      installation.next(roster);
+      installer.next(roster);
       return;
     }
-    if (isOurs && roster.has(ctx.self.id()) && !ctx.hearsMajority()) {
-      installation.decree(roster); // Another member without a majority was forced to continue.
+    if (isSameCluster && roster.has(ctx.self.id()) && !ctx.reachesMajority()) {
+      installer.installForced(roster); // Another member without a majority was forced to continue.
       return;
     }
     Optional<Roster> later =
         ctx.former(roster.cluster())
-            .map(Ledger::roster)
+            .map(AcceptorState::roster)
             .filter(known -> known.version() > roster.version());
     if (later.isPresent()) { // The sender has missed that this node left.
-      ctx.send(from.name(), new Message.Install(later.get()));
+      ctx.send(from.name(), new ClusterMessage.Install(later.get()));
       return;
     }
     boolean pledged =
         ctx.pledge.filter(pledge -> pledge.cluster().equals(roster.cluster())).isPresent();
     boolean founded = !mine.exists() && ctx.pledge.isEmpty() && !ctx.away;
     if (roster.has(ctx.self.id()) && (pledged || founded)) {
-      installation.enter(roster);
+      installer.enter(roster);
     }
   }
 
   /** Reports that the bus cannot reach a node. */
   public void unreachable(long now, NodeName node, String why) {
     ctx.now = Math.max(ctx.now, now);
-    entering.unreachable(node, why);
-    ctx.news("+cluster-unreachable", node + ": " + why);
+    join.unreachable(node, why);
+    ctx.announce("+cluster-unreachable", node + ": " + why);
   }
 
   /** Handles the node names that discovery returned. */
-  public void found(long now, List<NodeName> names) {
+  public void onDiscovered(long now, List<NodeName> names) {
     ctx.now = Math.max(ctx.now, now);
-    search.found(names);
+    formation.found(names);
   }
 
   // Commands. Each is answered by an Answer effect with its request number.
@@ -220,25 +225,25 @@ public final class ClusterNode {
   /** Joins the cluster of the target node. */
   public void join(long now, long request, NodeName target, boolean force) {
     ctx.now = Math.max(ctx.now, now);
-    entering.join(request, target, force);
+    join.join(request, target, force);
   }
 
   public void leave(long now, long request, boolean force) {
     ctx.now = Math.max(ctx.now, now);
     ctx.seek = List.of();
-    remove(request, ctx.self, Removal.LEFT, force);
+    remove(request, ctx.self, RemovalReason.LEFT, force);
   }
 
   /** Removes another member. */
   public void forceLeave(long now, long request, NodeName name, boolean force) {
     ctx.now = Math.max(ctx.now, now);
-    Optional<Member> member = ctx.roster().named(name);
+    Optional<ClusterMember> member = ctx.roster().named(name);
     if (name.equals(ctx.self.name())) {
-      ctx.answer(request, Refusal.IGNORED, "");
+      ctx.answer(request, ClusterError.IGNORED, "");
     } else if (member.isEmpty()) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, name + " is not a member");
+      ctx.answer(request, ClusterError.NOT_IN_CLUSTER, name + " is not a member");
     } else {
-      remove(request, member.get(), Removal.FORCED, force);
+      remove(request, member.get(), RemovalReason.FORCED, force);
     }
   }
 
@@ -249,103 +254,104 @@ public final class ClusterNode {
    * @param token from {@link ClusterStatus}; it changes with the roster, so the command cannot be
    *     repeated by habit
    */
-  public void goOnWithout(long now, long request, NodeName name, String token) {
+  public void forceNewCluster(long now, long request, NodeName name, String token) {
     ctx.now = Math.max(ctx.now, now);
-    Optional<Member> member = ctx.roster().named(name);
+    Optional<ClusterMember> member = ctx.roster().named(name);
     if (member.isEmpty()) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, name + " is not a member");
-    } else if (ctx.hearsMajority() || !ctx.neighbour(member.get().id()).isDown()) {
+      ctx.answer(request, ClusterError.NOT_IN_CLUSTER, name + " is not a member");
+    } else if (ctx.reachesMajority() || !ctx.healthOf(member.get().id()).isDown()) {
       ctx.answer(
           request,
-          Refusal.BUSY,
+          ClusterError.BUSY,
           "a majority or that member is reachable: repeat the command without UNSAFE");
     } else if (!token.equals(ClusterStatus.token(ctx.roster()))) {
       ctx.answer(
           request,
-          Refusal.BUSY,
+          ClusterError.BUSY,
           "the UNSAFE token is wrong or outdated: see 'sentinel cluster status'");
     } else {
-      Epoch beyond = new Epoch(ctx.around.voted().value() + FAR);
-      List<Member> left =
+      Epoch beyond = new Epoch(ctx.supervisor.voted().value() + EPOCH_JUMP);
+      List<ClusterMember> left =
           ctx.roster().members().stream()
-              .filter(m -> m.id().equals(ctx.self.id()) || !ctx.neighbour(m.id()).isDown())
+              .filter(m -> m.id().equals(ctx.self.id()) || !ctx.healthOf(m.id()).isDown())
               .toList();
-      Change.Found found = new Change.Found(installation.newCluster(), left, ctx.roster().shared());
-      Roster next = Roster.NONE.with(found, beyond);
+      RosterChange.Bootstrap onDiscovered =
+          new RosterChange.Bootstrap(installer.newCluster(), left, ctx.roster().shared());
+      Roster next = Roster.NONE.with(onDiscovered, beyond);
       left.stream()
           .filter(m -> !m.id().equals(ctx.self.id()))
-          .forEach(m -> ctx.send(m.name(), new Message.Install(next)));
-      installation.decree(next);
+          .forEach(m -> ctx.send(m.name(), new ClusterMessage.Install(next)));
+      installer.installForced(next);
       ctx.answer(request);
     }
   }
 
-  private void remove(long request, Member who, Removal why, boolean force) {
+  private void remove(long request, ClusterMember who, RemovalReason why, boolean force) {
     int left = ctx.roster().members().size() - 1;
-    int quorum = ctx.around.highestQuorum();
+    int quorum = ctx.supervisor.highestQuorum();
     if (left < 1) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, "this node is the only member");
-    } else if (!ctx.hearsMajority()) {
-      ctx.answer(request, Refusal.NO_QUORUM, council.noMajority());
+      ctx.answer(request, ClusterError.NOT_IN_CLUSTER, "this node is the only member");
+    } else if (!ctx.reachesMajority()) {
+      ctx.answer(request, ClusterError.NO_QUORUM, proposer.noMajority());
     } else if (left < quorum && !force) {
       ctx.answer(
           request,
-          Refusal.QUORUM_TOO_HIGH,
+          ClusterError.QUORUM_TOO_HIGH,
           "a master has a quorum of %s, but only %s members would remain:".formatted(quorum, left)
               + " lower it with SENTINEL SET <master> quorum, or use FORCE");
     } else if (ctx.roster().isMixed() && !force) {
       ctx.answer(
           request,
-          Refusal.MIXED,
+          ClusterError.MIXED,
           "Redis Sentinels also vote here and would keep counting "
               + who.id()
               + ": use FORCE, then send SENTINEL RESET to each of them, 30 seconds apart, and"
               + " SENTINEL CLUSTER FORGET with that id to a member");
     } else {
-      council.want(new Change.Remove(who.id(), why), request, Optional.empty());
+      proposer.submit(new RosterChange.Remove(who.id(), why), request, Optional.empty());
     }
   }
 
   /** Changes the settings that all members share. */
-  public void share(long now, long request, SortedMap<String, Optional<String>> texts) {
+  public void updateSettings(long now, long request, SortedMap<String, Optional<String>> changes) {
     ctx.now = Math.max(ctx.now, now);
-    if (!ctx.hearsMajority()) {
+    if (!ctx.reachesMajority()) {
       String why =
-          ctx.roster().exists() ? council.noMajority() : "this node is not in a cluster yet";
-      ctx.answer(request, Refusal.NO_QUORUM, why);
+          ctx.roster().exists() ? proposer.noMajority() : "this node is not in a cluster yet";
+      ctx.answer(request, ClusterError.NO_QUORUM, why);
     } else {
-      council.want(new Change.Share(texts), request, Optional.empty());
+      proposer.submit(new RosterChange.UpdateSettings(changes), request, Optional.empty());
     }
   }
 
   /** Updates members with an outdated roster now, without waiting for autoheal. */
   public void heal(long now) {
     ctx.now = Math.max(ctx.now, now);
-    upkeep.heal();
+    autoheal.heal();
   }
 
   /** Reports the ids of the live supervisors that vote by Redis Sentinel's rules. */
-  public void met(long now, Collection<String> plain) {
+  public void observeVoters(long now, Collection<String> plain) {
     ctx.now = Math.max(ctx.now, now);
-    upkeep.met(plain);
+    autoheal.observeVoters(plain);
   }
 
   /** Stops counting a voter that is not a member. */
   public void forget(long now, long request, String id) {
     ctx.now = Math.max(ctx.now, now);
-    Change change = new Change.Forget(id);
-    Optional<String> objection = ctx.roster().objection(change);
+    RosterChange change = new RosterChange.RemoveVoter(id);
+    Optional<String> objection = ctx.roster().validate(change);
     if (objection.isPresent()) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, objection.get());
-    } else if (!ctx.hearsMajority()) {
-      ctx.answer(request, Refusal.NO_QUORUM, council.noMajority());
+      ctx.answer(request, ClusterError.NOT_IN_CLUSTER, objection.get());
+    } else if (!ctx.reachesMajority()) {
+      ctx.answer(request, ClusterError.NO_QUORUM, proposer.noMajority());
     } else {
-      council.want(change, request, Optional.empty());
+      proposer.submit(change, request, Optional.empty());
     }
   }
 
   /** Enables or disables discovery; the choice survives a restart. */
-  public void discover(boolean looks) {
-    ctx.away = !looks;
+  public void setDiscovery(boolean enabled) {
+    ctx.away = !enabled;
   }
 }

@@ -28,7 +28,7 @@ public record Roster(
     long version,
     long electorate,
     Epoch floor,
-    List<Member> members,
+    List<ClusterMember> members,
     List<String> plain,
     List<Tombstone> removed,
     SortedMap<String, String> shared) {
@@ -38,9 +38,9 @@ public record Roster(
           "", 0, 0, Epoch.ZERO, List.of(), List.of(), List.of(), Collections.emptySortedMap());
 
   /** A limit, because each member makes elections slower. */
-  public static final int MOST_MEMBERS = 99;
+  public static final int MAX_MEMBERS = 99;
 
-  private static final int REMEMBERED = 64;
+  private static final int MAX_TOMBSTONES = 64;
 
   public Roster {
     members = List.copyOf(members);
@@ -53,11 +53,11 @@ public record Roster(
     return version > 0;
   }
 
-  public Optional<Member> member(String id) {
+  public Optional<ClusterMember> member(String id) {
     return members.stream().filter(m -> m.id().equals(id)).findFirst();
   }
 
-  public Optional<Member> named(NodeName name) {
+  public Optional<ClusterMember> named(NodeName name) {
     return members.stream().filter(m -> m.name().equals(name)).findFirst();
   }
 
@@ -81,35 +81,35 @@ public record Roster(
   }
 
   /** Why the change is invalid for this version; empty if it is valid. */
-  public Optional<String> objection(Change change) {
-    if (change instanceof Change.Found) {
+  public Optional<String> validate(RosterChange change) {
+    if (change instanceof RosterChange.Bootstrap) {
       return exists() ? Optional.of("the cluster already exists") : Optional.empty();
     }
     if (!exists()) {
       return Optional.of("there is no cluster yet");
     }
-    if (change instanceof Change.Add add) {
+    if (change instanceof RosterChange.Add add) {
       if (has(add.member().id())) {
         return Optional.of(add.member().name() + " is already a member");
       }
       boolean replaces = named(add.member().name()).isPresent();
-      return members.size() >= MOST_MEMBERS && !replaces
-          ? Optional.of("a cluster has at most " + MOST_MEMBERS + " members")
+      return members.size() >= MAX_MEMBERS && !replaces
+          ? Optional.of("a cluster has at most " + MAX_MEMBERS + " members")
           : Optional.empty();
     }
-    if (change instanceof Change.Count count) {
+    if (change instanceof RosterChange.AddVoter count) {
       return has(count.id()) || plain.contains(count.id())
           ? Optional.of("that id is already a voter")
-          : plain.size() >= MOST_MEMBERS
-              ? Optional.of("a cluster has at most " + MOST_MEMBERS + " non-member voters")
+          : plain.size() >= MAX_MEMBERS
+              ? Optional.of("a cluster has at most " + MAX_MEMBERS + " non-member voters")
               : Optional.empty();
     }
-    if (change instanceof Change.Forget forget) {
+    if (change instanceof RosterChange.RemoveVoter forget) {
       return plain.contains(forget.id())
           ? Optional.empty()
           : Optional.of("that id is not in plain_voters");
     }
-    if (change instanceof Change.Remove remove) {
+    if (change instanceof RosterChange.Remove remove) {
       if (!has(remove.id())) {
         return Optional.of("that node is not a member");
       }
@@ -124,14 +124,14 @@ public record Roster(
    * @param at the highest epoch in which any of the agreeing members has voted
    * @throws IllegalArgumentException if the change is invalid
    */
-  public Roster with(Change change, Epoch at) {
-    objection(change)
+  public Roster with(RosterChange change, Epoch at) {
+    validate(change)
         .ifPresent(
             why -> {
               throw new IllegalArgumentException(why + ": " + change);
             });
     long next = version + 1;
-    if (change instanceof Change.Found found) {
+    if (change instanceof RosterChange.Bootstrap found) {
       return new Roster(
           found.cluster(),
           next,
@@ -142,37 +142,42 @@ public record Roster(
           List.of(),
           found.shared());
     }
-    if (change instanceof Change.Share share) {
+    if (change instanceof RosterChange.UpdateSettings share) {
       return new Roster(
           cluster, next, electorate, floor, members, plain, removed, share.in(shared));
     }
-    List<Member> after = new ArrayList<>(members);
+    List<ClusterMember> after = new ArrayList<>(members);
     List<Tombstone> gone = new ArrayList<>(removed);
     TreeSet<String> others = new TreeSet<>(plain);
-    if (change instanceof Change.Add add) {
-      named(add.member().name()).ifPresent(m -> bury(m, Removal.REPLACED, next, after, gone));
+    if (change instanceof RosterChange.Add add) {
+      named(add.member().name())
+          .ifPresent(m -> removeMember(m, RemovalReason.REPLACED, next, after, gone));
       after.add(add.member());
       others.remove(add.member().id());
-    } else if (change instanceof Change.Remove remove) {
-      member(remove.id()).ifPresent(m -> bury(m, remove.why(), next, after, gone));
-    } else if (change instanceof Change.Count count) {
+    } else if (change instanceof RosterChange.Remove remove) {
+      member(remove.id()).ifPresent(m -> removeMember(m, remove.why(), next, after, gone));
+    } else if (change instanceof RosterChange.AddVoter count) {
       others.add(count.id());
-    } else if (change instanceof Change.Forget forget) {
+    } else if (change instanceof RosterChange.RemoveVoter forget) {
       others.remove(forget.id());
     }
     if (isMixed()) { // Redis Sentinel keeps counting removed peers until SENTINEL RESET.
-      members.stream().map(Member::id).filter(id -> !isIn(after, id)).forEach(others::add);
+      members.stream().map(ClusterMember::id).filter(id -> !isIn(after, id)).forEach(others::add);
     }
-    List<Tombstone> kept = gone.subList(Math.max(0, gone.size() - REMEMBERED), gone.size());
+    List<Tombstone> kept = gone.subList(Math.max(0, gone.size() - MAX_TOMBSTONES), gone.size());
     return new Roster(cluster, next, next, at.max(floor), after, List.copyOf(others), kept, shared);
   }
 
-  private static boolean isIn(List<Member> members, String id) {
+  private static boolean isIn(List<ClusterMember> members, String id) {
     return members.stream().anyMatch(member -> member.id().equals(id));
   }
 
-  private static void bury(
-      Member member, Removal why, long version, List<Member> members, List<Tombstone> gone) {
+  private static void removeMember(
+      ClusterMember member,
+      RemovalReason why,
+      long version,
+      List<ClusterMember> members,
+      List<Tombstone> gone) {
     members.remove(member);
     gone.add(new Tombstone(member, version, why));
   }

@@ -3,9 +3,9 @@ package io.sentinelha.server.config;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.lines.CommandLineOption;
-import io.sentinelha.resp.lines.DataDirectives;
-import io.sentinelha.resp.lines.Slips;
-import io.sentinelha.resp.lines.Words;
+import io.sentinelha.resp.lines.ConfigLint;
+import io.sentinelha.resp.lines.ConfigTokens;
+import io.sentinelha.resp.lines.DataServerDirectives;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,21 +27,21 @@ public final class ServerConfig {
   private static final Set<String> FLAGS = Set.of("--save");
 
   /** Values of newer servers, mapped to their equivalents here. */
-  private static final Map<String, List<String>> SAME_HERE =
+  private static final Map<String, List<String>> EQUIVALENT_VALUES =
       Map.of(
           "repl-diskless-load flushdb", List.of("swapdb"),
           "repl-diskless-load flush-before-load", List.of("swapdb"));
 
   /** A directive with its arguments and its origin as {@code file:line}. */
-  record Statement(String origin, String name, List<String> words) {
+  record ServerConfigLine(String origin, String name, List<String> words) {
     Optional<String> user() {
       return words.stream().findFirst().filter(first -> name.equals("user"));
     }
   }
 
-  private final List<Statement> statements = new ArrayList<>();
+  private final List<ServerConfigLine> statements = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
-  private final IncludedLines lines = new IncludedLines(this::add, problems);
+  private final ServerConfigReader lines = new ServerConfigReader(this::add, problems);
 
   private ConfigStore store = ConfigStore.NONE;
 
@@ -83,12 +83,13 @@ public final class ServerConfig {
           COMMAND_LINE + ": '" + option.text() + "' is not an option: options begin with --");
       return;
     }
-    Optional<List<String>> words = Words.split(Words.toBytes(option.text().substring(2)));
+    Optional<List<String>> words =
+        ConfigTokens.split(ConfigTokens.toBytes(option.text().substring(2)));
     if (words.isEmpty()) {
       problems.add(COMMAND_LINE + ": unbalanced quotes");
       return;
     }
-    List<String> all = new ArrayList<>(words.get().stream().map(Words::toAnyText).toList());
+    List<String> all = new ArrayList<>(words.get().stream().map(ConfigTokens::toAnyText).toList());
     if (all.isEmpty()) {
       all.add("");
     }
@@ -97,8 +98,8 @@ public final class ServerConfig {
   }
 
   /** CONFIG REWRITE saves users and the role in the main file, so it overrides included files. */
-  private ConfigFile withIncludes(Path file) {
-    Predicate<Statement> isOwn = statement -> statement.origin().startsWith(file + ":");
+  private ServerConfigRewriter withIncludes(Path file) {
+    Predicate<ServerConfigLine> isOwn = statement -> statement.origin().startsWith(file + ":");
     Set<String> users =
         statements.stream()
             .filter(isOwn)
@@ -106,7 +107,7 @@ public final class ServerConfig {
             .collect(Collectors.toSet());
     statements.removeIf(
         isOwn.negate().and(other -> other.user().filter(users::contains).isPresent()));
-    return new ConfigFile(
+    return new ServerConfigRewriter(
         file,
         statements.stream()
             .filter(isOwn.negate())
@@ -117,7 +118,8 @@ public final class ServerConfig {
     String name = words.get(0).toLowerCase(Locale.ROOT);
     List<String> values = List.copyOf(words.subList(1, words.size()));
     String line = String.join(" ", words).toLowerCase(Locale.ROOT);
-    statements.add(new Statement(origin, name, SAME_HERE.getOrDefault(line, values)));
+    statements.add(
+        new ServerConfigLine(origin, name, EQUIVALENT_VALUES.getOrDefault(line, values)));
   }
 
   public ConfigStore store() {
@@ -133,36 +135,37 @@ public final class ServerConfig {
   }
 
   /** Applies the configuration. If this throws, the settings must not be used. */
-  public void apply(Settings settings) throws ConfigException {
+  public void apply(Settings settings) throws ServerConfigException {
     List<String> all = new ArrayList<>(problems);
-    for (Statement statement : statements) {
-      if (isUnheeded(statement, settings)) {
+    for (ServerConfigLine statement : statements) {
+      if (isIgnored(statement, settings)) {
         continue;
       }
       try {
         settings.load(statement.name(), statement.words());
       } catch (Settings.RefusedException e) {
         String name = statement.name();
-        String reason = Slips.inName(name).orElse(e.reason());
-        all.add(statement.origin() + ": " + Slips.visiblePart(name) + ": " + reason);
+        String reason = ConfigLint.inName(name).orElse(e.reason());
+        all.add(statement.origin() + ": " + ConfigLint.visiblePart(name) + ": " + reason);
       }
     }
     if (!all.isEmpty()) {
-      throw new ConfigException(all);
+      throw new ServerConfigException(all);
     }
   }
 
   /** Whether this is a Redis or Valkey directive for a feature that this server lacks. */
-  private static boolean isUnheeded(Statement statement, Settings settings) {
-    return settings.find(statement.name()) == null && DataDirectives.isKnown(statement.name());
+  private static boolean isIgnored(ServerConfigLine statement, Settings settings) {
+    return settings.find(statement.name()) == null
+        && DataServerDirectives.isKnown(statement.name());
   }
 
   /** Warnings about values that look like copy-and-paste or template errors. */
   public List<String> warnings() {
     List<String> all = new ArrayList<>();
-    for (Statement statement : statements) {
+    for (ServerConfigLine statement : statements) {
       for (String word : statement.words()) {
-        Slips.inValue(word)
+        ConfigLint.inValue(word)
             .ifPresent(rule -> all.add(statement.origin() + ": " + statement.name() + " " + rule));
       }
     }
@@ -173,7 +176,7 @@ public final class ServerConfig {
   public Set<String> unheeded(Settings settings) {
     Set<String> names = new TreeSet<>();
     statements.stream()
-        .filter(statement -> isUnheeded(statement, settings))
+        .filter(statement -> isIgnored(statement, settings))
         .forEach(statement -> names.add(statement.name()));
     settings.all().stream()
         .filter(setting -> setting.isDormant() && !setting.isDefault())

@@ -8,5 +8,5 @@ package io.sentinelha.server.engine;
 public interface CommandFamily {
 
   /** Called once, before the first client. */
-  void register(Registry registry);
+  void register(DataCommandRegistry registry);
 }

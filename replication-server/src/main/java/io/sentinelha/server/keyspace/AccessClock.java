@@ -4,10 +4,10 @@ package io.sentinelha.server.keyspace;
 public interface AccessClock {
 
   /** The access bits of a new item. */
-  int fresh(long nowMillis);
+  int initial(long nowMillis);
 
   /** The access bits after another access. */
-  int used(int before, long nowMillis);
+  int accessed(int before, long nowMillis);
 
   /** Seconds since the last access; -1 under an LFU policy. */
   long idleSeconds(int bits, long nowMillis);
@@ -19,7 +19,7 @@ public interface AccessClock {
    * @param frequency its LFU counter, up to 255; negative if unknown
    */
   default int loaded(long idle, int frequency, long nowMillis) {
-    return fresh(idle < 0 ? nowMillis : nowMillis - 1000 * Math.min(idle, nowMillis / 1000));
+    return initial(idle < 0 ? nowMillis : nowMillis - 1000 * Math.min(idle, nowMillis / 1000));
   }
 
   /** The LFU counter, from 0 to 255; -1 unless the policy is LFU. */
@@ -33,18 +33,18 @@ public interface AccessClock {
       private static final int MASK = 0xffffff;
 
       @Override
-      public int fresh(long nowMillis) {
+      public int initial(long nowMillis) {
         return (int) (nowMillis / 1000) & MASK;
       }
 
       @Override
-      public int used(int before, long nowMillis) {
-        return fresh(nowMillis);
+      public int accessed(int before, long nowMillis) {
+        return initial(nowMillis);
       }
 
       @Override
       public long idleSeconds(int bits, long nowMillis) {
-        return ((long) fresh(nowMillis) - bits) & MASK;
+        return ((long) initial(nowMillis) - bits) & MASK;
       }
     };
   }

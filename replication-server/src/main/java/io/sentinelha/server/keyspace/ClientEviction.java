@@ -2,10 +2,10 @@ package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.server.Client;
-import io.sentinelha.resp.server.Clients;
+import io.sentinelha.resp.server.ClientRegistry;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.observe.DataStats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,12 +19,12 @@ public final class ClientEviction {
   private static final Logger log = LoggerFactory.getLogger(ClientEviction.class);
 
   /** As in Redis: with a lower limit no client could stay connected to raise it again. */
-  private static final long LEAST = 128 << 10;
+  private static final long MIN_LIMIT = 128 << 10;
 
-  private final Clients clients;
+  private final ClientRegistry clients;
   private final DataStats stats;
-  private final TextSetting most =
-      TextSetting.phrase("maxmemory-clients", "0", ClientEviction::normal);
+  private final TextSetting limitSetting =
+      TextSetting.phrase("maxmemory-clients", "0", ClientEviction::normalize);
 
   private final LongSupplier maxmemory;
 
@@ -32,14 +32,14 @@ public final class ClientEviction {
   private long sum;
 
   public ClientEviction(
-      Clients clients, DataStats stats, LongSupplier maxmemory, Registry registry) {
+      ClientRegistry clients, DataStats stats, LongSupplier maxmemory, CommandRegistry registry) {
     this.maxmemory = maxmemory;
     this.clients = clients;
     this.stats = stats;
-    registry.setting(most).onChange(this::limitChanged);
+    registry.setting(limitSetting).onChange(this::limitChanged);
   }
 
-  private static String normal(String text) {
+  private static String normalize(String text) {
     if (text.matches("\\d{1,9}%")) {
       if (percent(text) > 100) {
         throw new IllegalArgumentException("percentage argument must be less or equal to 100");
@@ -62,11 +62,11 @@ public final class ClientEviction {
   }
 
   private void limitChanged() {
-    clients.onGrowth(most.value().equals("0") ? null : this::recount);
+    clients.onGrowth(limitSetting.value().equals("0") ? null : this::recount);
     sum = Long.MAX_VALUE / 2; // Forces a full recount when the next client grows.
   }
 
-  private void recount(Client client) {
+  private void recount(ServerClient client) {
     DataSession session = DataSession.of(client);
     long bytes = bytes(client);
     sum += bytes - session.countedBytes;
@@ -77,10 +77,10 @@ public final class ClientEviction {
   }
 
   private long limit() {
-    String text = most.value();
+    String text = limitSetting.value();
     long limit =
         text.endsWith("%") ? maxmemory.getAsLong() / 100 * percent(text) : Long.parseLong(text);
-    return limit == 0 ? Long.MAX_VALUE : Math.max(limit, LEAST);
+    return limit == 0 ? Long.MAX_VALUE : Math.max(limit, MIN_LIMIT);
   }
 
   /** Measures all clients and disconnects the largest until the total is within the limit. */
@@ -89,7 +89,7 @@ public final class ClientEviction {
     if (limit == Long.MAX_VALUE) {
       return;
     }
-    List<Client> all = new ArrayList<>(clients.all());
+    List<ServerClient> all = new ArrayList<>(clients.all());
     all.forEach(client -> DataSession.of(client).countedBytes = bytes(client));
     sum = all.stream().mapToLong(ClientEviction::counted).sum();
     if (sum > limit) {
@@ -100,7 +100,7 @@ public final class ClientEviction {
     }
   }
 
-  private void evict(Client client) {
+  private void evict(ServerClient client) {
     log.warn(
         "disconnecting client {}, which uses {} bytes, because clients exceed maxmemory-clients",
         client.transport().remote(),
@@ -112,13 +112,13 @@ public final class ClientEviction {
     client.transport().close();
   }
 
-  private static long counted(Client client) {
+  private static long counted(ServerClient client) {
     return DataSession.of(client).countedBytes;
   }
 
-  private static long bytes(Client client) {
-    boolean isLink = client.feed() != null || client.attachment(LinkRole.class) != null;
-    boolean isSpared = isLink || client.isNoEvict() || DataSession.of(client).isEvicted;
-    return isSpared ? 0 : client.memoryBytes();
+  private static long bytes(ServerClient client) {
+    boolean isLink = client.replicaFeed() != null || client.attachment(LinkRole.class) != null;
+    boolean isExempt = isLink || client.isNoEvict() || DataSession.of(client).isEvicted;
+    return isExempt ? 0 : client.memoryBytes();
   }
 }

@@ -2,16 +2,16 @@ package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.ClientSession;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.Session;
+import io.sentinelha.resp.server.ServerClient;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The per-client state of the data server: selected database, transaction and blocked request. */
-public final class DataSession implements Session {
+public final class DataSession implements ClientSession {
 
   /** A command queued by MULTI. */
   public record Queued(Command command, Args args) {}
@@ -21,10 +21,10 @@ public final class DataSession implements Session {
   private Database db;
   public @Nullable List<Queued> queue;
   public long queuedBytes;
-  public boolean queueBroken;
+  public boolean hasQueueError;
   public boolean watchedChanged;
   final List<Watched> watched = new ArrayList<>();
-  @Nullable Wait wait;
+  @Nullable BlockedRequest wait;
 
   /** This client's share of the total in {@link ClientEviction}. */
   long countedBytes;
@@ -35,7 +35,7 @@ public final class DataSession implements Session {
     this.db = db;
   }
 
-  public static DataSession of(Client client) {
+  public static DataSession of(ServerClient client) {
     return (DataSession) client.session();
   }
 

@@ -1,7 +1,7 @@
 package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.Bytes;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.store.Keyspace;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,13 +21,13 @@ public final class Database {
   private Keyspace keys;
 
   /** The clients that WATCH each key. */
-  final Map<Bytes, Set<Client>> watchers = new HashMap<>();
+  final Map<Bytes, Set<ServerClient>> watchers = new HashMap<>();
 
   /** The clients blocked on each key, in arrival order. */
-  final Map<Bytes, LinkedHashSet<Client>> waiters = new HashMap<>();
+  final Map<Bytes, LinkedHashSet<ServerClient>> waiters = new HashMap<>();
 
   /** On a replica: keys given a TTL by local clients. The master will not delete these. */
-  final Set<Bytes> ownExpiring = new LinkedHashSet<>();
+  final Set<Bytes> locallyExpiring = new LinkedHashSet<>();
 
   /** The cursor of active expiry. */
   long expiryPosition;
@@ -66,18 +66,18 @@ public final class Database {
   public long clear() {
     long count = keys.size();
     keys.discard();
-    ownExpiring.clear();
+    locallyExpiring.clear();
     keys = empty.get();
     expiryPosition = 0;
     return count;
   }
 
   void swap(Database other) {
-    Keyspace mine = keys;
+    Keyspace previous = keys;
     keys = other.keys;
-    other.keys = mine;
-    ownExpiring.clear();
-    other.ownExpiring.clear();
+    other.keys = previous;
+    locallyExpiring.clear();
+    other.locallyExpiring.clear();
     expiryPosition = 0;
     other.expiryPosition = 0;
   }

@@ -2,11 +2,11 @@ package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.server.store.Keyspace;
 import io.sentinelha.server.store.SipHash;
-import io.sentinelha.server.store.arena.Pages;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.store.arena.PagePool;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -16,31 +16,31 @@ import java.util.stream.Stream;
 /** The server's numbered databases and its function libraries. Empty until {@link #open}. */
 public final class Databases implements Iterable<Database> {
 
-  private final Pages pages;
-  private final Forms forms;
+  private final PagePool pages;
+  private final EncodingLimits forms;
   private final SipHash hash;
   private final LongSetting count = LongSetting.of("databases", 16, 1, Integer.MAX_VALUE);
 
-  private final Libraries libraries = new Libraries();
+  private final FunctionSources libraries = new FunctionSources();
   private List<Database> served = List.of();
 
-  public Databases(Pages pages, Forms forms, RandomGenerator random) {
+  public Databases(PagePool pages, EncodingLimits forms, RandomGenerator random) {
     this.pages = pages;
     this.forms = forms;
     this.hash = SipHash.seeded(random);
   }
 
-  public void register(Registry registry) {
+  public void register(CommandRegistry registry) {
     registry.setting(count.fixed());
   }
 
   /** Creates the databases. Call after the configuration has been read. */
   public void open() {
-    served = aside();
+    served = createDetached();
   }
 
   /** Creates a separate set of empty databases that clients do not see. */
-  public List<Database> aside() {
+  public List<Database> createDetached() {
     List<Database> fresh = new ArrayList<>();
     for (int i = 0; i < count.value(); i++) {
       fresh.add(new Database(i, () -> new Keyspace(hash, pages, forms)));
@@ -49,7 +49,7 @@ public final class Databases implements Iterable<Database> {
   }
 
   /** Function libraries are part of the dataset but belong to no database. */
-  public Libraries libraries() {
+  public FunctionSources libraries() {
     return libraries;
   }
 
@@ -66,7 +66,7 @@ public final class Databases implements Iterable<Database> {
   }
 
   /** Returns the database for a client-supplied index, or throws a {@link CommandError}. */
-  public Database named(long index) {
+  public Database require(long index) {
     if (index < 0 || index >= served.size()) {
       throw CommandError.of("ERR DB index is out of range");
     }

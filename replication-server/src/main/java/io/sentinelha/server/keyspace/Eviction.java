@@ -5,12 +5,12 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandGuard;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.Guard;
-import io.sentinelha.resp.server.Registry;
-import io.sentinelha.resp.server.loop.HeapRoom;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.observe.LatencyMonitor;
@@ -36,13 +36,13 @@ public final class Eviction {
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
 
   /** Keys evicted between two checks of the time budget. */
-  private static final int KEYS_PER_LOOK = 16;
+  private static final int KEYS_PER_TIME_CHECK = 16;
 
   private final CommandServer server;
-  private final Execution executor;
+  private final CommandExecution executor;
   private final Databases databases;
-  private final Keys keys;
-  private final Blocking blocking;
+  private final KeyLifecycle keys;
+  private final BlockedClients blocking;
   private final LatencyMonitor latency;
 
   /**
@@ -52,17 +52,17 @@ public final class Eviction {
   private final long heapBytes = Runtime.getRuntime().maxMemory() / 4 * 3;
 
   /** The OOM error for the running command; null if memory is sufficient. */
-  private @Nullable CommandError shortage;
+  private @Nullable CommandError oomError;
 
-  private final Memory memory;
+  private final MemoryAccounting memory;
   private final SplittableRandom random;
   private final EvictionPool pool = new EvictionPool();
-  private final LongSetting most;
+  private final LongSetting maxmemory;
   private final TextSetting policyName;
   private final LongSetting samples;
   private final LongSetting tenacity;
   private final BoolSetting lazy;
-  private final BoolSetting notOnReplica;
+  private final BoolSetting replicaIgnoresMaxmemory;
   private final AccessClock frequencies;
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
   private AccessClock accessClock = AccessClock.seconds();
@@ -71,13 +71,13 @@ public final class Eviction {
 
   public Eviction(
       CommandServer server,
-      Execution executor,
+      CommandExecution executor,
       Databases databases,
-      Keys keys,
-      Blocking blocking,
+      KeyLifecycle keys,
+      BlockedClients blocking,
       LatencyMonitor latency,
-      Memory memory,
-      Registry registry) {
+      MemoryAccounting memory,
+      CommandRegistry registry) {
     this.server = server;
     this.executor = executor;
     this.databases = databases;
@@ -86,14 +86,14 @@ public final class Eviction {
     this.latency = latency;
     this.memory = memory;
     this.random = new SplittableRandom(server.random().nextLong());
-    most = registry.setting(LongSetting.memory("maxmemory", 0, 0, Long.MAX_VALUE));
+    maxmemory = registry.setting(LongSetting.memory("maxmemory", 0, 0, Long.MAX_VALUE));
     policyName =
         registry.setting(
             TextSetting.oneOf(
                 "maxmemory-policy",
-                policy.word(),
-                EvictionPolicy.words(false),
-                EvictionPolicy.words(true)));
+                policy.configName(),
+                EvictionPolicy.configNames(false),
+                EvictionPolicy.configNames(true)));
     samples = registry.setting(LongSetting.of("maxmemory-samples", 5, 1, Integer.MAX_VALUE));
     tenacity = registry.setting(LongSetting.of("maxmemory-eviction-tenacity", 10, 0, 100));
     LongSetting factor =
@@ -102,31 +102,32 @@ public final class Eviction {
     lazy = registry.setting(new BoolSetting("lazyfree-lazy-eviction", false));
     BoolSetting lazyExpiry = registry.setting(new BoolSetting("lazyfree-lazy-expire", false));
     lazyExpiry.onChange(() -> keys.lazyExpiry(lazyExpiry.value()));
-    notOnReplica = new BoolSetting("replica-ignore-maxmemory", true);
-    notOnReplica.alias("slave-ignore-maxmemory");
-    registry.setting(notOnReplica);
-    frequencies = new FrequencyClock(random, factor, decay);
+    replicaIgnoresMaxmemory = new BoolSetting("replica-ignore-maxmemory", true);
+    replicaIgnoresMaxmemory.alias("slave-ignore-maxmemory");
+    registry.setting(replicaIgnoresMaxmemory);
+    frequencies = new LfuClock(random, factor, decay);
     policyName.onChange(this::policyChanged);
-    Guard.Switch limit = registry.guard(Guard.Place.MEMORY, this::check);
+    CommandGuard.Switch limit = registry.guard(CommandGuard.GuardStage.MEMORY, this::check);
     // Enable the guard early, so that a burst of writes cannot fill the heap before the next run.
     registry.cron(
-        () -> limit.set(most.value() > 0 || memory.used() > heapBytes / 2 || shortage != null));
-    most.onChange(
+        () ->
+            limit.set(maxmemory.value() > 0 || memory.used() > heapBytes / 2 || oomError != null));
+    maxmemory.onChange(
         () -> {
           limit.set(true);
-          goOnLater();
+          scheduleEviction();
         });
   }
 
   private void policyChanged() {
     policy = EvictionPolicy.named(policyName.value());
-    accessClock = policy.countsUses() ? frequencies : AccessClock.seconds();
+    accessClock = policy.isLfu() ? frequencies : AccessClock.seconds();
     pool.clear();
   }
 
   /** In bytes; 0 for no limit. */
   public long limit() {
-    return most.value();
+    return maxmemory.value();
   }
 
   public AccessClock accessClock() {
@@ -137,23 +138,23 @@ public final class Eviction {
     return policy;
   }
 
-  private @Nullable CommandError check(Client client, Command command, Args args) {
+  private @Nullable CommandError check(ServerClient client, Command command, Args args) {
     if (!executor.isInScript()) {
-      shortage = !makeRoom() ? OOM : memory.used() > heapBytes ? HEAP_FULL : null;
+      oomError = !evictToLimit() ? OOM : memory.used() > heapBytes ? HEAP_FULL : null;
     }
-    return shortage != null && growsMemory(client, command) ? shortage : null;
+    return oomError != null && growsMemory(client, command) ? oomError : null;
   }
 
   /** Throws an OOM error if memory was full when the running command began. */
-  public void requireRoom() {
-    if (shortage != null) {
-      throw shortage;
+  public void requireNotOom() {
+    if (oomError != null) {
+      throw oomError;
     }
   }
 
   /** Throws an OOM error unless the JVM can allocate this many bytes at once. */
   public void requireHeap(long bytes) {
-    if (memory.used() + bytes > heapBytes || !HeapRoom.OF_PROCESS.has(bytes)) {
+    if (memory.used() + bytes > heapBytes || !HeapHeadroom.OF_PROCESS.fits(bytes)) {
       throw HEAP_FULL;
     }
   }
@@ -168,7 +169,7 @@ public final class Eviction {
     }
   }
 
-  private static boolean growsMemory(Client client, Command command) {
+  private static boolean growsMemory(ServerClient client, Command command) {
     if (command.has(CommandFlag.DENYOOM)) {
       return true;
     }
@@ -185,11 +186,11 @@ public final class Eviction {
   private boolean isExempt() {
     return server.pause().isActive()
         || keys.isLoading()
-        || (!keys.mayExpire() && notOnReplica.value());
+        || (!keys.mayExpire() && replicaIgnoresMaxmemory.value());
   }
 
-  private boolean isShort() {
-    long limit = most.value();
+  private boolean isOverLimit() {
+    long limit = maxmemory.value();
     return limit > 0 && memory.used() > limit;
   }
 
@@ -198,8 +199,8 @@ public final class Eviction {
    *
    * @return false if memory is over the limit and no key can be evicted
    */
-  private boolean makeRoom() {
-    if (isExempt() || !isShort()) {
+  private boolean evictToLimit() {
+    if (isExempt() || !isOverLimit()) {
       return true;
     }
     if (policy == EvictionPolicy.NOEVICTION) {
@@ -208,16 +209,16 @@ public final class Eviction {
     long start = server.clock().nanos();
     long budget = budgetNanos();
     boolean found = true;
-    for (int count = 1; found && isShort(); count++) {
+    for (int count = 1; found && isOverLimit(); count++) {
       found = evictOne();
-      if (count % KEYS_PER_LOOK == 0 && server.clock().nanos() - start > budget) {
-        goOnLater();
+      if (count % KEYS_PER_TIME_CHECK == 0 && server.clock().nanos() - start > budget) {
+        scheduleEviction();
         break;
       }
     }
     latency.add("eviction-cycle", server.clock().nanos() - start);
     blocking.serve();
-    return found || !isShort();
+    return found || !isOverLimit();
   }
 
   /** As Redis: 50 microseconds per step up to ten, then 15 percent more with each. */
@@ -229,8 +230,8 @@ public final class Eviction {
     return steps < 100 ? (long) (500_000 * Math.pow(1.15, steps - 10.0)) : Long.MAX_VALUE;
   }
 
-  private void goOnLater() {
-    if (!scheduled && !isExempt() && isShort() && policy != EvictionPolicy.NOEVICTION) {
+  private void scheduleEviction() {
+    if (!scheduled && !isExempt() && isOverLimit() && policy != EvictionPolicy.NOEVICTION) {
       scheduled = true;
       server
           .scheduler()
@@ -239,16 +240,16 @@ public final class Eviction {
               () -> {
                 scheduled = false;
                 server.updateTime();
-                makeRoom();
+                evictToLimit();
               });
     }
   }
 
   private boolean evictOne() {
-    return policy.isRandom() ? evictAny() : evictBest();
+    return policy.isRandom() ? evictRandom() : evictBest();
   }
 
-  private boolean evictAny() {
+  private boolean evictRandom() {
     for (int i = 0; i < databases.size(); i++) {
       nextDb = (nextDb + 1) % databases.size();
       Database db = databases.get(nextDb);
@@ -261,7 +262,7 @@ public final class Eviction {
   }
 
   private @Nullable Object pick(Database db) {
-    return policy.onlyExpiring() ? db.keys().randomExpiring(random) : db.keys().random(random);
+    return policy.isVolatile() ? db.keys().randomExpiring(random) : db.keys().random(random);
   }
 
   private boolean evictBest() {
@@ -274,7 +275,7 @@ public final class Eviction {
         pool.clear();
         return false;
       }
-      for (EvictionPool.Candidate best = pool.best(); best != null; best = pool.best()) {
+      for (EvictionPool.Candidate best = pool.pollBest(); best != null; best = pool.pollBest()) {
         if (evict(best.db(), best.key().toArray())) {
           return true;
         }
@@ -283,7 +284,7 @@ public final class Eviction {
   }
 
   private boolean sample(Database db) {
-    if ((policy.onlyExpiring() ? db.keys().expiring() : db.keys().size()) == 0) {
+    if ((policy.isVolatile() ? db.keys().expiring() : db.keys().size()) == 0) {
       return false;
     }
     for (int i = 0; i < samples.value(); i++) {
@@ -298,7 +299,7 @@ public final class Eviction {
 
   private boolean evict(Database db, byte[] key) {
     Object item = db.find(key);
-    if (item == null || (policy.onlyExpiring() && Items.expireAt(item) == Items.NEVER)) {
+    if (item == null || (policy.isVolatile() && Items.expireAt(item) == Items.NEVER)) {
       return false; // The candidate was deleted or lost its TTL after it was sampled.
     }
     keys.evict(db, key, lazy.value());

@@ -19,15 +19,15 @@ public enum EvictionPolicy {
   ALLKEYS_LRM;
 
   /** The name used in the configuration. */
-  public String word() {
+  public String configName() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  static EvictionPolicy named(String word) {
-    return valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT));
+  static EvictionPolicy named(String configName) {
+    return valueOf(configName.replace('-', '_').toUpperCase(Locale.ROOT));
   }
 
-  boolean onlyExpiring() {
+  boolean isVolatile() {
     return this == VOLATILE_LRU
         || this == VOLATILE_LRM
         || this == VOLATILE_LFU
@@ -40,10 +40,10 @@ public enum EvictionPolicy {
     return this == VOLATILE_LRM || this == ALLKEYS_LRM;
   }
 
-  static List<String> words(boolean ignoreReads) {
+  static List<String> configNames(boolean ignoreReads) {
     return Arrays.stream(values())
         .filter(policy -> policy.ignoresReads() == ignoreReads)
-        .map(EvictionPolicy::word)
+        .map(EvictionPolicy::configName)
         .toList();
   }
 
@@ -51,7 +51,7 @@ public enum EvictionPolicy {
     return this == VOLATILE_RANDOM || this == ALLKEYS_RANDOM;
   }
 
-  boolean countsUses() {
+  boolean isLfu() {
     return this == VOLATILE_LFU || this == ALLKEYS_LFU;
   }
 

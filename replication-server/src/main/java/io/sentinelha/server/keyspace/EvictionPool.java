@@ -30,7 +30,7 @@ final class EvictionPool {
   }
 
   /** Removes and returns the best candidate; null if there is none. */
-  @Nullable Candidate best() {
+  @Nullable Candidate pollBest() {
     return candidates.isEmpty() ? null : candidates.remove(candidates.size() - 1);
   }
 

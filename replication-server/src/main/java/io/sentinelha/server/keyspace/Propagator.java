@@ -3,8 +3,8 @@ package io.sentinelha.server.keyspace;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Encoder;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.RequestEncoder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,19 +17,19 @@ public final class Propagator {
   private static final byte[] EXEC = "*1\r\n$4\r\nEXEC\r\n".getBytes(ISO_8859_1);
   private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
 
-  private final List<Propagation> sinks = new ArrayList<>();
-  private final Encoder pending = new Encoder();
-  private final Encoder wrapped = new Encoder();
+  private final List<PropagationSink> sinks = new ArrayList<>();
+  private final RequestEncoder pending = new RequestEncoder();
+  private final RequestEncoder wrapped = new RequestEncoder();
   private int effects;
   private boolean isMuted;
   private boolean isClosed;
 
   /** The databases of the first and the last effect. */
-  private int firstDb = Propagation.NO_DATABASE;
+  private int firstDb = PropagationSink.NO_DATABASE;
 
-  private int lastDb = Propagation.NO_DATABASE;
+  private int lastDb = PropagationSink.NO_DATABASE;
 
-  public void add(Propagation sink) {
+  public void add(PropagationSink sink) {
     sinks.add(sink);
   }
 
@@ -58,7 +58,7 @@ public final class Propagator {
   }
 
   /** Adds an effect of the command that is running. */
-  public void also(int db, byte[]... command) {
+  public void append(int db, byte[]... command) {
     if (!isMuted && isActive()) {
       select(db);
       pending.array(command.length);
@@ -70,7 +70,7 @@ public final class Propagator {
   }
 
   /** Adds the unmodified request as an effect. */
-  public void also(int db, Args args) {
+  public void append(int db, Args args) {
     if (!isMuted && isActive()) {
       select(db);
       args.encode(pending);
@@ -79,10 +79,10 @@ public final class Propagator {
   }
 
   private void select(int db) {
-    if (db == Propagation.NO_DATABASE) {
+    if (db == PropagationSink.NO_DATABASE) {
       return;
     }
-    if (lastDb == Propagation.NO_DATABASE) {
+    if (lastDb == PropagationSink.NO_DATABASE) {
       firstDb = db;
     } else if (lastDb != db) {
       pending.array(2).bulk(SELECT).bulk(Numbers.text(db));
@@ -91,17 +91,17 @@ public final class Propagator {
   }
 
   /** Adds an effect even if a script has suppressed propagation. */
-  void always(int db, byte[]... command) {
+  void appendUnmuted(int db, byte[]... command) {
     boolean was = isMuted;
     isMuted = false;
-    also(db, command);
+    append(db, command);
     isMuted = was;
   }
 
   /** Propagates a finished command verbatim, without copying if it has no other effects. */
-  public void only(int db, Args args) {
+  public void propagateVerbatim(int db, Args args) {
     if (effects > 0 || args.rawStart() < 0) {
-      also(db, args);
+      append(db, args);
       return;
     }
     for (int i = 0; i < sinks.size(); i++) {
@@ -118,7 +118,7 @@ public final class Propagator {
     if (effects == 0 || isClosed) {
       return;
     }
-    Encoder out = pending;
+    RequestEncoder out = pending;
     if (effects > 1) {
       wrapped.reserve(MULTI.length + pending.length() + EXEC.length);
       wrapped.raw(MULTI, 0, MULTI.length);
@@ -132,8 +132,8 @@ public final class Propagator {
       }
     }
     effects = 0;
-    firstDb = Propagation.NO_DATABASE;
-    lastDb = Propagation.NO_DATABASE;
+    firstDb = PropagationSink.NO_DATABASE;
+    lastDb = PropagationSink.NO_DATABASE;
     pending.clear();
     wrapped.clear();
   }

@@ -2,8 +2,8 @@ package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.keyspace.DataSession.Watched;
 import java.util.ArrayList;
@@ -17,15 +17,15 @@ public final class Transactions {
   private static final CommandError ABORTED =
       CommandError.of("EXECABORT Transaction discarded because of previous errors.");
 
-  private final Execution executor;
-  private final Keys keys;
+  private final CommandExecution executor;
+  private final KeyLifecycle keys;
 
-  public Transactions(Execution executor, Keys keys) {
+  public Transactions(CommandExecution executor, KeyLifecycle keys) {
     this.executor = executor;
     this.keys = keys;
   }
 
-  public void begin(Client client) {
+  public void begin(ServerClient client) {
     DataSession session = DataSession.of(client);
     if (session.queue != null) {
       throw CommandError.of("ERR MULTI calls can not be nested");
@@ -35,21 +35,21 @@ public final class Transactions {
   }
 
   /** Drops the queued commands and the watched keys. */
-  public void discard(Client client) {
+  public void discard(ServerClient client) {
     DataSession session = DataSession.of(client);
     session.queue = null;
-    session.queueBroken = false;
+    session.hasQueueError = false;
     unwatch(client);
   }
 
   /** Makes EXEC fail. */
-  public void fail(Client client) {
+  public void fail(ServerClient client) {
     DataSession session = DataSession.of(client);
-    session.queueBroken = session.queue != null;
+    session.hasQueueError = session.queue != null;
   }
 
   /** Discards the transaction because EXEC itself was rejected; returns the error reply. */
-  public CommandError abort(Client client, CommandError reason) {
+  public CommandError abort(ServerClient client, CommandError reason) {
     discard(client);
     String text = reason.text();
     return CommandError.of(
@@ -57,23 +57,23 @@ public final class Transactions {
             + (text.startsWith("ERR ") ? text.substring(4) : text));
   }
 
-  public void watch(Client client, Bytes key) {
+  public void watch(ServerClient client, Bytes key) {
     DataSession session = DataSession.of(client);
     Database db = session.db();
     if (db.watchers.getOrDefault(key, Set.of()).contains(client)) {
       return;
     }
-    client.remembered(key.length());
+    client.addNameMemory(key.length());
     Object item = db.find(key.toArray());
     boolean expired = item != null && keys.isExpired(item);
     session.watched.add(new Watched(db, key, expired));
     db.watchers.computeIfAbsent(key, k -> new LinkedHashSet<>()).add(client);
   }
 
-  public void unwatch(Client client) {
+  public void unwatch(ServerClient client) {
     DataSession session = DataSession.of(client);
     for (Watched each : session.watched) {
-      client.forgotten(each.key().length());
+      client.releaseNameMemory(each.key().length());
       var watchers = each.db().watchers.get(each.key());
       if (watchers != null && watchers.remove(client) && watchers.isEmpty()) {
         each.db().watchers.remove(each.key());
@@ -83,15 +83,15 @@ public final class Transactions {
     session.watchedChanged = false;
   }
 
-  public void exec(Call call) {
-    Client client = call.client();
+  public void exec(CommandCall call) {
+    ServerClient client = call.client();
     DataSession session = DataSession.of(client);
     List<Queued> queue = session.queue;
     if (queue == null) {
       throw CommandError.of("ERR EXEC without MULTI");
     }
     boolean expired = session.watched.stream().anyMatch(this::hasExpired);
-    boolean broken = session.queueBroken;
+    boolean broken = session.hasQueueError;
     boolean changed = session.watchedChanged || expired;
     discard(client);
     if (broken) {

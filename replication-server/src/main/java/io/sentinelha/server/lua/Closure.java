@@ -13,13 +13,13 @@ final class Closure implements LuaFunction {
       boolean hasVarargs,
       int slots,
       int depth,
-      Statement body) {}
+      LuaStatement body) {}
 
-  private final Lua lua;
+  private final LuaState lua;
   private final Code code;
   private final Variable.Cell[] upvalues;
 
-  Closure(Lua lua, Code code, Variable.Cell[] upvalues) {
+  Closure(LuaState lua, Code code, Variable.Cell[] upvalues) {
     this.lua = lua;
     this.code = code;
     this.upvalues = upvalues;
@@ -46,7 +46,7 @@ final class Closure implements LuaFunction {
       code.body.run(frame);
       return frame;
     } catch (LuaError e) {
-      e.leaves(code.chunk, frame.line);
+      e.unwindThrough(code.chunk, frame.line);
       throw e;
     } finally {
       lua.leave(code.depth);

@@ -22,9 +22,9 @@ interface Expression {
   static Object[] values(Frame frame, List<Expression> list) {
     Object[] values = new Object[list.size()];
     for (int i = 0; i < values.length; i++) {
-      if (i == values.length - 1 && list.get(i) instanceof Several several) {
+      if (i == values.length - 1 && list.get(i) instanceof MultiValue several) {
         Object[] rest = several.all(frame);
-        Heap.reserve((long) Long.BYTES * rest.length);
+        ScriptHeapGuard.reserve((long) Long.BYTES * rest.length);
         Object[] all = Arrays.copyOf(values, i + rest.length);
         System.arraycopy(rest, 0, all, i, rest.length);
         return all;
@@ -35,12 +35,12 @@ interface Expression {
   }
 
   /** An expression with multiple results: a call or {@code ...}. */
-  interface Several extends Expression {
+  interface MultiValue extends Expression {
     Object[] all(Frame frame);
 
     @Override
     default Object value(Frame frame) {
-      return Values.at(all(frame), 0);
+      return LuaValues.at(all(frame), 0);
     }
   }
 
@@ -63,7 +63,7 @@ interface Expression {
   /** A function call, or a method call {@code target:method(arguments)}. */
   record Invocation(
       Expression target, @Nullable String method, List<Expression> arguments, int line)
-      implements Several {
+      implements MultiValue {
     @Override
     public Object[] all(Frame frame) {
       return invoke(frame, false);
@@ -74,7 +74,7 @@ interface Expression {
       Object self = target.value(frame);
       Object callee = method == null ? self : frame.at(line).index(self, method, target.name());
       Object[] given = Expression.values(frame, arguments);
-      Object[] all = method == null ? given : Lua.prepend(self, given);
+      Object[] all = method == null ? given : LuaState.prepend(self, given);
       if (isTail && callee instanceof Closure closure) {
         frame.tailCall = closure;
         return all;
@@ -90,7 +90,7 @@ interface Expression {
       implements Expression {
     @Override
     public Object value(Frame frame) {
-      Heap.reserve((long) LuaTable.BYTES_PER_FIELD * fields.size());
+      ScriptHeapGuard.reserve((long) LuaTable.BYTES_PER_FIELD * fields.size());
       List<Object> items = new ArrayList<>();
       List<Object> pairs = new ArrayList<>();
       for (int i = 0; i < fields.size(); i++) {
@@ -98,7 +98,7 @@ interface Expression {
         if (key.isPresent()) {
           pairs.add(key.get().value(frame));
           pairs.add(fields.get(i).value(frame));
-        } else if (i == fields.size() - 1 && fields.get(i) instanceof Several several) {
+        } else if (i == fields.size() - 1 && fields.get(i) instanceof MultiValue several) {
           Collections.addAll(items, several.all(frame));
         } else {
           items.add(fields.get(i).value(frame));

@@ -11,9 +11,9 @@ final class ExpressionParser {
   private static final Set<String> SUFFIXES = Set.of(".", "[", ":", "(", "{", Lexer.STRING);
 
   private final Lexer in;
-  private final Parser parser;
+  private final StatementParser parser;
 
-  ExpressionParser(Lexer in, Parser parser) {
+  ExpressionParser(Lexer in, StatementParser parser) {
     this.in = in;
     this.parser = parser;
   }
@@ -56,7 +56,7 @@ final class ExpressionParser {
 
   private Expression simple() {
     if (in.accept("nil")) {
-      return new Expression.Constant(Values.NIL);
+      return new Expression.Constant(LuaValues.NIL);
     }
     return switch (in.kind()) {
       case Lexer.NUMBER, Lexer.STRING -> new Expression.Constant(in.take().value());
@@ -68,7 +68,7 @@ final class ExpressionParser {
     };
   }
 
-  private Expression.Several varargs() {
+  private Expression.MultiValue varargs() {
     if (!parser.scope().hasVarargs) {
       throw in.error("cannot use '...' outside a vararg function");
     }

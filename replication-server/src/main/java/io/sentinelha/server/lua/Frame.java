@@ -5,25 +5,25 @@ import org.jspecify.annotations.Nullable;
 /** The stack frame of one Lua function call: locals, upvalues and results. */
 final class Frame {
 
-  final Lua lua;
+  final LuaState lua;
   final Object[] slots;
   final Variable.Cell[] upvalues;
-  Object[] varargs = Values.NONE;
+  Object[] varargs = LuaValues.NONE;
 
   /** What it returns, or the arguments of its tail call. */
-  Object[] results = Values.NONE;
+  Object[] results = LuaValues.NONE;
 
   @Nullable Closure tailCall;
   int line;
 
-  Frame(Lua lua, int slots, Variable.Cell[] upvalues) {
+  Frame(LuaState lua, int slots, Variable.Cell[] upvalues) {
     this.lua = lua;
     this.slots = new Object[slots];
     this.upvalues = upvalues;
   }
 
   /** Records the source line of the next operation, for error messages. */
-  Lua at(int number) {
+  LuaState at(int number) {
     line = number;
     lua.line = number;
     return lua;

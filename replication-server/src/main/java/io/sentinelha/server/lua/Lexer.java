@@ -35,7 +35,7 @@ final class Lexer {
   private @Nullable Token ahead;
 
   Lexer(String text, String chunk) {
-    Heap.reserve((long) TREE_BYTES_PER_CHARACTER * text.length());
+    ScriptHeapGuard.reserve((long) TREE_BYTES_PER_CHARACTER * text.length());
     this.source = LINE_END.matcher(text).replaceAll("\n");
     this.chunk = chunk;
     this.numeral = Pattern.compile("\\.?\\d[\\d.]*+([eE][+-]?)?\\w*+").matcher(source);

@@ -23,12 +23,12 @@ public final class LuaError extends RuntimeException {
     this.level = level;
   }
 
-  void leaves(String chunk, int line) {
+  void unwindThrough(String chunk, int line) {
     if (origin.isEmpty()) {
       origin = chunk + ":" + line;
     }
-    if (--level == 0 && Values.text(value) != null) {
-      value = chunk + ":" + line + ": " + Values.text(value);
+    if (--level == 0 && LuaValues.text(value) != null) {
+      value = chunk + ":" + line + ": " + LuaValues.text(value);
     }
   }
 
@@ -43,6 +43,6 @@ public final class LuaError extends RuntimeException {
 
   @Override
   public String getMessage() {
-    return Values.show(value);
+    return LuaValues.show(value);
   }
 }

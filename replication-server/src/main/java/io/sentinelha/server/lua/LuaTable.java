@@ -1,6 +1,6 @@
 package io.sentinelha.server.lua;
 
-import static io.sentinelha.server.lua.Values.NIL;
+import static io.sentinelha.server.lua.LuaValues.NIL;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ public final class LuaTable {
   private boolean isReadOnly;
 
   public LuaTable() {
-    this(Values.NONE);
+    this(LuaValues.NONE);
   }
 
   /** Takes ownership of the array. */
@@ -93,7 +93,7 @@ public final class LuaTable {
     for (int i = 0; i < size; i++) {
       setField(i + 1.0, array[i]);
     }
-    array = Values.NONE;
+    array = LuaValues.NONE;
     size = 0;
     return true;
   }
@@ -102,7 +102,7 @@ public final class LuaTable {
   private void append(Object value) {
     for (Object next = value; next != NIL; next = at(size + 1)) {
       if (size == array.length) {
-        Heap.reserve(2L * Long.BYTES * size);
+        ScriptHeapGuard.reserve(2L * Long.BYTES * size);
         array = Arrays.copyOf(array, Math.max(4, 2 * size));
       }
       array[size++] = next;
@@ -120,7 +120,7 @@ public final class LuaTable {
         compact();
       }
       if (Integer.bitCount(fields.size()) == 1) {
-        Heap.reserve((long) BYTES_PER_FIELD * fields.size());
+        ScriptHeapGuard.reserve((long) BYTES_PER_FIELD * fields.size());
       }
       link(new Field(key, value));
     }
@@ -183,7 +183,7 @@ public final class LuaTable {
     if (key == NIL || (index >= 1 && index <= size)) {
       for (int i = Math.max(0, index); i < size; i++) {
         if (array[i] != NIL) {
-          return Values.several(i + 1.0, array[i]);
+          return LuaValues.results(i + 1.0, array[i]);
         }
       }
     } else {
@@ -196,7 +196,7 @@ public final class LuaTable {
     while (field != null && field.value == NIL) {
       field = field.next;
     }
-    return field == null ? Values.several(NIL) : Values.several(field.key, field.value);
+    return field == null ? LuaValues.results(NIL) : LuaValues.results(field.key, field.value);
   }
 
   /** Streams the keys lazily in the order of {@link #next}, to avoid allocating a list. */

@@ -1,6 +1,6 @@
 package io.sentinelha.server.lua;
 
-import static io.sentinelha.server.lua.Values.NIL;
+import static io.sentinelha.server.lua.LuaValues.NIL;
 
 import java.util.function.DoubleBinaryOperator;
 
@@ -10,7 +10,7 @@ final class Operators {
   static final int UNARY_PRIORITY = 7;
 
   private interface Operation {
-    Object apply(Lua lua, Object a, Object b);
+    Object apply(LuaState lua, Object a, Object b);
   }
 
   private final Expression left;
@@ -40,7 +40,7 @@ final class Operators {
   static Expression unary(String symbol, Expression operand, int line) {
     Operators of = new Operators(operand, new Expression.Constant(0.0), line);
     return switch (symbol) {
-      case "not" -> frame -> !Values.isTrue(operand.value(frame));
+      case "not" -> frame -> !LuaValues.isTrue(operand.value(frame));
       case "-" -> of.arithmetic("__unm", (a, unused) -> -a);
       default -> of.strict((lua, a, unused) -> of.length(a));
     };
@@ -51,7 +51,7 @@ final class Operators {
     return switch (symbol) {
       case "or" -> of.lazy(true);
       case "and" -> of.lazy(false);
-      case "==" -> of.strict(Lua::isEqual);
+      case "==" -> of.strict(LuaState::isEqual);
       case "~=" -> of.strict((lua, a, b) -> !lua.isEqual(a, b));
       case "<" -> of.strict((lua, a, b) -> lua.isLess(a, b, false));
       case "<=" -> of.strict((lua, a, b) -> lua.isLess(a, b, true));
@@ -63,14 +63,14 @@ final class Operators {
       case "*" -> of.arithmetic("__mul", (a, b) -> a * b);
       case "/" -> of.arithmetic("__div", (a, b) -> a / b);
       case "%" -> of.arithmetic("__mod", (a, b) -> a - Math.floor(a / b) * b);
-      default -> of.arithmetic("__pow", Values::power);
+      default -> of.arithmetic("__pow", LuaValues::power);
     };
   }
 
   private Expression lazy(boolean decisive) {
     return frame -> {
       Object first = left.value(frame);
-      return Values.isTrue(first) == decisive ? first : right.value(frame);
+      return LuaValues.isTrue(first) == decisive ? first : right.value(frame);
     };
   }
 
@@ -85,29 +85,30 @@ final class Operators {
   private Expression arithmetic(String metamethod, DoubleBinaryOperator operation) {
     return strict(
         (lua, a, b) -> {
-          Double x = Values.number(a);
-          Double y = Values.number(b);
+          Double x = LuaValues.number(a);
+          Double y = LuaValues.number(b);
           return x != null && y != null
               ? operation.applyAsDouble(x, y)
               : fallBack(lua, metamethod, a, b, x == null);
         });
   }
 
-  private Object concatenate(Lua lua, Object a, Object b) {
-    String x = Values.text(a);
-    String y = Values.text(b);
+  private Object concatenate(LuaState lua, Object a, Object b) {
+    String x = LuaValues.text(a);
+    String y = LuaValues.text(b);
     if (x == null || y == null) {
       return fallBack(lua, "__concat", a, b, x == null);
     }
-    Heap.reserve((long) x.length() + y.length());
+    ScriptHeapGuard.reserve((long) x.length() + y.length());
     return x.concat(y);
   }
 
-  private Object fallBack(Lua lua, String metamethod, Object a, Object b, boolean isLeftWrong) {
+  private Object fallBack(
+      LuaState lua, String metamethod, Object a, Object b, boolean isLeftWrong) {
     Object handler = lua.metamethod(lua.metamethod(a, metamethod) == NIL ? b : a, metamethod);
     if (handler == NIL) {
       String action = metamethod.equals("__concat") ? "concatenate" : "perform arithmetic on";
-      throw Lua.misuse(action, isLeftWrong ? a : b, (isLeftWrong ? left : right).name());
+      throw LuaState.typeError(action, isLeftWrong ? a : b, (isLeftWrong ? left : right).name());
     }
     return lua.apply(handler, a, metamethod.equals("__unm") ? a : b);
   }
@@ -119,6 +120,6 @@ final class Operators {
     if (value instanceof LuaTable table) {
       return table.length();
     }
-    throw Lua.misuse("get length of", value, left.name());
+    throw LuaState.typeError("get length of", value, left.name());
   }
 }

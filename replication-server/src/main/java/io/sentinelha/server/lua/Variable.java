@@ -24,7 +24,7 @@ interface Variable extends Expression {
     /** Makes new variables, which earlier closures do not see. */
     static void declare(Frame frame, List<Local> locals, Object[] values) {
       for (int i = 0; i < locals.size(); i++) {
-        frame.slots[locals.get(i).slot] = Values.at(values, i);
+        frame.slots[locals.get(i).slot] = LuaValues.at(values, i);
       }
     }
 

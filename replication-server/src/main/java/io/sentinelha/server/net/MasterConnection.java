@@ -7,23 +7,23 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.sentinelha.resp.net.Names;
 import io.sentinelha.resp.net.NetServer;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.wire.Dialer;
-import io.sentinelha.server.replication.wire.MasterWire;
+import io.sentinelha.resp.net.SocketAddresses;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.replication.wire.MasterTransport;
+import io.sentinelha.server.replication.wire.ReplicationDialer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Netty connection from a replica to its master. Forwards connection events and received bytes
- * to a {@link Dialer.Receiver}.
+ * to a {@link ReplicationDialer.Receiver}.
  */
 @Sharable // Reused by successive attempts when a host name has several addresses.
-final class MasterConnection extends ChannelInboundHandlerAdapter implements MasterWire {
+final class MasterConnection extends ChannelInboundHandlerAdapter implements MasterTransport {
 
   private final NetServer server;
-  private final Engine engine;
-  private final Dialer.Receiver receiver;
+  private final DataEngine engine;
+  private final ReplicationDialer.Receiver receiver;
   private final String target;
   private final boolean tls;
   private @Nullable Channel channel;
@@ -31,13 +31,17 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   private boolean reads = true;
 
   /** Set once this side has started to close the connection. */
-  private boolean cut;
+  private boolean closing;
 
   /** Set once the receiver has been notified of the disconnection. */
-  private boolean givenUp;
+  private boolean closeReported;
 
   MasterConnection(
-      NetServer server, Engine engine, Dialer.Receiver receiver, String target, boolean tls) {
+      NetServer server,
+      DataEngine engine,
+      ReplicationDialer.Receiver receiver,
+      String target,
+      boolean tls) {
     this.server = server;
     this.engine = engine;
     this.receiver = receiver;
@@ -45,18 +49,18 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
     this.tls = tls;
   }
 
-  boolean isGivenUp() {
-    return givenUp || cut;
+  boolean isAbandoned() {
+    return closeReported || closing;
   }
 
-  void uses(Channel attempt) {
+  void setChannel(Channel attempt) {
     channel = attempt;
   }
 
   /** Notifies the receiver, once, that the connection has failed or closed. */
   void failed(String reason) {
-    if (!givenUp) {
-      givenUp = true;
+    if (!closeReported) {
+      closeReported = true;
       engine.updateTime();
       receiver.closed(reason);
     }
@@ -79,7 +83,7 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   }
 
   private void connected() {
-    if (!givenUp) {
+    if (!closeReported) {
       engine.updateTime();
       receiver.connected();
     }
@@ -87,21 +91,21 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    if (server.interlude().isOn()) {
-      server.interlude().postpone(ctx.channel(), () -> channelRead(ctx, message));
+    if (server.busyScriptPump().isPolling()) {
+      server.busyScriptPump().postpone(ctx.channel(), () -> channelRead(ctx, message));
       return;
     }
     ByteBuf in = (ByteBuf) message;
     try {
-      if (!cut) {
+      if (!closing) {
         int length = in.readableBytes();
         engine.stats().replicationBytesIn += length;
         engine.stats().reads++;
         engine.updateTime();
-        byte[] shared = server.inbox(length);
+        byte[] shared = server.readBuffer(length);
         in.readBytes(shared, 0, length);
         receiver.received(shared, 0, length);
-        server.endTurnSoon();
+        server.scheduleEndOfIteration();
       }
     } finally {
       in.release();
@@ -119,14 +123,14 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    if (server.interlude().isOn()) { // The master's last writes may still be postponed.
-      server.interlude().postpone(ctx.channel(), () -> channelInactive(ctx));
+    if (server.busyScriptPump().isPolling()) { // The master's last writes may still be postponed.
+      server.busyScriptPump().postpone(ctx.channel(), () -> channelInactive(ctx));
       return;
     }
     failed(problem == null ? "connection closed by peer" : problem);
   }
 
-  // --- MasterWire ---
+  // --- MasterTransport ---
 
   @Override
   public void reading(boolean on) {
@@ -148,24 +152,24 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   }
 
   @Override
-  public void wake() {}
+  public void scheduleFlush() {}
 
   @Override
   public void resume() {}
 
   @Override
   public void closeAfterReply() {
-    cut();
+    closing();
   }
 
   @Override
   public void close() {
-    cut();
+    closing();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
-  private void cut() {
-    cut = true;
+  private void closing() {
+    closing = true;
     Channel to = channel;
     if (to != null) {
       to.eventLoop().execute(to::close);
@@ -177,18 +181,18 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
     Channel to = channel;
     return to == null || to.remoteAddress() == null
         ? target
-        : Names.of(to.remoteAddress(), to.localAddress());
+        : SocketAddresses.of(to.remoteAddress(), to.localAddress());
   }
 
   @Override
   public String local() {
     Channel to = channel;
-    return to == null ? "?:0" : Names.of(to.localAddress(), to.localAddress());
+    return to == null ? "?:0" : SocketAddresses.of(to.localAddress(), to.localAddress());
   }
 
   @Override
   public int descriptor() {
     Channel to = channel;
-    return to == null ? -1 : Names.descriptor(to);
+    return to == null ? -1 : SocketAddresses.descriptor(to);
   }
 }

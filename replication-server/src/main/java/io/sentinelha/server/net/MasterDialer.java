@@ -12,9 +12,9 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.NetServer;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.wire.Dialer;
-import io.sentinelha.server.replication.wire.MasterWire;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.replication.wire.MasterTransport;
+import io.sentinelha.server.replication.wire.ReplicationDialer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +25,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections to masters on the event loop. Host names are resolved on a helper thread. */
-public final class MasterDialer implements Dialer {
+public final class MasterDialer implements ReplicationDialer {
 
   private static final int CONNECT_MILLIS = 60_000;
 
@@ -33,15 +33,16 @@ public final class MasterDialer implements Dialer {
   private static final int URGENT_CONNECT_MILLIS = 1_500;
 
   /** TCP_USER_TIMEOUT. TCP retransmits unacknowledged data after 0.2, 0.6, 1.4, 3 and 6.2 s. */
-  private static final int URGENT_UNTAKEN_MILLIS = 4_000;
+  private static final int URGENT_USER_TIMEOUT_MILLIS = 4_000;
 
   private final IoEventLoopGroup group;
   private final EventLoop loop;
   private final NetServer server;
-  private final Engine engine;
+  private final DataEngine engine;
   private final Executor helper;
 
-  public MasterDialer(IoEventLoopGroup group, NetServer server, Engine engine, Executor helper) {
+  public MasterDialer(
+      IoEventLoopGroup group, NetServer server, DataEngine engine, Executor helper) {
     this.engine = engine;
     this.group = group;
     this.loop = group.next();
@@ -50,7 +51,7 @@ public final class MasterDialer implements Dialer {
   }
 
   @Override
-  public MasterWire dial(Route route, Receiver receiver) {
+  public MasterTransport dial(Route route, Receiver receiver) {
     String host = route.host();
     MasterConnection connection =
         new MasterConnection(server, engine, receiver, host + ":" + route.port(), route.tls());
@@ -79,7 +80,7 @@ public final class MasterDialer implements Dialer {
   /** Tries the addresses in order. */
   private void connect(MasterConnection connection, Deque<InetAddress> addresses, Route route) {
     InetAddress address = addresses.poll();
-    if (address == null || connection.isGivenUp()) {
+    if (address == null || connection.isAbandoned()) {
       connection.failed("cannot resolve the host name");
       return;
     }
@@ -110,7 +111,7 @@ public final class MasterDialer implements Dialer {
                   }
                 });
     if (route.isUrgent() && EventLoops.usesEpoll(group)) {
-      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, URGENT_UNTAKEN_MILLIS);
+      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, URGENT_USER_TIMEOUT_MILLIS);
     }
     if (!route.source().isEmpty()) {
       InetAddress source = NetUtil.createInetAddressFromIpAddressString(route.source());
@@ -121,13 +122,13 @@ public final class MasterDialer implements Dialer {
       bootstrap.localAddress(source, 0);
     }
     ChannelFuture future = bootstrap.connect(new InetSocketAddress(address, route.port()));
-    connection.uses(future.channel());
+    connection.setChannel(future.channel());
     future.addListener(
         done -> {
           if (done.isSuccess()) {
             return; // The connection receives channelActive.
           }
-          if (addresses.isEmpty() || connection.isGivenUp()) {
+          if (addresses.isEmpty() || connection.isAbandoned()) {
             connection.failed(String.valueOf(done.cause().getMessage()));
           } else {
             connect(connection, addresses, route);

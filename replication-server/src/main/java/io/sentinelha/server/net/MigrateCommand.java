@@ -7,9 +7,9 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.Setting;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.store.Items;
@@ -32,21 +32,21 @@ public final class MigrateCommand {
   private static final int TIMEOUT = 5;
   private static final int DEFAULT_MILLIS = 1000;
 
-  private final Call call;
+  private final DataCall call;
   private final Args args;
-  private final List<byte[]> removal = new ArrayList<>(List.of(word("DEL")));
-  private List<byte[]> login = List.of();
+  private final List<byte[]> removal = new ArrayList<>(List.of(ascii("DEL")));
+  private List<byte[]> authCommand = List.of();
   private int firstKey = KEY;
   private boolean copies;
   private boolean replaces;
   private String step = "connecting to the client";
 
-  private MigrateCommand(Call call) {
+  private MigrateCommand(DataCall call) {
     this.call = call;
     this.args = call.args();
   }
 
-  public static void register(Registry registry) {
+  public static void register(DataCommandRegistry registry) {
     registry
         .table(MigrateCommand.class, "migrate.txt")
         .on("migrate", call -> new MigrateCommand(call).run());
@@ -59,9 +59,9 @@ public final class MigrateCommand {
       } else if (args.is(i, "REPLACE")) {
         replaces = true;
       } else if (args.is(i, "AUTH") && i + 1 < args.count()) {
-        login = List.of(word("AUTH"), args.bytes(++i));
+        authCommand = List.of(ascii("AUTH"), args.bytes(++i));
       } else if (args.is(i, "AUTH2") && i + 2 < args.count()) {
-        login = List.of(word("AUTH"), args.bytes(++i), args.bytes(++i));
+        authCommand = List.of(ascii("AUTH"), args.bytes(++i), args.bytes(++i));
       } else if (!args.is(i, "KEYS")) {
         throw CommandError.SYNTAX;
       } else if (args.length(KEY) > 0) {
@@ -133,24 +133,24 @@ public final class MigrateCommand {
 
   /** Waits for the replies to AUTH and SELECT, so that no key lands in the wrong database. */
   private void prepare(MigrateTarget target, long database) throws IOException {
-    if (!login.isEmpty()) {
-      target.send(login);
+    if (!authCommand.isEmpty()) {
+      target.send(authCommand);
       requireOk(target.receive());
     }
-    target.send(List.of(word("SELECT"), Numbers.text(database)));
+    target.send(List.of(ascii("SELECT"), Numbers.text(database)));
     requireOk(target.receive());
   }
 
   private void send(MigrateTarget target, Object item) throws IOException {
     long expireAt = Items.expireAt(item);
     long ttl = expireAt == Items.NEVER ? 0 : Math.max(1, expireAt - call.now());
-    byte[] payload = DumpPayload.of(item, true, new Growth(call)::reached);
-    List<byte[]> words =
-        new ArrayList<>(List.of(word("RESTORE"), Items.key(item), Numbers.text(ttl), payload));
+    byte[] payload = DumpPayload.of(item, true, new ResultSizeGuard(call)::growTo);
+    List<byte[]> arguments =
+        new ArrayList<>(List.of(ascii("RESTORE"), Items.key(item), Numbers.text(ttl), payload));
     if (replaces) {
-      words.add(word("REPLACE"));
+      arguments.add(ascii("REPLACE"));
     }
-    target.send(words);
+    target.send(arguments);
   }
 
   private void transfer(MigrateTarget target, Map<Integer, Object> items) throws IOException {
@@ -160,15 +160,15 @@ public final class MigrateCommand {
         send(target, item.getValue());
         sent.add(item.getKey());
       }
-    } catch (CommandError noRoom) {
-      settle(target, sent); // Otherwise the keys already sent would exist on both servers.
-      throw noRoom;
+    } catch (CommandError outOfMemory) {
+      removeAccepted(target, sent); // Otherwise the keys already sent would exist on both servers.
+      throw outOfMemory;
     }
-    settle(target, sent);
+    removeAccepted(target, sent);
   }
 
   /** Reads the replies to RESTORE and removes the keys that the target has accepted. */
-  private void settle(MigrateTarget target, List<Integer> sent) throws IOException {
+  private void removeAccepted(MigrateTarget target, List<Integer> sent) throws IOException {
     List<String> replies = new ArrayList<>();
     for (int key : sent) {
       String reply = target.receive();
@@ -190,7 +190,7 @@ public final class MigrateCommand {
     }
   }
 
-  private static byte[] word(String text) {
+  private static byte[] ascii(String text) {
     return text.getBytes(ISO_8859_1);
   }
 }

@@ -15,13 +15,13 @@ import java.util.List;
 
 /** A blocking connection to the target of one MIGRATE. The timeout applies to each operation. */
 final class MigrateTarget implements AutoCloseable {
-  private static final int LONGEST_REPLY = 1024;
+  private static final int MAX_REPLY_BYTES = 1024;
   private static final int WRITE_BYTES = 64 << 10;
 
   private final SocketChannel channel;
   private final Selector selector;
   private final int timeoutMillis;
-  private final ByteBuffer received = ByteBuffer.allocate(LONGEST_REPLY).flip();
+  private final ByteBuffer received = ByteBuffer.allocate(MAX_REPLY_BYTES).flip();
 
   MigrateTarget(SocketChannel channel, InetSocketAddress address, int timeoutMillis)
       throws IOException {
@@ -33,17 +33,17 @@ final class MigrateTarget implements AutoCloseable {
     selector = Selector.open();
   }
 
-  void send(List<byte[]> words) throws IOException {
+  void send(List<byte[]> arguments) throws IOException {
     ByteArrayOutputStream request = new ByteArrayOutputStream();
-    request.writeBytes(("*" + words.size()).getBytes(ISO_8859_1));
-    for (byte[] word : words) {
-      request.writeBytes(("\r\n$" + word.length + "\r\n").getBytes(ISO_8859_1));
-      if (word.length < WRITE_BYTES) {
-        request.writeBytes(word);
+    request.writeBytes(("*" + arguments.size()).getBytes(ISO_8859_1));
+    for (byte[] argument : arguments) {
+      request.writeBytes(("\r\n$" + argument.length + "\r\n").getBytes(ISO_8859_1));
+      if (argument.length < WRITE_BYTES) {
+        request.writeBytes(argument);
       } else { // Do not copy a large argument: the heap may be nearly full.
         write(request.toByteArray());
         request.reset();
-        write(word);
+        write(argument);
       }
     }
     request.writeBytes("\r\n".getBytes(ISO_8859_1));
@@ -60,7 +60,7 @@ final class MigrateTarget implements AutoCloseable {
   /** Reads the next single-line reply. */
   String receive() throws IOException {
     StringBuilder line = new StringBuilder();
-    while (line.length() < LONGEST_REPLY) {
+    while (line.length() < MAX_REPLY_BYTES) {
       while (!received.hasRemaining()) {
         await(SelectionKey.OP_READ);
         if (channel.read(received.clear()) < 0) {

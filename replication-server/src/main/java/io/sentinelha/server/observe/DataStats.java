@@ -1,16 +1,16 @@
 package io.sentinelha.server.observe;
 
-import io.sentinelha.resp.server.stats.Stats;
+import io.sentinelha.resp.server.stats.CommandServerStats;
 
 /** The keyspace and replication counters of INFO stats. */
-public final class DataStats extends Stats {
+public final class DataStats extends CommandServerStats {
   public long expired;
   public long evicted;
   public long evictedClients;
   public long expiryNanos;
 
   /** Active expiry cycles that stopped at their time limit. */
-  public long expiryCutShort;
+  public long expiryTimeCapReached;
 
   public long hits;
   public long misses;

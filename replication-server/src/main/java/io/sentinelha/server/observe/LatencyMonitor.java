@@ -2,11 +2,11 @@ package io.sentinelha.server.observe;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.Registry;
-import io.sentinelha.resp.server.SlowObserver;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.SlowCommandObserver;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Records latency spikes by event name, for the LATENCY command. */
-public final class LatencyMonitor implements SlowObserver {
+public final class LatencyMonitor implements SlowCommandObserver {
 
   private static final int SAMPLES = 160;
 
@@ -64,7 +64,7 @@ public final class LatencyMonitor implements SlowObserver {
   private final LongSetting threshold;
   private final Map<String, Series> events = new TreeMap<>();
 
-  LatencyMonitor(CommandServer server, Registry registry) {
+  LatencyMonitor(CommandServer server, CommandRegistry registry) {
     this.server = server;
     threshold = registry.setting(LongSetting.of("latency-monitor-threshold", 0, 0, Long.MAX_VALUE));
     threshold.onChange(() -> server.dispatcher().thresholdsChanged());
@@ -81,7 +81,7 @@ public final class LatencyMonitor implements SlowObserver {
   }
 
   @Override
-  public void slow(Client client, Command command, Args args, long nanos) {
+  public void slow(ServerClient client, Command command, Args args, long nanos) {
     add(command.has(CommandFlag.FAST) ? "fast-command" : "command", nanos);
   }
 

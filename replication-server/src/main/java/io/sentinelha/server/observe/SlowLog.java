@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.Registry;
-import io.sentinelha.resp.server.SlowObserver;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.SlowCommandObserver;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** Keeps the most recent commands that exceeded {@code slowlog-log-slower-than}, for SLOWLOG. */
-public final class SlowLog implements SlowObserver {
+public final class SlowLog implements SlowCommandObserver {
 
   private static final int ARGUMENTS = 32;
   private static final int LENGTH = 128;
@@ -35,21 +35,21 @@ public final class SlowLog implements SlowObserver {
 
   private final CommandServer server;
 
-  private final Redaction redaction;
+  private final ArgumentRedactor redaction;
   private final LongSetting slowerThan;
-  private final LongSetting most;
+  private final LongSetting maxLength;
   private final Deque<Entry> entries = new ArrayDeque<>();
   private long nextId;
 
-  SlowLog(CommandServer server, Registry registry) {
+  SlowLog(CommandServer server, CommandRegistry registry) {
     this.server = server;
 
-    this.redaction = new Redaction(server.settings());
+    this.redaction = new ArgumentRedactor(server.settings());
     slowerThan =
         registry.setting(LongSetting.of("slowlog-log-slower-than", 10_000, -1, Long.MAX_VALUE));
     slowerThan.onChange(() -> server.dispatcher().thresholdsChanged());
-    most = registry.setting(LongSetting.of("slowlog-max-len", 128, 0, Long.MAX_VALUE));
-    most.onChange(this::trim);
+    maxLength = registry.setting(LongSetting.of("slowlog-max-len", 128, 0, Long.MAX_VALUE));
+    maxLength.onChange(this::trim);
   }
 
   @Override
@@ -59,7 +59,7 @@ public final class SlowLog implements SlowObserver {
   }
 
   @Override
-  public void slow(Client client, Command command, Args args, long nanos) {
+  public void slow(ServerClient client, Command command, Args args, long nanos) {
     if (command.has(CommandFlag.SKIP_SLOWLOG)) {
       return;
     }
@@ -68,39 +68,39 @@ public final class SlowLog implements SlowObserver {
             nextId++,
             server.now() / 1000,
             nanos / 1000,
-            shown(command, args),
+            loggedArguments(command, args),
             client.transport().remote(),
             client.name()));
     trim();
   }
 
   private void trim() {
-    while (entries.size() > most.value()) {
+    while (entries.size() > maxLength.value()) {
       entries.removeLast();
     }
   }
 
-  private List<byte[]> shown(Command command, Args args) {
-    int told = Math.min(args.count(), ARGUMENTS);
-    List<byte[]> all = new ArrayList<>(told);
-    for (int i = 0; i < told; i++) {
+  private List<byte[]> loggedArguments(Command command, Args args) {
+    int loggedCount = Math.min(args.count(), ARGUMENTS);
+    List<byte[]> all = new ArrayList<>(loggedCount);
+    for (int i = 0; i < loggedCount; i++) {
       if (i == ARGUMENTS - 1 && args.count() > ARGUMENTS) {
         all.add(ascii("... (" + (args.count() - ARGUMENTS + 1) + " more arguments)"));
       } else {
-        all.add(cut(redaction.shown(command, args, i)));
+        all.add(truncate(redaction.redact(command, args, i)));
       }
     }
     return all;
   }
 
-  private static byte[] cut(byte[] argument) {
+  private static byte[] truncate(byte[] argument) {
     if (argument.length <= LENGTH) {
       return argument;
     }
     byte[] rest = ascii("... (" + (argument.length - LENGTH) + " more bytes)");
-    byte[] shown = Arrays.copyOf(argument, LENGTH + rest.length);
-    System.arraycopy(rest, 0, shown, LENGTH, rest.length);
-    return shown;
+    byte[] loggedArguments = Arrays.copyOf(argument, LENGTH + rest.length);
+    System.arraycopy(rest, 0, loggedArguments, LENGTH, rest.length);
+    return loggedArguments;
   }
 
   private static byte[] ascii(String text) {

@@ -1,7 +1,7 @@
 package io.sentinelha.server.persist;
 
-import io.sentinelha.server.persist.file.Manifest;
-import io.sentinelha.server.persist.file.NewFile;
+import io.sentinelha.server.persist.file.AofManifest;
+import io.sentinelha.server.persist.file.AtomicFileOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ final class AofFiles {
 
   private final PersistenceSettings settings;
   private final Executor helper;
-  private Manifest manifest = Manifest.EMPTY;
+  private AofManifest manifest = AofManifest.EMPTY;
   private long temporaries;
 
   AofFiles(PersistenceSettings settings, Executor helper) {
@@ -25,12 +25,12 @@ final class AofFiles {
     this.helper = helper;
   }
 
-  Manifest manifest() {
+  AofManifest manifest() {
     return manifest;
   }
 
   Path path(String name) {
-    return settings.appendFolder().resolve(name);
+    return settings.appendDirectory().resolve(name);
   }
 
   private Path manifestFile() {
@@ -39,51 +39,52 @@ final class AofFiles {
 
   /** Reads the manifest. A single-file AOF from before Redis 7 becomes the base file. */
   void read() throws IOException {
-    manifest = Manifest.read(manifestFile());
-    Path old = settings.folder().resolve(settings.appendName.value());
+    manifest = AofManifest.read(manifestFile());
+    Path old = settings.directory().resolve(settings.appendName.value());
     Path target = path(settings.appendName.value());
-    Manifest.Part base = new Manifest.Part(settings.appendName.value(), 1, 'b');
-    Manifest upgraded = Manifest.EMPTY.withBase(base, List.of());
+    AofManifest.Part base = new AofManifest.Part(settings.appendName.value(), 1, 'b');
+    AofManifest upgraded = AofManifest.EMPTY.withBase(base, List.of());
     // Redis writes the manifest first, and may have crashed before moving the file.
-    boolean isBegun = manifest.equals(upgraded) && !Files.exists(target);
-    if ((manifest.isEmpty() || isBegun) && Files.isRegularFile(old)) {
+    boolean upgradeStarted = manifest.equals(upgraded) && !Files.exists(target);
+    if ((manifest.isEmpty() || upgradeStarted) && Files.isRegularFile(old)) {
       log.info("{} is being converted to the base file of a multi-part AOF", old);
-      makeFolder();
+      createDirectory();
       if (!Files.exists(target)) {
         Files.createLink(target, old);
       }
-      NewFile.syncFolder(settings.appendFolder());
+      AtomicFileOutput.syncDirectory(settings.appendDirectory());
       write(upgraded);
       Files.delete(old);
-      NewFile.syncFolder(settings.folder());
+      AtomicFileOutput.syncDirectory(settings.directory());
     }
   }
 
-  void makeFolder() throws IOException {
-    if (!Files.isDirectory(settings.appendFolder())) {
-      Files.createDirectory(settings.appendFolder());
-      NewFile.syncFolder(settings.folder());
+  void createDirectory() throws IOException {
+    if (!Files.isDirectory(settings.appendDirectory())) {
+      Files.createDirectory(settings.appendDirectory());
+      AtomicFileOutput.syncDirectory(settings.directory());
     }
   }
 
   /** Replaces the manifest atomically. */
-  void write(Manifest next) throws IOException {
+  void write(AofManifest next) throws IOException {
     String name = settings.appendName.value() + ".manifest";
-    NewFile.write(path("temp-" + name), manifestFile(), next.bytes());
+    AtomicFileOutput.write(path("temp-" + name), manifestFile(), next.bytes());
     manifest = next;
   }
 
   /** Names the next incremental file, without adding it to the manifest. */
-  Manifest.Part nextIncrement() {
+  AofManifest.Part nextIncrement() {
     long sequence = manifest.incrementSequence() + 1;
-    return new Manifest.Part(
+    return new AofManifest.Part(
         settings.appendName.value() + "." + sequence + ".incr.aof", sequence, 'i');
   }
 
-  Manifest.Part nextBase(boolean isDump) {
+  AofManifest.Part nextBase(boolean isRdb) {
     long sequence = manifest.baseSequence() + 1;
-    String ending = isDump ? ".base.rdb" : ".base.aof";
-    return new Manifest.Part(settings.appendName.value() + "." + sequence + ending, sequence, 'b');
+    String ending = isRdb ? ".base.rdb" : ".base.aof";
+    return new AofManifest.Part(
+        settings.appendName.value() + "." + sequence + ending, sequence, 'b');
   }
 
   Path temporaryBase() {
@@ -100,12 +101,12 @@ final class AofFiles {
     if (manifest.history().isEmpty()) {
       return;
     }
-    List<Manifest.Part> history = manifest.history();
+    List<AofManifest.Part> history = manifest.history();
     write(manifest.withoutHistory());
     helper.execute(() -> history.forEach(this::delete)); // Deleting large files is slow.
   }
 
-  private void delete(Manifest.Part part) {
+  private void delete(AofManifest.Part part) {
     try {
       Files.deleteIfExists(path(part.name()));
     } catch (IOException e) {
@@ -125,7 +126,7 @@ final class AofFiles {
     if (manifest.base() != null) {
       size += size(manifest.base().name());
     }
-    for (Manifest.Part part : manifest.increments()) {
+    for (AofManifest.Part part : manifest.increments()) {
       size += size(part.name());
     }
     return size;

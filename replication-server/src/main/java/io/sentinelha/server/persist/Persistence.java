@@ -2,23 +2,23 @@ package io.sentinelha.server.persist;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.Guard;
-import io.sentinelha.resp.server.loop.Scheduler;
+import io.sentinelha.resp.server.CommandGuard;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.EndStep;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.persist.file.NewFile;
-import io.sentinelha.server.persist.file.StreamPosition;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.persist.file.AtomicFileOutput;
+import io.sentinelha.server.persist.file.SavedReplicationPosition;
+import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.persist.load.LoadListener;
-import io.sentinelha.server.persist.load.Progress;
-import io.sentinelha.server.persist.load.SideLoad;
-import io.sentinelha.server.persist.load.Spool;
+import io.sentinelha.server.persist.load.LoadProgress;
+import io.sentinelha.server.persist.load.RdbSpoolStream;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
-import io.sentinelha.server.persist.snapshot.Snapshots;
+import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,14 +49,14 @@ public final class Persistence implements CommandFamily {
               + " instance is configured to report errors during writes if RDB snapshotting fails"
               + " (stop-writes-on-bgsave-error option). Please check the Redis logs for details"
               + " about the RDB error.");
-  private static final CommandError NOT_ENDED =
+  private static final CommandError SHUTDOWN_FAILED =
       CommandError.of("ERR Errors trying to SHUTDOWN. Check logs.");
 
   /** The name prefix of temporary files that receive a master's RDB. */
   private static final String SPOOL = "temp-master-";
 
   /** How often to poll whether a received RDB file has been synced. */
-  private static final long LOOK_MILLIS = 5;
+  private static final long POLL_MILLIS = 5;
 
   public static final String VOLATILE = "none";
   private static final String SURVIVES_REBOOT = "reboot";
@@ -66,21 +66,21 @@ public final class Persistence implements CommandFamily {
   private final Executor syncHelper;
   private final PersistenceSettings settings = new PersistenceSettings();
   private @Nullable Parts parts;
-  private @Nullable Progress aside;
+  private @Nullable LoadProgress syncProgress;
   private long spools;
 
   /** The file of the most recent full sync. */
-  private @Nullable Spool installed;
+  private @Nullable RdbSpoolStream installed;
 
   /** The components that are created at registration, when the engine is available. */
   private record Parts(
-      Engine engine,
-      Snapshots snapshots,
-      Dumps dumps,
-      Saves saves,
-      AofRewrites rewrites,
-      Aof aof,
-      Recoveries recoveries) {}
+      DataEngine engine,
+      SnapshotRunner snapshots,
+      SnapshotEncoderFactory dumps,
+      RdbSaver saves,
+      AofRewriter rewrites,
+      AofWriter aof,
+      DataFileLoader recoveries) {}
 
   /**
    * Creates the command family.
@@ -94,17 +94,17 @@ public final class Persistence implements CommandFamily {
   }
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     settings.register(registry);
-    Engine engine = registry.engine();
-    Snapshots snapshots = new Snapshots(engine, snapshotHelper);
-    Dumps dumps = new Dumps(engine, settings);
-    Saves saves = new Saves(engine, settings, snapshots, dumps);
-    Aof aof = new Aof(engine, settings, snapshots, syncHelper);
+    DataEngine engine = registry.engine();
+    SnapshotRunner snapshots = new SnapshotRunner(engine, snapshotHelper);
+    SnapshotEncoderFactory dumps = new SnapshotEncoderFactory(engine, settings);
+    RdbSaver saves = new RdbSaver(engine, settings, snapshots, dumps);
+    AofWriter aof = new AofWriter(engine, settings, snapshots, syncHelper);
     AofFiles files = new AofFiles(settings, snapshotHelper);
-    AofRewrites rewrites = new AofRewrites(engine, settings, snapshots, dumps, aof, files);
-    Recoveries recoveries =
-        new Recoveries(engine, settings, snapshotHelper, dumps, files, rewrites, saves);
+    AofRewriter rewrites = new AofRewriter(engine, settings, snapshots, dumps, aof, files);
+    DataFileLoader recoveries =
+        new DataFileLoader(engine, settings, snapshotHelper, dumps, files, rewrites, saves);
     parts = new Parts(engine, snapshots, dumps, saves, rewrites, aof, recoveries);
     registry
         .table(Persistence.class, "persistence.txt")
@@ -118,16 +118,16 @@ public final class Persistence implements CommandFamily {
         .cron(saves::cron)
         .cron(rewrites::cron)
         .cron(aof::flush)
-        .endOfTurn(aof::flush)
+        .endOfIteration(aof::flush)
         .onFlushAll(saves::flushedAll)
-        .beforeEnd(this::beforeEnd)
+        .beforeShutdown(this::beforeShutdown)
         .propagation(aof);
     settings.appendOnly.onChange(this::switchAof);
-    recoveries.onLoading(registry.guard(Guard.Place.LOADING, this::isLoaded)::set);
-    Guard.Switch disk = registry.guard(Guard.Place.DISK, this::mayWrite);
-    Runnable look = () -> disk.set(saves.hasFailed() || aof.file() != null);
-    saves.onChange(look);
-    aof.onChange(look);
+    recoveries.onLoading(registry.guard(CommandGuard.GuardStage.LOADING, this::isLoaded)::set);
+    CommandGuard.Switch disk = registry.guard(CommandGuard.GuardStage.DISK, this::mayWrite);
+    Runnable updateDiskGuard = () -> disk.set(saves.hasFailed() || aof.file() != null);
+    saves.onChange(updateDiskGuard);
+    aof.onChange(updateDiskGuard);
   }
 
   private Parts parts() {
@@ -156,7 +156,7 @@ public final class Persistence implements CommandFamily {
   /** Replaces a small file as a whole; it is on disk when this returns. */
   public static void writeFile(Path path, byte[] content) throws IOException {
     Path temporary = path.resolveSibling("temp-" + path.getFileName());
-    NewFile.write(temporary, path, content);
+    AtomicFileOutput.write(temporary, path, content);
   }
 
   /**
@@ -167,17 +167,17 @@ public final class Persistence implements CommandFamily {
    * @param spools whether to also write it to a file, which becomes this server's RDB file
    * @param helper a thread dedicated to this load
    */
-  public SideLoad loadAside(
-      InputStream in, long size, boolean spools, Executor helper, SideLoad.Listener listener) {
+  public FullSyncLoad loadFullSync(
+      InputStream in, long size, boolean spools, Executor helper, FullSyncLoad.Listener listener) {
     Path file = spools ? spoolFile() : null;
-    SideLoad load = new SideLoad(parts().engine(), helper, in, size, file, listener);
-    aside = load.progress();
+    FullSyncLoad load = new FullSyncLoad(parts().engine(), helper, in, size, file, listener);
+    syncProgress = load.progress();
     return load;
   }
 
   private Path spoolFile() {
     return settings
-        .folder()
+        .directory()
         .resolve(SPOOL + ProcessHandle.current().pid() + "-" + ++spools + ".rdb");
   }
 
@@ -188,12 +188,12 @@ public final class Persistence implements CommandFamily {
    * @param adoptHistory runs after the old AOF is closed and before the new one starts, so that the
    *     old one is not marked with the new replication position
    */
-  public void install(SideLoad load, boolean deletesFile, Runnable adoptHistory) {
+  public void install(FullSyncLoad load, boolean deletesFile, Runnable adoptHistory) {
     Parts all = parts();
-    boolean appends = all.rewrites().isOn();
+    boolean appends = all.rewrites().isEnabled();
     all.saves().cancel();
     if (appends) {
-      all.rewrites().turnOff();
+      all.rewrites().disable();
     }
     adoptHistory.run();
     all.engine().replace(load.databases());
@@ -202,32 +202,32 @@ public final class Persistence implements CommandFamily {
     if (appends) {
       all.rewrites().restart();
     }
-    keep(load, deletesFile);
+    keepSyncFile(load, deletesFile);
   }
 
   /** Makes the received file this server's RDB file as soon as it is synced. */
-  private void keep(SideLoad load, boolean deletesFile) {
-    Spool file = load.file();
+  private void keepSyncFile(FullSyncLoad load, boolean deletesFile) {
+    RdbSpoolStream file = load.file();
     if (file == null) {
       return;
     }
-    boolean persists = parts().rewrites().isOn() || !settings.save.points().isEmpty();
+    boolean persists = parts().rewrites().isEnabled() || !settings.save.points().isEmpty();
     if (deletesFile && !persists) {
       load.deleteFile();
     } else {
       installed = file;
-      keepWhenSafe(load, file, parts().saves().number(), parts().engine().changes());
+      keepWhenSynced(load, file, parts().saves().completedCount(), parts().engine().changes());
     }
   }
 
-  private void keepWhenSafe(SideLoad load, Spool file, long saves, long changes) {
+  private void keepWhenSynced(FullSyncLoad load, RdbSpoolStream file, long saves, long changes) {
     switch (file.state()) {
-      case GROWING -> lookAgain(load, file, saves, changes);
-      case SAFE -> {
-        if (file != installed || saves != parts().saves().number()) {
+      case WRITING -> pollAgain(load, file, saves, changes);
+      case SYNCED -> {
+        if (file != installed || saves != parts().saves().completedCount()) {
           load.deleteFile(); // A newer RDB file exists.
         } else if (parts().saves().isRunning()) {
-          lookAgain(load, file, saves, changes); // The running save may supersede it.
+          pollAgain(load, file, saves, changes); // The running save may supersede it.
         } else {
           keepNow(load, file.path(), changes);
         }
@@ -236,21 +236,21 @@ public final class Persistence implements CommandFamily {
     }
   }
 
-  private void lookAgain(SideLoad load, Spool file, long saves, long changes) {
-    Scheduler later = parts().engine().scheduler();
-    later.after(LOOK_MILLIS, () -> keepWhenSafe(load, file, saves, changes));
+  private void pollAgain(FullSyncLoad load, RdbSpoolStream file, long saves, long changes) {
+    TaskScheduler later = parts().engine().scheduler();
+    later.after(POLL_MILLIS, () -> keepWhenSynced(load, file, saves, changes));
   }
 
-  private void keepNow(SideLoad load, Path file, long changes) {
+  private void keepNow(FullSyncLoad load, Path file, long changes) {
     try {
-      Files.move(file, settings.dump(), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(file, settings.rdbFile(), StandardCopyOption.ATOMIC_MOVE);
       parts().saves().received(changes);
     } catch (IOException e) {
       log.error(
           "Cannot rename the master's RDB {} to {}: {}. That file is out of date until"
               + " the next save",
           file,
-          settings.dump(),
+          settings.rdbFile(),
           e.toString());
       load.deleteFile();
     }
@@ -259,15 +259,15 @@ public final class Persistence implements CommandFamily {
   /** Cancels any save and syncs the AOF. The last task on the engine's thread. */
   public void close() {
     parts().saves().cancel();
-    if (parts().rewrites().isOn()) {
-      parts().rewrites().turnOff();
+    if (parts().rewrites().isEnabled()) {
+      parts().rewrites().disable();
     }
   }
 
   // --- For replication ---
 
-  public Path folder() {
-    return settings.folder();
+  public Path directory() {
+    return settings.directory();
   }
 
   /** Whether the AOF is enabled. An RDB file alone may be arbitrarily old. */
@@ -280,7 +280,7 @@ public final class Persistence implements CommandFamily {
     Parts all = parts();
     all.aof().writeUpTo(offset);
     return !isAppendOnly()
-        || (all.rewrites().isOn()
+        || (all.rewrites().isEnabled()
             && all.aof().error() == null
             && !all.rewrites().awaitsFirstBase());
   }
@@ -297,7 +297,7 @@ public final class Persistence implements CommandFamily {
   }
 
   /** Whether the loaded data has all acknowledged writes, given the durability they had. */
-  public boolean hasKept(String durability) {
+  public boolean survivedRestart(String durability) {
     return isAppendOnly()
         && !durability.equals(VOLATILE)
         && (durability.equals(SURVIVES_REBOOT) || durability.equals(thisBoot));
@@ -314,7 +314,7 @@ public final class Persistence implements CommandFamily {
   /** Records the replication position in the append-only file, and syncs the file if asked. */
   public void markPosition(boolean sync) throws IOException {
     if (sync) {
-      parts().aof().makeSafe();
+      parts().aof().writeAndSync();
     } else {
       parts().aof().markNow();
     }
@@ -330,32 +330,32 @@ public final class Persistence implements CommandFamily {
    *
    * @throws IOException if another snapshot or a load is in progress
    */
-  public void snapshot(SnapshotOutput output, Snapshots.Listener whenOver) throws IOException {
+  public void snapshot(SnapshotOutput output, SnapshotRunner.Listener onEnd) throws IOException {
     Parts all = parts();
     if (!maySnapshot()) {
       throw new IOException("another snapshot is in progress");
     }
-    all.saves().othersSave(true);
+    all.saves().replicaSnapshotRunning(true);
     all.snapshots()
         .begin(
-            all.dumps().encoder(all.dumps().notes(false)),
+            all.dumps().rdbEncoder(all.dumps().auxFields(false)),
             output,
             failure -> {
-              all.saves().othersSave(false);
-              whenOver.ended(failure);
+              all.saves().replicaSnapshotRunning(false);
+              onEnd.ended(failure);
             });
   }
 
   /** Cancels the snapshot started by {@link #snapshot}, if it is still running. */
-  public void giveUpSnapshot() {
-    if (parts().saves().othersSave()) {
+  public void cancelSnapshot() {
+    if (parts().saves().replicaSnapshotRunning()) {
       parts().snapshots().cancel();
-      parts().saves().othersSave(false);
+      parts().saves().replicaSnapshotRunning(false);
     }
   }
 
   /** Sets the source of the replication position, which supplies null if there is none. */
-  public void position(Supplier<@Nullable StreamPosition> source) {
+  public void position(Supplier<@Nullable SavedReplicationPosition> source) {
     parts().dumps().position = source;
     parts().aof().marks().source(source);
   }
@@ -377,29 +377,29 @@ public final class Persistence implements CommandFamily {
       }
       return;
     }
-    if (wanted == all.rewrites().isOn()) {
+    if (wanted == all.rewrites().isEnabled()) {
       return;
     }
     if (!wanted) {
-      all.rewrites().turnOff();
+      all.rewrites().disable();
       return;
     }
     try {
-      all.rewrites().turnOn();
+      all.rewrites().enable();
     } catch (IOException e) {
       log.error("appendonly cannot be turned on: {}", e.toString());
       throw new IllegalArgumentException("Unable to turn on AOF. Check server logs.", e);
     }
   }
 
-  private @Nullable CommandError mayWrite(Client client, Command command, Args args) {
+  private @Nullable CommandError mayWrite(ServerClient client, Command command, Args args) {
     Parts all = parts();
     boolean unsaved = all.saves().refusesWrites();
     String error = all.aof().error();
     if ((!unsaved && error == null) || all.engine().isReplica()) {
       return null;
     }
-    if (!io.sentinelha.server.engine.Executor.changesData(client, command)
+    if (!io.sentinelha.server.engine.DataCommandExecutor.changesData(client, command)
         && !command.name().equals("ping")) {
       return null;
     }
@@ -408,26 +408,26 @@ public final class Persistence implements CommandFamily {
         : CommandError.of("MISCONF Errors writing to the AOF file: " + error);
   }
 
-  private @Nullable CommandError isLoaded(Client client, Command command, Args args) {
+  private @Nullable CommandError isLoaded(ServerClient client, Command command, Args args) {
     return parts().recoveries().isLoading() && !command.has(CommandFlag.LOADING) ? LOADING : null;
   }
 
-  private @Nullable CommandError beforeEnd(EndStep.Wish wish) {
-    String problem = parts().rewrites().beforeEnd(wish.force());
+  private @Nullable CommandError beforeShutdown(ShutdownTask.ShutdownOptions options) {
+    String problem = parts().rewrites().beforeShutdown(options.force());
     if (problem != null) {
       log.warn("{}", problem);
-      return NOT_ENDED;
+      return SHUTDOWN_FAILED;
     }
-    return parts().saves().beforeEnd(wish) ? null : NOT_ENDED;
+    return parts().saves().beforeShutdown(options) ? null : SHUTDOWN_FAILED;
   }
 
   private void info(BiConsumer<String, Object> line) {
     Parts all = parts();
-    Progress progress = all.recoveries().progress();
-    Progress running = aside;
-    boolean besides = running != null && running.isActive();
+    LoadProgress progress = all.recoveries().progress();
+    LoadProgress running = syncProgress;
+    boolean isAsyncLoading = running != null && running.isActive();
     line.accept("loading", all.recoveries().isLoading() ? 1 : 0);
-    line.accept("async_loading", besides ? 1 : 0);
+    line.accept("async_loading", isAsyncLoading ? 1 : 0);
     line.accept("current_cow_peak", 0);
     line.accept("current_cow_size", 0);
     line.accept("current_cow_size_age", 0);
@@ -440,9 +440,9 @@ public final class Persistence implements CommandFamily {
     all.rewrites().info(line);
     line.accept("module_fork_in_progress", 0);
     line.accept("module_fork_last_cow_size", 0);
-    all.rewrites().infoWhenOn(line);
+    all.rewrites().infoWhenEnabled(line);
     all.recoveries().info(line);
-    if (running != null && besides) {
+    if (running != null && isAsyncLoading) {
       running.info(line, all.engine().clock().millis());
     }
   }

@@ -3,7 +3,7 @@ package io.sentinelha.server.persist;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.persist.snapshot.KeyDelay;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,16 +11,16 @@ import java.nio.file.Path;
 /** The RDB and AOF configuration directives. */
 final class PersistenceSettings {
   final SavePoints save = new SavePoints();
-  final TextSetting dir = TextSetting.phrase("dir", folder(""), PersistenceSettings::folder);
-  final TextSetting dumpName = fileName("dbfilename", "dump.rdb");
+  final TextSetting dir = TextSetting.phrase("dir", directory(""), PersistenceSettings::directory);
+  final TextSetting rdbFileName = fileName("dbfilename", "dump.rdb");
   final BoolSetting compression = new BoolSetting("rdbcompression", true);
   final BoolSetting checksum = new BoolSetting("rdbchecksum", true);
   final BoolSetting stopOnError = new BoolSetting("stop-writes-on-bgsave-error", true);
-  final BoolSetting syncDump = new BoolSetting("rdb-save-incremental-fsync", true);
+  final BoolSetting rdbIncrementalFsync = new BoolSetting("rdb-save-incremental-fsync", true);
 
   final BoolSetting appendOnly = new BoolSetting("appendonly", false);
   final TextSetting appendName = fileName("appendfilename", "appendonly.aof");
-  final TextSetting appendFolder = fileName("appenddirname", "appendonlydir");
+  final TextSetting appendDirectory = fileName("appenddirname", "appendonlydir");
   final TextSetting appendSync =
       TextSetting.oneOf("appendfsync", "everysec", "everysec", "always", "no");
   final LongSetting rewritePercentage =
@@ -31,20 +31,20 @@ final class PersistenceSettings {
   final BoolSetting preamble = new BoolSetting("aof-use-rdb-preamble", true);
   final BoolSetting loadTruncated = new BoolSetting("aof-load-truncated", true);
   final BoolSetting noSyncOnRewrite = new BoolSetting("no-appendfsync-on-rewrite", false);
-  final BoolSetting syncRewrite = new BoolSetting("aof-rewrite-incremental-fsync", true);
+  final BoolSetting aofIncrementalFsync = new BoolSetting("aof-rewrite-incremental-fsync", true);
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     KeyDelay.register(registry);
     registry.setting(save);
     registry.setting(dir.guarded());
-    registry.setting(dumpName.guarded());
+    registry.setting(rdbFileName.guarded());
     registry.setting(compression);
     registry.setting(checksum.fixed());
     registry.setting(stopOnError);
-    registry.setting(syncDump);
+    registry.setting(rdbIncrementalFsync);
     registry.setting(appendOnly);
     registry.setting(appendName.fixed());
-    registry.setting(appendFolder.fixed());
+    registry.setting(appendDirectory.fixed());
     registry.setting(appendSync);
     registry.setting(rewritePercentage);
     registry.setting(rewriteSize);
@@ -52,7 +52,7 @@ final class PersistenceSettings {
     registry.setting(timestamps);
     registry.setting(loadTruncated);
     registry.setting(noSyncOnRewrite);
-    registry.setting(syncRewrite);
+    registry.setting(aofIncrementalFsync);
   }
 
   private static TextSetting fileName(String name, String value) {
@@ -67,7 +67,7 @@ final class PersistenceSettings {
         });
   }
 
-  private static String folder(String text) {
+  private static String directory(String text) {
     Path path = Path.of(text).toAbsolutePath().normalize();
     if (!Files.isDirectory(path)) {
       throw new IllegalArgumentException("No such file or directory");
@@ -75,15 +75,15 @@ final class PersistenceSettings {
     return path.toString();
   }
 
-  Path folder() {
+  Path directory() {
     return Path.of(dir.value());
   }
 
-  Path dump() {
-    return folder().resolve(dumpName.value());
+  Path rdbFile() {
+    return directory().resolve(rdbFileName.value());
   }
 
-  Path appendFolder() {
-    return folder().resolve(appendFolder.value());
+  Path appendDirectory() {
+    return directory().resolve(appendDirectory.value());
   }
 }

@@ -1,10 +1,10 @@
 package io.sentinelha.server.rdb;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,25 +25,25 @@ public final class DumpPayload {
   /**
    * Serializes an item's value.
    *
-   * @param needs receives the heap size that the next step needs, and may throw to abort
+   * @param heapCheck receives the heap size that the next step needs, and may throw to abort
    */
-  public static byte[] of(Object item, boolean compresses, LongConsumer needs) {
+  public static byte[] of(Object item, boolean compresses, LongConsumer heapCheck) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbOutput.Sink sink =
         (more, from, length) -> {
           // The buffer doubles, and is copied at the end.
-          needs.accept(2 * ((long) bytes.size() + length));
+          heapCheck.accept(2 * ((long) bytes.size() + length));
           bytes.write(more, from, length);
         };
     RdbOutput out = RdbOutput.small(sink, compresses);
     try {
       if (Items.isString(item)) {
         Slice text = Items.text(item);
-        needs.accept(text.length());
-        out.u8(Types.STRING);
+        heapCheck.accept(text.length());
+        out.u8(RdbTypes.STRING);
         out.string(text.array(), text.start(), text.length());
       } else {
-        ValueWriter.Form form = new ValueWriter(out).form(((Entry) item).value());
+        RdbValueWriter.Encoded form = new RdbValueWriter(out).encoding(((HeapEntry) item).value());
         out.u8(form.type());
         form.body().write();
       }
@@ -60,7 +60,7 @@ public final class DumpPayload {
     RdbOutput out = RdbOutput.small(bytes::write, true);
     try {
       for (byte[] source : sources) {
-        out.u8(Types.FUNCTION);
+        out.u8(RdbTypes.FUNCTION);
         out.string(source, 0, source.length);
       }
       finish(out);
@@ -85,12 +85,12 @@ public final class DumpPayload {
     }
     byte[] bytes = payload.array();
     int version = (bytes[sum - 2] & 0xff) | (bytes[sum - 1] & 0xff) << 8;
-    long told = 0;
+    long storedChecksum = 0;
     for (int i = 7; i >= 0; i--) {
-      told = told << 8 | (bytes[sum + i] & 0xff);
+      storedChecksum = storedChecksum << 8 | (bytes[sum + i] & 0xff);
     }
-    return version <= RdbReader.NEWEST
-        && told == Crc64.update(0, bytes, payload.start(), payload.length() - 8);
+    return version <= RdbReader.MAX_VERSION
+        && storedChecksum == Crc64.update(0, bytes, payload.start(), payload.length() - 8);
   }
 
   /**
@@ -100,10 +100,10 @@ public final class DumpPayload {
    */
   public static List<byte[]> libraries(Slice payload) throws IOException {
     RdbInput in =
-        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, Limits.DEFAULT);
+        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, RdbLimits.DEFAULT);
     List<byte[]> sources = new ArrayList<>();
     while (in.remaining() > 0) {
-      if (in.u8() != Types.FUNCTION) {
+      if (in.u8() != RdbTypes.FUNCTION) {
         throw in.corrupt("expected a function library");
       }
       sources.add(in.string());
@@ -114,23 +114,28 @@ public final class DumpPayload {
   /**
    * Deserializes a payload into an item with the given key.
    *
-   * @param unpacks receives the length of each string before it is decompressed, and may throw
+   * @param decompressionCheck receives the length of each string before it is decompressed, and may
+   *     throw
    * @return null if the value is an empty collection
    * @throws RdbException if the payload is corrupt
    */
   public static @Nullable Object item(
-      Slice payload, Slice key, long expireAt, Forms forms, LongConsumer unpacks)
+      Slice payload,
+      Slice key,
+      long expireAt,
+      EncodingLimits limits,
+      LongConsumer decompressionCheck)
       throws IOException {
     RdbInput in =
-        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, Limits.DEFAULT);
-    in.beforeUnpacking(unpacks);
+        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, RdbLimits.DEFAULT);
+    in.beforeDecompression(decompressionCheck);
     int type = in.u8();
     Object item;
-    if (type == Types.STRING) {
+    if (type == RdbTypes.STRING) {
       item = Items.string(key, Slice.of(in.string()), expireAt, false);
     } else {
-      Value value = new ValueReader(forms).read(type, in);
-      item = value == null ? null : new Entry(key.toArray(), value, expireAt);
+      Value value = new RdbValueReader(limits).read(type, in);
+      item = value == null ? null : new HeapEntry(key.toArray(), value, expireAt);
     }
     if (in.remaining() != 0) {
       throw in.corrupt(in.remaining() + " trailing bytes after the value");

@@ -27,10 +27,10 @@ public final class Lzf {
   /**
    * Compresses into {@code to}.
    *
-   * @return the compressed length, or 0 if it would exceed {@code most}
+   * @return the compressed length, or 0 if it would exceed {@code maxLength}
    */
-  public int compress(byte[] in, int from, int length, byte[] to, int most) {
-    if (length < 4 || most < 4) {
+  public int compress(byte[] in, int from, int length, byte[] to, int maxLength) {
+    if (length < 4 || maxLength < 4) {
       return 0;
     }
     if (base > Integer.MAX_VALUE - length - 1) {
@@ -56,7 +56,7 @@ public final class Lzf {
         }
       }
       if (run == 0) {
-        if (out >= most) {
+        if (out >= maxLength) {
           return 0;
         }
         to[out++] = in[at++];
@@ -74,7 +74,7 @@ public final class Lzf {
       } else {
         out--;
       }
-      if (out + 4 > most) {
+      if (out + 4 > maxLength) {
         return 0;
       }
       out = writeRun(to, out, run - 2, distance - 1) + 1;
@@ -114,9 +114,9 @@ public final class Lzf {
   }
 
   private static int runLength(byte[] in, int earlier, int at, int end) {
-    int most = Math.min(MAX_RUN, end - at);
+    int maxLength = Math.min(MAX_RUN, end - at);
     int run = 3;
-    while (run < most && in[earlier + run] == in[at + run]) {
+    while (run < maxLength && in[earlier + run] == in[at + run]) {
       run++;
     }
     return run;

@@ -28,7 +28,7 @@ public final class RdbInput {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final InputStream in;
-  private final Limits limits;
+  private final RdbLimits limits;
 
   /** The total input size, or {@link Long#MAX_VALUE} if unknown. */
   private final long size;
@@ -45,9 +45,9 @@ public final class RdbInput {
   /** The buffer index up to which the checksum is computed. */
   private int summed;
 
-  private LongConsumer unpacks = length -> {};
+  private LongConsumer decompressionCheck = length -> {};
 
-  private RdbInput(InputStream in, byte[] buffer, int at, int end, long size, Limits limits) {
+  private RdbInput(InputStream in, byte[] buffer, int at, int end, long size, RdbLimits limits) {
     this.in = in;
     this.buffer = buffer;
     this.at = at;
@@ -59,17 +59,17 @@ public final class RdbInput {
   }
 
   /** Reads a stream of {@code size} bytes; {@link Long#MAX_VALUE} means unknown. */
-  public static RdbInput of(InputStream in, long size, Limits limits) {
+  public static RdbInput of(InputStream in, long size, RdbLimits limits) {
     return new RdbInput(in, new byte[BUFFER], 0, 0, size, limits);
   }
 
-  public static RdbInput of(byte[] bytes, int from, int length, Limits limits) {
+  public static RdbInput of(byte[] bytes, int from, int length, RdbLimits limits) {
     return new RdbInput(InputStream.nullInputStream(), bytes, from, from + length, length, limits);
   }
 
   /** Sets a callback that receives each uncompressed length before that memory is allocated. */
-  void beforeUnpacking(LongConsumer told) {
-    unpacks = told;
+  void beforeDecompression(LongConsumer callback) {
+    decompressionCheck = callback;
   }
 
   /** The number of bytes consumed. */
@@ -98,7 +98,7 @@ public final class RdbInput {
   }
 
   /** Ensures that {@code count} bytes are buffered. For small counts only. */
-  private void need(int count) throws IOException {
+  private void ensureBuffered(int count) throws IOException {
     if (end - at >= count) {
       return;
     }
@@ -126,18 +126,18 @@ public final class RdbInput {
   }
 
   int u8() throws IOException {
-    need(1);
+    ensureBuffered(1);
     return buffer[at++] & 0xff;
   }
 
   int i32() throws IOException {
-    need(4);
+    ensureBuffered(4);
     at += 4;
     return (int) INTS.get(buffer, at - 4);
   }
 
   long i64() throws IOException {
-    need(8);
+    ensureBuffered(8);
     at += 8;
     return (long) LONGS.get(buffer, at - 8);
   }
@@ -148,7 +148,7 @@ public final class RdbInput {
 
   /** Reads raw bytes. */
   byte[] bytes(long count) throws IOException {
-    if (count < 0 || count > limits.longestString()) {
+    if (count < 0 || count > limits.maxStringLength()) {
       throw corrupt("a string of " + Long.toUnsignedString(count) + " bytes is too long");
     }
     if (count > remaining()) {
@@ -204,11 +204,11 @@ public final class RdbInput {
   /**
    * Reads an element count and checks it against the remaining input.
    *
-   * @param least the minimum size of one element, in bytes
+   * @param minElementBytes the minimum size of one element, in bytes
    */
-  long count(int least) throws IOException {
+  long count(int minElementBytes) throws IOException {
     long count = length();
-    if (count < 0 || count > remaining() / least) {
+    if (count < 0 || count > remaining() / minElementBytes) {
       throw corrupt(
           Long.toUnsignedString(count) + " elements, but only " + remaining() + " bytes remain");
     }
@@ -221,7 +221,7 @@ public final class RdbInput {
     return switch (first) {
       case FIRST_SPECIAL -> Numbers.text((byte) u8());
       case FIRST_SPECIAL + 1 -> {
-        need(2);
+        ensureBuffered(2);
         at += 2;
         yield Numbers.text((short) ((buffer[at - 2] & 0xff) | buffer[at - 1] << 8));
       }
@@ -243,8 +243,8 @@ public final class RdbInput {
   /**
    * Like {@link #string()}, but into a reusable buffer, which avoids allocation for short strings.
    */
-  void string(RdbText into) throws IOException {
-    need(1);
+  void string(RdbStringBuffer into) throws IOException {
+    ensureBuffered(1);
     int first = buffer[at] & 0xff;
     if (first == FIRST_SPECIAL + 3) {
       at++;
@@ -261,18 +261,18 @@ public final class RdbInput {
       into.set(bytes(length));
       return;
     }
-    System.arraycopy(buffer, at, into.room((int) length), 0, (int) length);
+    System.arraycopy(buffer, at, into.reserve((int) length), 0, (int) length);
     at += (int) length;
   }
 
-  private void compressed(RdbText into) throws IOException {
+  private void compressed(RdbStringBuffer into) throws IOException {
     long packed = length();
     long plain = plainLength(packed);
     if (packed > end - at) {
       into.set(decompress(packed, plain));
       return;
     }
-    byte[] text = into.room((int) plain);
+    byte[] text = into.reserve((int) plain);
     if (!Lzf.decompress(buffer, at, (int) packed, text, (int) plain)) {
       throw corrupt("damaged LZF data");
     }
@@ -282,16 +282,16 @@ public final class RdbInput {
   /** Reads and validates the uncompressed length, before any memory is allocated. */
   private long plainLength(long packed) throws IOException {
     long plain = length();
-    if (plain < 0 || plain > limits.longestString()) {
+    if (plain < 0 || plain > limits.maxStringLength()) {
       throw corrupt("a string of " + Long.toUnsignedString(plain) + " bytes is too long");
     }
-    if (packed < 0 || packed > limits.longestString()) {
+    if (packed < 0 || packed > limits.maxStringLength()) {
       throw corrupt("a string of " + Long.toUnsignedString(packed) + " bytes is too long");
     }
     if (plain > (long) Lzf.MAX_RATIO * packed + MAX_SLACK) {
       throw corrupt(plain + " bytes cannot be LZF-compressed to " + packed);
     }
-    unpacks.accept(plain);
+    decompressionCheck.accept(plain);
     return plain;
   }
 
@@ -312,7 +312,7 @@ public final class RdbInput {
       case 253 -> Double.NaN;
       case 254 -> Double.POSITIVE_INFINITY;
       case 255 -> Double.NEGATIVE_INFINITY;
-      default -> Scores.parse(bytes(length), 0, length, this::corrupt);
+      default -> ScoreParser.parse(bytes(length), 0, length, this::corrupt);
     };
   }
 }

@@ -24,14 +24,14 @@ public final class RdbOutput {
   private static final int BLOCK = 64 << 10;
   private static final int SMALL_BLOCK = 1 << 10;
   private static final int SHORT = 32;
-  private static final int LEAST_COMPRESSED = 21;
-  private static final int LEAST_SAVED = 4;
-  private static final int LONGEST_INT = 11;
+  private static final int MIN_COMPRESSED_LENGTH = 21;
+  private static final int MIN_SAVED_BYTES = 4;
+  private static final int MAX_INT_LENGTH = 11;
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final Sink sink;
-  private final boolean sums;
+  private final boolean computesChecksum;
 
   /** Created on first use. */
   private @Nullable Lzf lzf;
@@ -46,17 +46,17 @@ public final class RdbOutput {
    * Creates an output.
    *
    * @param compresses whether to try LZF on strings longer than 20 bytes
-   * @param sums whether to compute {@link #checksum}
+   * @param computesChecksum whether to compute {@link #checksum}
    */
-  public RdbOutput(Sink sink, boolean compresses, boolean sums) {
-    this(sink, compresses, sums, BLOCK);
+  public RdbOutput(Sink sink, boolean compresses, boolean computesChecksum) {
+    this(sink, compresses, computesChecksum, BLOCK);
   }
 
-  private RdbOutput(Sink sink, boolean compresses, boolean sums, int size) {
+  private RdbOutput(Sink sink, boolean compresses, boolean computesChecksum, int size) {
     this.block = new byte[size];
     this.sink = sink;
     this.compresses = compresses;
-    this.sums = sums;
+    this.computesChecksum = computesChecksum;
   }
 
   /** Creates an output with a small buffer, for a single value. */
@@ -72,13 +72,13 @@ public final class RdbOutput {
 
   void flush() throws IOException {
     if (at > 0) {
-      pass(block, 0, at);
+      emit(block, 0, at);
       at = 0;
     }
   }
 
-  private void pass(byte[] bytes, int from, int length) throws IOException {
-    if (sums) {
+  private void emit(byte[] bytes, int from, int length) throws IOException {
+    if (computesChecksum) {
       checksum = Crc64.update(checksum, bytes, from, length);
     }
     sink.write(bytes, from, length);
@@ -109,7 +109,7 @@ public final class RdbOutput {
     if (length > block.length - at) {
       flush();
       if (length > block.length / 2) {
-        pass(bytes, from, length);
+        emit(bytes, from, length);
         return;
       }
     }
@@ -142,14 +142,14 @@ public final class RdbOutput {
 
   /** Writes a string in its shortest encoding. */
   void string(byte[] text, int from, int length) throws IOException {
-    if (length <= LONGEST_INT && Numbers.isNumber(text, from, length)) {
+    if (length <= MAX_INT_LENGTH && Numbers.isNumber(text, from, length)) {
       long number = Numbers.parse(text, from, length, CommandError.NOT_AN_INTEGER);
       if (number == (int) number) {
         number((int) number);
         return;
       }
     }
-    if (compresses && length >= LEAST_COMPRESSED && compressed(text, from, length)) {
+    if (compresses && length >= MIN_COMPRESSED_LENGTH && compressed(text, from, length)) {
       return;
     }
     length(length);
@@ -166,16 +166,16 @@ public final class RdbOutput {
   }
 
   private boolean compressed(byte[] text, int from, int length) throws IOException {
-    int most = length - LEAST_SAVED;
-    if (packed.length < most) {
-      packed = Arrays.copyOf(packed, Math.max(most, (int) Math.min(2L * most, 1 << 26)));
+    int maxLength = length - MIN_SAVED_BYTES;
+    if (packed.length < maxLength) {
+      packed = Arrays.copyOf(packed, Math.max(maxLength, (int) Math.min(2L * maxLength, 1 << 26)));
     }
     Lzf compressor = lzf;
     if (compressor == null) {
       compressor = new Lzf();
       lzf = compressor;
     }
-    int size = compressor.compress(text, from, length, packed, most);
+    int size = compressor.compress(text, from, length, packed, maxLength);
     if (size == 0) {
       return false;
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import java.io.IOException;
@@ -14,22 +14,22 @@ import java.util.Set;
 public final class RdbReader {
 
   /** The newest supported RDB version. */
-  public static final int NEWEST = 14;
+  public static final int MAX_VERSION = 14;
 
   private static final Set<Integer> VALKEY = Set.of(80, 81);
   private static final int FIRST_WITH_CHECKSUM = 5;
 
   private final RdbInput in;
-  private final ValueReader values;
+  private final RdbValueReader values;
   private final RdbVisitor visitor;
-  private final RdbText keyText = new RdbText();
-  private final RdbText text = new RdbText();
+  private final RdbStringBuffer keyText = new RdbStringBuffer();
+  private final RdbStringBuffer text = new RdbStringBuffer();
   private int version;
   private long expireAt = Items.NEVER;
   private long idleSeconds = RdbVisitor.UNKNOWN;
   private int frequency = RdbVisitor.UNKNOWN;
 
-  public RdbReader(RdbInput in, ValueReader values, RdbVisitor visitor) {
+  public RdbReader(RdbInput in, RdbValueReader values, RdbVisitor visitor) {
     this.in = in;
     this.values = values;
     this.visitor = visitor;
@@ -45,26 +45,26 @@ public final class RdbReader {
     while (true) {
       int type = in.u8();
       switch (type) {
-        case Types.AUX -> visitor.aux(new String(in.string(), UTF_8), in.string());
-        case Types.SELECT -> visitor.database(in.length());
-        case Types.RESIZE -> {
+        case RdbTypes.AUX -> visitor.aux(new String(in.string(), UTF_8), in.string());
+        case RdbTypes.SELECT -> visitor.database(in.length());
+        case RdbTypes.RESIZE -> {
           visitor.sizes(in.length());
           in.length();
         }
-        case Types.SLOT_INFO -> {
+        case RdbTypes.SLOT_INFO -> {
           in.length();
           in.length();
           in.length();
         }
-        case Types.EXPIRE_MILLIS -> expireAt = in.i64();
-        case Types.EXPIRE_SECONDS -> expireAt = 1000L * in.i32();
-        case Types.IDLE -> idleSeconds = Math.max(0, in.length());
-        case Types.FREQUENCY -> frequency = in.u8();
-        case Types.FUNCTION -> visitor.function(in.string());
-        case Types.MODULE_AUX -> skipModule();
-        case Types.OLD_FUNCTION, Types.SLOT_IMPORT ->
+        case RdbTypes.EXPIRE_MILLIS -> expireAt = in.i64();
+        case RdbTypes.EXPIRE_SECONDS -> expireAt = 1000L * in.i32();
+        case RdbTypes.IDLE -> idleSeconds = Math.max(0, in.length());
+        case RdbTypes.FREQUENCY -> frequency = in.u8();
+        case RdbTypes.FUNCTION -> visitor.function(in.string());
+        case RdbTypes.MODULE_AUX -> skipModule();
+        case RdbTypes.OLD_FUNCTION, RdbTypes.SLOT_IMPORT ->
             throw in.corrupt("unsupported section (opcode " + type + ")");
-        case Types.END -> {
+        case RdbTypes.END -> {
           checkSum();
           return;
         }
@@ -85,14 +85,14 @@ public final class RdbReader {
     }
     boolean isValkey = digits.length() == 3;
     int number = digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
-    if (isValkey ? !VALKEY.contains(number) : number < 1 || number > NEWEST) {
+    if (isValkey ? !VALKEY.contains(number) : number < 1 || number > MAX_VERSION) {
       throw new RdbException("unsupported RDB version " + digits, 0);
     }
     return number;
   }
 
   private void item(int type) throws IOException {
-    if (type == Types.STRING) {
+    if (type == RdbTypes.STRING) {
       in.string(keyText);
       in.string(text);
       visitor.item(
@@ -109,7 +109,7 @@ public final class RdbReader {
       if (value == null) {
         visitor.empty(key);
       } else {
-        visitor.item(new Entry(key, value, expireAt), idleSeconds, frequency);
+        visitor.item(new HeapEntry(key, value, expireAt), idleSeconds, frequency);
       }
     }
     expireAt = Items.NEVER;
@@ -138,11 +138,11 @@ public final class RdbReader {
       return;
     }
     long computed = in.checksum();
-    long told = in.i64();
-    if (told != 0 && told != computed) {
+    long stored = in.i64();
+    if (stored != 0 && stored != computed) {
       throw in.corrupt(
           "wrong checksum: "
-              + Long.toHexString(told)
+              + Long.toHexString(stored)
               + " where "
               + Long.toHexString(computed)
               + " was computed");

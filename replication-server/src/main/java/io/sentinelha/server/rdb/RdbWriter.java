@@ -3,7 +3,7 @@ package io.sentinelha.server.rdb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 
@@ -16,11 +16,11 @@ public final class RdbWriter {
   public static final int VERSION = 10;
 
   private final RdbOutput out;
-  private final ValueWriter values;
+  private final RdbValueWriter values;
 
   public RdbWriter(RdbOutput out) {
     this.out = out;
-    this.values = new ValueWriter(out);
+    this.values = new RdbValueWriter(out);
   }
 
   public void begin() throws IOException {
@@ -30,25 +30,25 @@ public final class RdbWriter {
 
   /** Writes an auxiliary field. */
   public void aux(String name, String value) throws IOException {
-    out.u8(Types.AUX);
+    out.u8(RdbTypes.AUX);
     out.string(name.getBytes(UTF_8));
     out.string(value.getBytes(UTF_8));
   }
 
   public void function(byte[] source) throws IOException {
-    out.u8(Types.FUNCTION);
+    out.u8(RdbTypes.FUNCTION);
     out.string(source);
   }
 
   /** Selects the database of the following keys. */
   public void database(int index) throws IOException {
-    out.u8(Types.SELECT);
+    out.u8(RdbTypes.SELECT);
     out.length(index);
   }
 
   /** Writes a hint at the number of keys in the database, and of those with a TTL. */
   public void sizes(long keys, long expiring) throws IOException {
-    out.u8(Types.RESIZE);
+    out.u8(RdbTypes.RESIZE);
     out.length(keys);
     out.length(expiring);
   }
@@ -60,26 +60,26 @@ public final class RdbWriter {
   public void item(Object item, long idleSeconds, int frequency) throws IOException {
     long expireAt = Items.expireAt(item);
     if (expireAt != Items.NEVER) {
-      out.u8(Types.EXPIRE_MILLIS);
+      out.u8(RdbTypes.EXPIRE_MILLIS);
       out.i64(expireAt);
     }
     if (idleSeconds >= 0) {
-      out.u8(Types.IDLE);
+      out.u8(RdbTypes.IDLE);
       out.length(idleSeconds);
     }
     if (frequency >= 0) {
-      out.u8(Types.FREQUENCY);
+      out.u8(RdbTypes.FREQUENCY);
       out.u8(frequency);
     }
     Slice key = Items.keySlice(item);
     if (Items.isString(item)) {
-      out.u8(Types.STRING);
+      out.u8(RdbTypes.STRING);
       out.string(key.array(), key.start(), key.length());
       Slice text = Items.text(item);
       out.string(text.array(), text.start(), text.length());
       return;
     }
-    ValueWriter.Form form = values.form(((Entry) item).value());
+    RdbValueWriter.Encoded form = values.encoding(((HeapEntry) item).value());
     out.u8(form.type());
     out.string(key.array(), key.start(), key.length());
     form.body().write();
@@ -87,7 +87,7 @@ public final class RdbWriter {
 
   /** Writes the EOF opcode and the checksum. */
   public void end() throws IOException {
-    out.u8(Types.END);
+    out.u8(RdbTypes.END);
     out.i64(out.checksum());
     out.flush();
   }

@@ -2,33 +2,33 @@ package io.sentinelha.server.replication;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.Guard;
+import io.sentinelha.resp.server.CommandGuard;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.Persistence;
-import io.sentinelha.server.replication.master.Acknowledgements;
-import io.sentinelha.server.replication.master.FullSyncs;
-import io.sentinelha.server.replication.master.HandOverWait;
-import io.sentinelha.server.replication.master.OwnParts;
+import io.sentinelha.server.replication.master.AckRequester;
+import io.sentinelha.server.replication.master.ConnectedReplicas;
+import io.sentinelha.server.replication.master.FullSyncCoordinator;
 import io.sentinelha.server.replication.master.ReplicaSetKeeper;
-import io.sentinelha.server.replication.master.ReplicaWaits;
-import io.sentinelha.server.replication.master.Replicas;
-import io.sentinelha.server.replication.master.ShutdownWait;
-import io.sentinelha.server.replication.master.SyncedWrites;
-import io.sentinelha.server.replication.master.Terms;
-import io.sentinelha.server.replication.rank.Ranking;
-import io.sentinelha.server.replication.replica.Failover;
-import io.sentinelha.server.replication.replica.Upstream;
-import io.sentinelha.server.replication.stream.History;
-import io.sentinelha.server.replication.stream.OwnStream;
+import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.master.ShutdownCatchUpWait;
+import io.sentinelha.server.replication.master.ShutdownHandover;
+import io.sentinelha.server.replication.master.SynchronousWrites;
+import io.sentinelha.server.replication.master.TermAnnouncer;
+import io.sentinelha.server.replication.master.WaitCommand;
+import io.sentinelha.server.replication.rank.RankTracker;
+import io.sentinelha.server.replication.replica.CoordinatedFailover;
+import io.sentinelha.server.replication.replica.RoleManager;
+import io.sentinelha.server.replication.stream.MasterStreamWriter;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
-import io.sentinelha.server.replication.view.Participant;
-import io.sentinelha.server.replication.wire.Dialer;
+import io.sentinelha.server.replication.view.LosslessParticipant;
+import io.sentinelha.server.replication.wire.ReplicationDialer;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -45,26 +45,27 @@ public final class Replication implements CommandFamily {
 
   private final Persistence persistence;
   private final ReplicationSettings settings = new ReplicationSettings();
-  private @Nullable Upstream upstream;
+  private @Nullable RoleManager upstream;
 
   public Replication(Persistence persistence) {
     this.persistence = persistence;
   }
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     settings.register(registry);
-    Engine engine = registry.engine();
-    History history = new History(engine.newId());
+    DataEngine engine = registry.engine();
+    ReplicationHistory history = new ReplicationHistory(engine.newId());
     ReplicationStream stream = new ReplicationStream(history, settings);
-    OwnStream own = new OwnStream(engine, history, stream);
-    Replicas replicas = new Replicas(engine, settings, history);
-    FullSyncs fullSyncs =
-        new FullSyncs(engine, settings, persistence, history, stream, own, replicas);
-    Ranking ranking = new Ranking(persistence, history, settings);
-    Participant participant = new Participant(engine, persistence, history, ranking, settings);
-    OwnParts parts =
-        new OwnParts(
+    MasterStreamWriter own = new MasterStreamWriter(engine, history, stream);
+    ConnectedReplicas replicas = new ConnectedReplicas(engine, settings, history);
+    FullSyncCoordinator fullSyncs =
+        new FullSyncCoordinator(engine, settings, persistence, history, stream, own, replicas);
+    RankTracker ranking = new RankTracker(persistence, history, settings);
+    LosslessParticipant participant =
+        new LosslessParticipant(engine, persistence, history, ranking, settings);
+    ReplicationContext parts =
+        new ReplicationContext(
             engine,
             settings,
             persistence,
@@ -75,8 +76,8 @@ public final class Replication implements CommandFamily {
             fullSyncs,
             ranking,
             participant);
-    Upstream upstream = new Upstream(parts);
-    Failover failover = upstream.failover();
+    RoleManager upstream = new RoleManager(parts);
+    CoordinatedFailover failover = upstream.failover();
     this.upstream = upstream;
     settings.backlogSize.onChange(stream::trim);
     registry
@@ -86,17 +87,17 @@ public final class Replication implements CommandFamily {
         .info("Replication", line -> ReplicationInfo.write(parts, upstream, line))
         .info("Memory", line -> ReplicationInfo.memory(stream, settings, line))
         .propagation(own);
-    Acknowledgements acks = new Acknowledgements(engine, own);
+    AckRequester acks = new AckRequester(engine, own);
     ReplicaSetKeeper keeper = new ReplicaSetKeeper(parts);
-    SyncedWrites synced = new SyncedWrites(parts, acks, keeper);
-    upstream.confirmsBy(synced::confirmed);
-    Claims claims = new Claims(parts, synced);
+    SynchronousWrites synced = new SynchronousWrites(parts, acks, keeper);
+    upstream.setConfirmedOffset(synced::confirmed);
+    MasterDataLossDetector claims = new MasterDataLossDetector(parts, synced);
     SyncCommands commands = new SyncCommands(parts, upstream, synced, claims);
     registry
         .on("replconf", commands::replconf)
         .on("psync", commands::psync)
         .on("sync", commands::sync)
-        .guard(Guard.Place.FEED, Replication::keepsToItself)
+        .guard(CommandGuard.GuardStage.FEED, Replication::rejectKeyspaceCommand)
         .set(true);
     upstream.register(registry);
     ViewCommands views = new ViewCommands(parts, upstream, keeper);
@@ -107,56 +108,57 @@ public final class Replication implements CommandFamily {
         .on("replication|remove", views::remove)
         .cron(keeper::cron);
     replicas.onAck(afterScript(engine, keeper::commit));
-    Continuity continuity = new Continuity(parts, upstream, synced, claims);
+    ReplicationRestorer continuity = new ReplicationRestorer(parts, upstream, synced, claims);
     Supplier<String> term = () -> ranking.term(upstream.fencing().epoch(), upstream.wasPromoted());
-    Terms terms = new Terms(parts, synced, term);
-    settings.syncReplicas.onChange(terms::switched);
+    TermAnnouncer terms = new TermAnnouncer(parts, synced, term);
+    settings.syncReplicas.onChange(terms::applySetting);
     settings.syncReplicas.onChange(keeper::cron); // A higher k applies to the very next write.
     registry
         .beforeStart(() -> continuity.register(persistence))
-        .onRole(isReplica -> claims.forget())
-        .endOfTurn(terms::endOfTurn);
+        .onRole(isReplica -> claims.clear())
+        .endOfIteration(terms::endOfIteration);
     registerWaits(registry, parts, failover, acks, synced);
   }
 
   private void registerWaits(
-      Registry registry,
-      OwnParts parts,
-      Failover failover,
-      Acknowledgements acks,
-      SyncedWrites synced) {
-    Engine engine = parts.engine();
-    Replicas replicas = parts.replicas();
-    ReplicaWaits waits = new ReplicaWaits(parts, acks);
-    ShutdownWait shutdown = new ShutdownWait(parts);
-    HandOverWait handOver = new HandOverWait(parts, shutdown);
-    Upkeep upkeep = new Upkeep(parts, failover);
-    settings.syncReplicas.onChange(synced::switched);
-    Guard.Switch least =
+      DataCommandRegistry registry,
+      ReplicationContext parts,
+      CoordinatedFailover failover,
+      AckRequester acks,
+      SynchronousWrites synced) {
+    DataEngine engine = parts.engine();
+    ConnectedReplicas replicas = parts.replicas();
+    WaitCommand waits = new WaitCommand(parts, acks);
+    ShutdownCatchUpWait shutdown = new ShutdownCatchUpWait(parts);
+    ShutdownHandover handOver = new ShutdownHandover(parts, shutdown);
+    ReplicationCron periodicTasks = new ReplicationCron(parts, failover);
+    settings.syncReplicas.onChange(synced::applySetting);
+    CommandGuard.Switch minReplicasGuard =
         registry.guard(
-            Guard.Place.REPLICAS, (client, command, args) -> waits.mayWrite(client, command));
-    settings.minReplicas.onChange(() -> least.set(settings.minReplicas.value() > 0));
+            CommandGuard.GuardStage.REPLICAS,
+            (client, command, args) -> waits.mayWrite(client, command));
+    settings.minReplicas.onChange(() -> minReplicasGuard.set(settings.minReplicas.value() > 0));
     replicas.onAck(synced::check);
     replicas.onAck(afterScript(engine, waits::check));
     replicas.onAck(afterScript(engine, shutdown::check));
     replicas.onAck(afterScript(engine, failover::check));
     registry
         .on("wait", waits::waitForReplicas)
-        .endDelay(handOver)
-        .beforeStart(synced::switched)
-        .cron(upkeep::cron)
+        .shutdownDelay(handOver)
+        .beforeStart(synced::applySetting)
+        .cron(periodicTasks::cron)
         .cron(synced::check)
         .onRole(isReplica -> synced.changedRole())
         .cron(shutdown::check)
         .cron(handOver::check)
         .onRole(handOver::changedRole)
         .cron(failover::check)
-        .endOfTurn(acks::endOfTurn)
-        .endOfTurn(replicas::endOfTurn);
+        .endOfIteration(acks::endOfIteration)
+        .endOfIteration(replicas::endOfIteration);
   }
 
   /** Defers a task until a busy script ends. ACKs are processed during a script; timers are not. */
-  private static Runnable afterScript(Engine engine, Runnable task) {
+  private static Runnable afterScript(DataEngine engine, Runnable task) {
     return () -> {
       if (engine.executor().isInScript()) {
         engine.scheduler().after(0, task);
@@ -167,9 +169,10 @@ public final class Replication implements CommandFamily {
   }
 
   /** Rejects keyspace commands on a replica's replication connection. */
-  private static @Nullable CommandError keepsToItself(Client client, Command command, Args args) {
+  private static @Nullable CommandError rejectKeyspaceCommand(
+      ServerClient client, Command command, Args args) {
     boolean aboutKeys =
-        client.feed() != null
+        client.replicaFeed() != null
             && (command.has(CommandFlag.WRITE)
                 || command.has(CommandFlag.READONLY)
                 || command.has(CommandFlag.MAY_REPLICATE));
@@ -186,11 +189,11 @@ public final class Replication implements CommandFamily {
    *
    * @param helper a thread dedicated to loading the master's RDB
    */
-  public void connectBy(Dialer dialer, Executor helper) {
-    upstream().connectBy(dialer, helper);
+  public void setDialer(ReplicationDialer dialer, Executor helper) {
+    upstream().setDialer(dialer, helper);
   }
 
-  private Upstream upstream() {
+  private RoleManager upstream() {
     return Objects.requireNonNull(upstream, "not registered");
   }
 }

@@ -1,14 +1,14 @@
 package io.sentinelha.server.replication;
 
 import io.sentinelha.quorum.view.Rank;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.replication.master.OwnParts;
-import io.sentinelha.server.replication.master.Replica;
-import io.sentinelha.server.replication.rank.Ranking;
-import io.sentinelha.server.replication.replica.ReplicaInfo;
-import io.sentinelha.server.replication.replica.Upstream;
-import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.replication.master.ConnectedReplica;
+import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.rank.RankTracker;
+import io.sentinelha.server.replication.replica.ReplicaInfoFields;
+import io.sentinelha.server.replication.replica.RoleManager;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import java.util.List;
@@ -19,20 +19,21 @@ final class ReplicationInfo {
 
   private ReplicationInfo() {}
 
-  static void write(OwnParts parts, Upstream upstream, BiConsumer<String, Object> line) {
+  static void write(
+      ReplicationContext parts, RoleManager upstream, BiConsumer<String, Object> line) {
     ReplicationSettings settings = parts.settings();
     boolean isReplica = parts.engine().isReplica();
     line.accept("role", isReplica ? "slave" : "master");
     if (isReplica) {
-      ReplicaInfo.write(upstream, parts, line);
+      ReplicaInfoFields.write(upstream, parts, line);
     }
-    List<Replica> replicas = parts.replicas().connected();
+    List<ConnectedReplica> replicas = parts.replicas().connected();
     line.accept("connected_slaves", replicas.size());
     if (settings.minReplicas.value() > 0 && settings.maxLag.value() > 0) {
-      line.accept("min_slaves_good_slaves", parts.replicas().good());
+      line.accept("min_slaves_good_slaves", parts.replicas().countWithinMaxLag());
     }
     int number = 0;
-    for (Replica replica : replicas) {
+    for (ConnectedReplica replica : replicas) {
       line.accept(
           "slave" + number++,
           "ip="
@@ -40,13 +41,13 @@ final class ReplicationInfo {
               + ",port="
               + replica.port()
               + ",state="
-              + replica.state().word()
+              + replica.state().infoName()
               + ",offset="
               + replica.acknowledged()
               + ",lag="
               + replica.lagSeconds());
     }
-    History history = parts.history();
+    ReplicationHistory history = parts.history();
     line.accept("master_failover_state", upstream.failover().state());
     line.accept("master_replid", history.id());
     line.accept("master_replid2", history.previousId());
@@ -64,9 +65,9 @@ final class ReplicationInfo {
     line.accept("repl_backlog_histlen", parts.stream().length());
   }
 
-  private static void ranks(Ranking ranking, BiConsumer<String, Object> line) {
+  private static void ranks(RankTracker ranking, BiConsumer<String, Object> line) {
     Rank rank = ranking.rank();
-    if (rank != null && ranking.isKept()) {
+    if (rank != null && ranking.isStored()) {
       line.accept("replication_rank", rank);
     }
     if (!ranking.awaited().isEmpty()) {
@@ -83,15 +84,16 @@ final class ReplicationInfo {
     line.accept("mem_total_replication_buffers", stream.length());
   }
 
-  static void role(OwnParts parts, Upstream upstream, Call call) {
+  static void role(ReplicationContext parts, RoleManager upstream, DataCall call) {
     if (parts.engine().isReplica()) {
-      ReplicaInfo.role(upstream, parts, call);
+      ReplicaInfoFields.role(upstream, parts, call);
       return;
     }
-    List<Replica> online = parts.replicas().all().stream().filter(Replica::isOnline).toList();
-    Reply reply = call.reply();
+    List<ConnectedReplica> online =
+        parts.replicas().all().stream().filter(ConnectedReplica::isOnline).toList();
+    ReplyBuffer reply = call.reply();
     reply.array(3).bulk("master").integer(parts.history().offset()).array(online.size());
-    for (Replica replica : online) {
+    for (ConnectedReplica replica : online) {
       reply.array(3).bulk(replica.ip()).bulk(replica.port()).bulk(replica.acknowledged());
     }
   }

@@ -6,24 +6,24 @@ import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.master.Announcement;
-import io.sentinelha.server.replication.master.FullSyncs;
-import io.sentinelha.server.replication.master.OwnParts;
-import io.sentinelha.server.replication.master.Replica;
-import io.sentinelha.server.replication.master.Replicas;
-import io.sentinelha.server.replication.master.SyncedWrites;
-import io.sentinelha.server.replication.replica.Failover;
-import io.sentinelha.server.replication.replica.Fetch;
-import io.sentinelha.server.replication.replica.LostWrites;
-import io.sentinelha.server.replication.replica.Upstream;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.replication.master.ConnectedReplica;
+import io.sentinelha.server.replication.master.ConnectedReplicas;
+import io.sentinelha.server.replication.master.FullSyncCoordinator;
+import io.sentinelha.server.replication.master.ReplicaDeclaration;
+import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.master.SynchronousWrites;
+import io.sentinelha.server.replication.replica.CoordinatedFailover;
+import io.sentinelha.server.replication.replica.LostWritesGuard;
+import io.sentinelha.server.replication.replica.ReplicaFetch;
+import io.sentinelha.server.replication.replica.RoleManager;
 import io.sentinelha.server.replication.replica.ViewFollower;
-import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationStream;
-import io.sentinelha.server.replication.view.Participant;
+import io.sentinelha.server.replication.view.LosslessParticipant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,20 +31,24 @@ import org.slf4j.LoggerFactory;
 final class SyncCommands {
 
   private static final Logger log = LoggerFactory.getLogger(SyncCommands.class);
-  private static final int LONGEST_ADDRESS = 255;
+  private static final int MAX_ADDRESS_LENGTH = 255;
 
-  private final Engine engine;
-  private final History history;
+  private final DataEngine engine;
+  private final ReplicationHistory history;
   private final ReplicationStream stream;
-  private final Replicas replicas;
-  private final FullSyncs fullSyncs;
-  private final Upstream upstream;
-  private final Failover failover;
-  private final SyncedWrites synced;
-  private final Claims claims;
-  private final Participant participant;
+  private final ConnectedReplicas replicas;
+  private final FullSyncCoordinator fullSyncs;
+  private final RoleManager upstream;
+  private final CoordinatedFailover failover;
+  private final SynchronousWrites synced;
+  private final MasterDataLossDetector claims;
+  private final LosslessParticipant participant;
 
-  SyncCommands(OwnParts parts, Upstream upstream, SyncedWrites synced, Claims claims) {
+  SyncCommands(
+      ReplicationContext parts,
+      RoleManager upstream,
+      SynchronousWrites synced,
+      MasterDataLossDetector claims) {
     this.engine = parts.engine();
     this.history = parts.history();
     this.stream = parts.stream();
@@ -59,7 +63,7 @@ final class SyncCommands {
 
   // --- REPLCONF ---
 
-  void replconf(Call call) {
+  void replconf(DataCall call) {
     Args args = call.args();
     if (args.count() % 2 == 0) {
       throw CommandError.SYNTAX;
@@ -79,14 +83,14 @@ final class SyncCommands {
         admit(call, args.text(i + 1));
         return;
       }
-      if (args.is(i, LostWrites.OPTION)) {
+      if (args.is(i, LostWritesGuard.OPTION)) {
         claims.checkHistory(nameOf(call), args.text(i + 1));
-      } else if (args.is(i, LostWrites.INHERITED)) {
+      } else if (args.is(i, LostWritesGuard.INHERITED)) {
         // Skip the check on a promoted master: an operator may have chosen it despite less data.
         if (synced.isOn() && !upstream.wasPromoted()) {
           claims.checkHistory(nameOf(call), args.text(i + 1));
         }
-      } else if (args.is(i, LostWrites.HOLDS)) {
+      } else if (args.is(i, LostWritesGuard.HOLDS)) {
         claims.checkHolding(nameOf(call), args.text(i + 1));
       } else {
         option(announcement(call.client()), args, i);
@@ -96,11 +100,11 @@ final class SyncCommands {
   }
 
   /** Tells a replica which view this master leads, so that it can refuse a replaced master. */
-  private void admit(Call call, String member) {
+  private void admit(DataCall call, String member) {
     ServerState state = participant.state();
     if (state.leading()) {
       announcement(call.client()).member = member;
-      announcement(call.client()).toldTerm = state.promised();
+      announcement(call.client()).sentTerm = state.promised();
       call.reply()
           .simple(ViewFollower.LEADING + " " + state.view().orElseThrow() + " " + history.offset());
     } else if (participant.isManaged()) {
@@ -110,24 +114,24 @@ final class SyncCommands {
     }
   }
 
-  private static String nameOf(Call call) {
+  private static String nameOf(DataCall call) {
     return announcement(call.client()).name(call.client());
   }
 
-  private static Announcement announcement(Client client) {
-    Announcement known = client.attachment(Announcement.class);
+  private static ReplicaDeclaration announcement(ServerClient client) {
+    ReplicaDeclaration known = client.attachment(ReplicaDeclaration.class);
     if (known == null) {
-      known = new Announcement();
-      client.attach(Announcement.class, known);
+      known = new ReplicaDeclaration();
+      client.attach(ReplicaDeclaration.class, known);
     }
     return known;
   }
 
-  private static void option(Announcement announced, Args args, int at) {
+  private static void option(ReplicaDeclaration announced, Args args, int at) {
     if (args.is(at, "listening-port")) {
       announced.port = (int) number(args, at + 1, 65_535);
     } else if (args.is(at, "ip-address")) {
-      if (args.length(at + 1) > LONGEST_ADDRESS) {
+      if (args.length(at + 1) > MAX_ADDRESS_LENGTH) {
         throw CommandError.of(
             "ERR REPLCONF ip-address provided by replica instance is too long: "
                 + args.length(at + 1)
@@ -135,14 +139,14 @@ final class SyncCommands {
       }
       announced.ip = address(args.text(at + 1));
     } else if (args.is(at, "capa")) {
-      announced.takesStreamedSnapshot |= args.is(at + 1, "eof");
-      announced.knowsPsync2 |= args.is(at + 1, "psync2");
+      announced.supportsEofMark |= args.is(at + 1, "eof");
+      announced.supportsPsync2 |= args.is(at + 1, "psync2");
     } else if (args.is(at, "rdb-only")) {
       announced.snapshotOnly = number(args, at + 1, 1) == 1;
-    } else if (args.is(at, Fetch.OPTION)) {
+    } else if (args.is(at, ReplicaFetch.OPTION)) {
       announced.fencedIn = number(args, at + 1, Long.MAX_VALUE);
     } else if (!args.is(at, "version")) { // Newer replicas send their version, which is ignored.
-      throw CommandError.latin("ERR Unrecognized REPLCONF option: " + args.printed(at));
+      throw CommandError.latin("ERR Unrecognized REPLCONF option: " + args.forErrorMessage(at));
     }
   }
 
@@ -154,16 +158,16 @@ final class SyncCommands {
     return text;
   }
 
-  private static long number(Args args, int at, long most) {
+  private static long number(Args args, int at, long max) {
     long number = args.number(at);
-    if (number < 0 || number > most) {
-      throw CommandError.of("ERR value is out of range, value must between 0 and " + most);
+    if (number < 0 || number > max) {
+      throw CommandError.of("ERR value is out of range, value must between 0 and " + max);
     }
     return number;
   }
 
-  private void acknowledge(Call call, int at) {
-    Replica replica = call.client().attachment(Replica.class);
+  private void acknowledge(DataCall call, int at) {
+    ConnectedReplica replica = call.client().attachment(ConnectedReplica.class);
     if (replica == null) {
       return;
     }
@@ -181,13 +185,13 @@ final class SyncCommands {
 
   // --- PSYNC and SYNC ---
 
-  void psync(Call call) {
+  void psync(DataCall call) {
     Args args = call.args();
     if (!mayBegin(call)) {
       return;
     }
     long from = args.number(2);
-    if (goesOn(call, args.text(1), from)) {
+    if (tryPartialResync(call, args.text(1), from)) {
       engine.stats().partialSyncs++;
       return;
     }
@@ -197,16 +201,16 @@ final class SyncCommands {
     beginFull(call, false);
   }
 
-  void sync(Call call) {
+  void sync(DataCall call) {
     if (mayBegin(call)) {
       beginFull(call, true);
     }
   }
 
   /** Runs the checks that precede the offset comparison, in Redis's order. */
-  private boolean mayBegin(Call call) {
+  private boolean mayBegin(DataCall call) {
     Args args = call.args();
-    if (call.client().feed() != null || call.client().isMonitor()) {
+    if (call.client().replicaFeed() != null || call.client().isMonitor()) {
       return false; // Already a replica or a monitor.
     }
     if (args.count() > 3 && args.is(3, "FAILOVER")) {
@@ -215,10 +219,11 @@ final class SyncCommands {
         throw CommandError.of("NOMASTERLINK This master leads no term until supervisors elect it");
       }
     }
-    Term told = announcement(call.client()).toldTerm;
-    if (!told.equals(Term.NONE)
-        && !(participant.state().leading() && participant.state().promised().equals(told))) {
-      throw CommandError.of("NOMASTERLINK This server no longer leads term " + told);
+    Term announcedTerm = announcement(call.client()).sentTerm;
+    if (!announcedTerm.equals(Term.NONE)
+        && !(participant.state().leading()
+            && participant.state().promised().equals(announcedTerm))) {
+      throw CommandError.of("NOMASTERLINK This server no longer leads term " + announcedTerm);
     }
     if (failover.isActive()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while failing over");
@@ -228,7 +233,7 @@ final class SyncCommands {
     } else if (engine.isReplica() && !upstream.isLinkUp()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
-    claims.follows(nameOf(call));
+    claims.onReplicaSync(nameOf(call));
     // Flush earlier replies first: the sync writes directly to the transport.
     call.reply().drain();
     log.info("Replica {} asks for synchronization", call.client().transport().remote());
@@ -239,13 +244,13 @@ final class SyncCommands {
    * Checks a fetch by another fenced replica. A full sync may replace the caller's data, so this
    * server must have all of that data and must still be fenced in the same epoch.
    */
-  private void checkFetch(Call call) {
+  private void checkFetch(DataCall call) {
     Args args = call.args();
     long epoch = announcement(call.client()).fencedIn;
     if (participant.state().isWaitingIn(epoch)) {
       return; // The caller verifies that it gets the data that the leader named.
     }
-    if (!upstream.fencing().isUp() || upstream.fencing().epoch() != epoch) {
+    if (!upstream.fencing().isFenced() || upstream.fencing().epoch() != epoch) {
       throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
     }
     if (args.count() < 3 || !upstream.isExact() || !history.has(args.text(1), args.number(2) - 1)) {
@@ -254,23 +259,23 @@ final class SyncCommands {
   }
 
   /** Handles PSYNC FAILOVER, with which the master asks this replica to take over. */
-  private void takeOver(Call call) {
+  private void takeOver(DataCall call) {
     String id = call.args().text(1);
-    log.info("Failover request received for replid {}.", call.args().printed(1));
+    log.info("Failover request received for replid {}.", call.args().forErrorMessage(1));
     if (!engine.isReplica()) {
       throw CommandError.of("ERR PSYNC FAILOVER can't be sent to a master.");
     }
     if (!id.equalsIgnoreCase(history.id())) {
       throw CommandError.of("ERR PSYNC FAILOVER replid must match my replid.");
     }
-    if (upstream.fencing().isUp()) {
+    if (upstream.fencing().isFenced()) {
       throw CommandError.of("ERR PSYNC FAILOVER comes too late: this replica was fenced.");
     }
     upstream.promote();
     log.info("MASTER MODE enabled (failover request from {})", call.client().transport().remote());
   }
 
-  private boolean goesOn(Call call, String id, long from) {
+  private boolean tryPartialResync(DataCall call, String id, long from) {
     String name = call.client().transport().remote();
     if (!history.covers(id, from)) {
       if (id.startsWith("?")) {
@@ -285,7 +290,7 @@ final class SyncCommands {
         log.info(
             "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for"
                 + " '{}', my replication IDs are '{}' and '{}')",
-            call.args().printed(1),
+            call.args().forErrorMessage(1),
             history.id(),
             history.previousId());
       }
@@ -298,10 +303,10 @@ final class SyncCommands {
           from);
       return false;
     }
-    Announcement announced = announcement(call.client());
-    Replica replica = replicas.add(call.client(), announced, false);
-    String line = announced.knowsPsync2 ? "+CONTINUE " + history.id() : "+CONTINUE";
-    replica.tell((line + "\r\n").getBytes(ISO_8859_1));
+    ReplicaDeclaration announced = announcement(call.client());
+    ConnectedReplica replica = replicas.add(call.client(), announced, false);
+    String line = announced.supportsPsync2 ? "+CONTINUE " + history.id() : "+CONTINUE";
+    replica.sendRaw((line + "\r\n").getBytes(ISO_8859_1));
     ReplicationStream.Cursor cursor = stream.cursor(from);
     log.info(
         "Partial resynchronization request from {} accepted. Sending {} bytes of backlog starting"
@@ -309,14 +314,14 @@ final class SyncCommands {
         replica.name(),
         cursor.pending(),
         from);
-    replica.goOn(cursor);
+    replica.resume(cursor);
     replicas.changed();
     return true;
   }
 
-  private void beginFull(Call call, boolean old) {
+  private void beginFull(DataCall call, boolean legacySync) {
     engine.stats().fullSyncs++;
-    Replica replica = replicas.add(call.client(), announcement(call.client()), old);
+    ConnectedReplica replica = replicas.add(call.client(), announcement(call.client()), legacySync);
     if (replicas.all().size() == 1 && !stream.exists()) {
       history.renew(engine.newId());
       stream.create();

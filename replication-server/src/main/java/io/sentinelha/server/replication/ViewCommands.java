@@ -7,11 +7,11 @@ import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.replication.master.OwnParts;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.replication.master.ReplicaSetKeeper;
-import io.sentinelha.server.replication.replica.Upstream;
-import io.sentinelha.server.replication.view.Participant;
+import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.replica.RoleManager;
+import io.sentinelha.server.replication.view.LosslessParticipant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -28,12 +28,12 @@ final class ViewCommands {
       CommandError.of(
           "ERR replication.view cannot be written, so nothing has changed: see the log");
 
-  private final OwnParts parts;
-  private final Upstream upstream;
-  private final Participant participant;
+  private final ReplicationContext parts;
+  private final RoleManager upstream;
+  private final LosslessParticipant participant;
   private final ReplicaSetKeeper keeper;
 
-  ViewCommands(OwnParts parts, Upstream upstream, ReplicaSetKeeper keeper) {
+  ViewCommands(ReplicationContext parts, RoleManager upstream, ReplicaSetKeeper keeper) {
     this.parts = parts;
     this.upstream = upstream;
     this.participant = parts.participant();
@@ -41,13 +41,13 @@ final class ViewCommands {
   }
 
   /** REPLICATION PROMISE term. */
-  void promise(Call call) {
+  void promise(DataCall call) {
     Term term = argument(call, "term", ViewText::term);
     ServerState before = participant.beforePromise(upstream.fencing().epoch());
     ServerState after = before.promise(term).orElseThrow(() -> stale(term, before));
     if (!after.equals(before)) {
       require(participant.save(after));
-      upstream.drop();
+      upstream.closeLinks();
       parts.replicas().disconnectAll();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }
@@ -55,7 +55,7 @@ final class ViewCommands {
   }
 
   /** REPLICATION LEAD view run-id. The run ID reveals a restart, and so possible data loss. */
-  void lead(Call call) {
+  void lead(DataCall call) {
     View view = argument(call, "view", ViewText::view);
     ServerState state = participant.state();
     if (!state.leading() || !state.promised().equals(view.term())) {
@@ -72,7 +72,7 @@ final class ViewCommands {
   }
 
   /** REPLICATION ADD id@address. */
-  void add(Call call) {
+  void add(DataCall call) {
     Member member = argument(call, "member", ViewText::member);
     View view = leadingView();
     if (!view.newestSet().members().contains(member)) {
@@ -85,7 +85,7 @@ final class ViewCommands {
   }
 
   /** REPLICATION REMOVE id|address [FORCE]. */
-  void remove(Call call) {
+  void remove(DataCall call) {
     boolean force = call.args().count() == 4 && call.args().is(3, "FORCE");
     if (call.args().count() > 3 && !force) {
       throw CommandError.SYNTAX;
@@ -120,7 +120,7 @@ final class ViewCommands {
     return participant.state().view().orElseThrow();
   }
 
-  private static <T> T argument(Call call, String what, Function<String, Optional<T>> parser) {
+  private static <T> T argument(DataCall call, String what, Function<String, Optional<T>> parser) {
     return parser
         .apply(call.args().text(2))
         .orElseThrow(() -> CommandError.of("ERR invalid " + what + ": see REPLICATION HELP"));

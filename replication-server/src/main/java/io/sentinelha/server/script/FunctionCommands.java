@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.command.Help;
+import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.keyspace.Libraries;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.rdb.DumpPayload;
 import java.io.IOException;
 import java.util.List;
@@ -26,15 +26,15 @@ final class FunctionCommands {
       CommandError.of(
           "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
 
-  private final Runner runner;
-  private final Functions functions;
+  private final LuaScriptRunner runner;
+  private final CompiledLibraries functions;
 
-  FunctionCommands(Libraries sources, Runner runner) {
+  FunctionCommands(FunctionSources sources, LuaScriptRunner runner) {
     this.runner = runner;
-    this.functions = new Functions(sources, runner);
+    this.functions = new CompiledLibraries(sources, runner);
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     FunctionReports reports = new FunctionReports(functions, runner);
     registry
         .on("fcall", this::run)
@@ -49,13 +49,13 @@ final class FunctionCommands {
         .on("function|list", reports::list)
         .on("function|kill", runner::kill)
         .on("function|stats", reports::stats)
-        .on("function|help", call -> Help.write(call, "FUNCTION"))
+        .on("function|help", call -> SubcommandHelp.write(call, "FUNCTION"))
         .info("Memory", line -> line.accept("number_of_functions", functions.members().size()));
   }
 
-  private void run(Call call) {
-    Library.Member member =
-        functions.members().get(Sources.text(call.args(), 1).toLowerCase(Locale.ROOT));
+  private void run(DataCall call) {
+    FunctionLibrary.RegisteredFunction member =
+        functions.members().get(ScriptText.text(call.args(), 1).toLowerCase(Locale.ROOT));
     if (member == null) {
       throw CommandError.of("ERR Function not found");
     }
@@ -63,30 +63,33 @@ final class FunctionCommands {
         call.args()
             .integer(2)
             .orElseThrow(() -> CommandError.of("ERR Bad number of keys provided"));
-    runner.run(member.library().lua, member.script(), call, Runner.parameters(call.args(), keys));
+    runner.run(
+        member.library().lua, member.script(), call, LuaScriptRunner.parameters(call.args(), keys));
   }
 
   boolean declaresNoWrites(String function) {
-    Library.Member member = functions.members().get(function.toLowerCase(Locale.ROOT));
-    return member != null && member.script().has(Script.Flag.NO_WRITES);
+    FunctionLibrary.RegisteredFunction member =
+        functions.members().get(function.toLowerCase(Locale.ROOT));
+    return member != null && member.script().has(CompiledScript.Flag.NO_WRITES);
   }
 
-  private static Libraries libraries(Call call) {
+  private static FunctionSources libraries(DataCall call) {
     return call.engine().databases().libraries();
   }
 
   /** FUNCTION LOAD [REPLACE] source. */
-  private void load(Call call) {
+  private void load(DataCall call) {
     Args args = call.args();
     int last = args.count() - 1;
     for (int i = 2; i < last; i++) {
       if (!args.is(i, "REPLACE")) {
-        throw CommandError.latin("ERR Unknown option given: " + args.printed(i));
+        throw CommandError.latin("ERR Unknown option given: " + args.forErrorMessage(i));
       }
     }
     byte[] source = args.bytes(last);
-    boolean isNew = !LinkRole.repeats(call.client());
-    String name = isNew ? Library.nameOf(Sources.text(args, last)) : Libraries.name(source);
+    boolean isNew = !LinkRole.isReplaying(call.client());
+    String name =
+        isNew ? FunctionLibrary.nameOf(ScriptText.text(args, last)) : FunctionSources.name(source);
     if (name == null) {
       throw NO_NAME;
     }
@@ -106,7 +109,7 @@ final class FunctionCommands {
   }
 
   /** FUNCTION RESTORE payload [FLUSH | APPEND | REPLACE]. */
-  private void restore(Call call) {
+  private void restore(DataCall call) {
     Args args = call.args();
     boolean more = args.count() > 3;
     boolean flush = more && args.is(3, "FLUSH");
@@ -115,28 +118,28 @@ final class FunctionCommands {
     if (more && !flush && !replace && !args.is(3, "APPEND")) {
       throw NO_POLICY;
     }
-    Libraries restored = restored(args);
-    Libraries ours = libraries(call);
-    String twice = flush || replace ? null : inBoth(restored, ours);
-    if (twice != null) {
-      throw CommandError.latin("ERR Library " + twice + " already exists");
+    FunctionSources restored = restored(args);
+    FunctionSources existing = libraries(call);
+    String duplicate = flush || replace ? null : inBoth(restored, existing);
+    if (duplicate != null) {
+      throw CommandError.latin("ERR Library " + duplicate + " already exists");
     }
-    if (!LinkRole.repeats(call.client())) {
+    if (!LinkRole.isReplaying(call.client())) {
       functions.check(restored.sources(), flush);
     }
     if (flush) {
-      ours.clear();
+      existing.clear();
     }
-    ours.addAll(restored);
+    existing.addAll(restored);
     call.changed();
     call.reply().ok();
   }
 
-  private static Libraries restored(Args args) {
+  private static FunctionSources restored(Args args) {
     if (!DumpPayload.isIntact(args.slice(2))) {
       throw NOT_INTACT;
     }
-    Libraries restored = new Libraries();
+    FunctionSources restored = new FunctionSources();
     try {
       DumpPayload.libraries(args.slice(2)).forEach(restored::put);
     } catch (IOException e) {
@@ -145,12 +148,12 @@ final class FunctionCommands {
     return restored;
   }
 
-  private static @Nullable String inBoth(Libraries some, Libraries others) {
+  private static @Nullable String inBoth(FunctionSources some, FunctionSources others) {
     return some.names().stream().filter(others::has).findFirst().orElse(null);
   }
 
   /** FUNCTION DELETE name. */
-  private static void delete(Call call) {
+  private static void delete(DataCall call) {
     if (!libraries(call).remove(new String(call.args().bytes(2), ISO_8859_1))) {
       throw NO_LIBRARY;
     }
@@ -159,7 +162,7 @@ final class FunctionCommands {
   }
 
   /** FUNCTION FLUSH [ASYNC | SYNC]. */
-  private static void flush(Call call) {
+  private static void flush(DataCall call) {
     requireAtMost(call, 3);
     ScriptCommands.checkFlush(call, "FUNCTION");
     if (libraries(call).size() > 0) {
@@ -169,9 +172,9 @@ final class FunctionCommands {
     call.reply().ok();
   }
 
-  private static void requireAtMost(Call call, int words) {
+  private static void requireAtMost(DataCall call, int words) {
     if (call.args().count() > words) {
-      throw Help.wrongSubcommand(call.args(), "FUNCTION");
+      throw SubcommandHelp.wrongSubcommand(call.args(), "FUNCTION");
     }
   }
 }

@@ -6,17 +6,17 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.engine.DataCall;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** Writes the replies to FUNCTION LIST and FUNCTION STATS. */
-record FunctionReports(Functions functions, Runner runner) {
+record FunctionReports(CompiledLibraries functions, LuaScriptRunner runner) {
 
   private static final String ENGINE = "LUA";
 
-  void list(Call call) {
+  void list(DataCall call) {
     Args args = call.args();
     boolean withCode = false;
     Bytes pattern = null;
@@ -24,7 +24,7 @@ record FunctionReports(Functions functions, Runner runner) {
       if (!withCode && args.is(i, "WITHCODE")) {
         withCode = true;
       } else if (pattern != null || !args.is(i, "LIBRARYNAME")) {
-        throw CommandError.latin("ERR Unknown argument " + args.printed(i));
+        throw CommandError.latin("ERR Unknown argument " + args.forErrorMessage(i));
       } else if (++i < args.count()) {
         pattern = args.value(i);
       } else {
@@ -32,18 +32,18 @@ record FunctionReports(Functions functions, Runner runner) {
       }
     }
     Glob wanted = Glob.ignoringCase(pattern == null ? Bytes.utf8("*") : pattern);
-    List<Library> found =
+    List<FunctionLibrary> found =
         functions.libraries().stream().filter(l -> wanted.matches(Bytes.utf8(l.name))).toList();
     call.reply().array(found.size());
-    for (Library library : found) {
+    for (FunctionLibrary library : found) {
       describe(call.reply(), library, withCode);
     }
   }
 
-  private static void describe(Reply reply, Library library, boolean withCode) {
+  private static void describe(ReplyBuffer reply, FunctionLibrary library, boolean withCode) {
     reply.map(withCode ? 4 : 3).bulk("library_name").bulk(library.name).bulk("engine").bulk(ENGINE);
     reply.bulk("functions").array(library.members.size());
-    for (Library.Member member : library.members.values()) {
+    for (FunctionLibrary.RegisteredFunction member : library.members.values()) {
       reply.map(3).bulk("name").bulk(member.script().name()).bulk("description");
       if (member.description() == null) {
         reply.nil();
@@ -51,19 +51,19 @@ record FunctionReports(Functions functions, Runner runner) {
         reply.bulk(member.description().getBytes(ISO_8859_1));
       }
       reply.bulk("flags").set(member.script().flags().size());
-      member.script().flags().forEach(flag -> reply.simple(flag.word()));
+      member.script().flags().forEach(flag -> reply.simple(flag.flagName()));
     }
     if (withCode) {
       reply.bulk("library_code").bulk(library.source);
     }
   }
 
-  void stats(Call call) {
+  void stats(DataCall call) {
     ScriptRun run = runner.running();
     if (run != null && !run.isFunction()) {
       throw runner.busyError();
     }
-    Reply reply = call.reply().map(2).bulk("running_script");
+    ReplyBuffer reply = call.reply().map(2).bulk("running_script");
     if (run == null) {
       reply.nil();
     } else {

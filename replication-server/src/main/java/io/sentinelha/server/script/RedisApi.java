@@ -1,20 +1,20 @@
 package io.sentinelha.server.script;
 
-import static io.sentinelha.server.lua.library.Given.define;
+import static io.sentinelha.server.lua.library.LuaArguments.define;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Doubles;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
+import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import io.sentinelha.server.lua.library.BaseLibrary;
-import io.sentinelha.server.lua.library.Given;
+import io.sentinelha.server.lua.library.LuaArguments;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -34,16 +34,16 @@ final class RedisApi {
       List.of(Level.TRACE, Level.DEBUG, Level.INFO, Level.WARN);
   private static final double REPL_ALL = 3;
 
-  private final Runner runner;
+  private final LuaScriptRunner runner;
 
-  private RedisApi(Runner runner) {
+  private RedisApi(LuaScriptRunner runner) {
     this.runner = runner;
   }
 
   /** Creates a Lua state with all libraries and read-only globals. */
-  static Lua world(Runner runner, Runnable watchdog) {
-    Lua lua = new Lua(watchdog);
-    BaseLibrary.install(lua, runner.dice);
+  static LuaState newState(LuaScriptRunner runner, Runnable watchdog) {
+    LuaState lua = new LuaState(watchdog);
+    BaseLibrary.install(lua, runner.random);
     seal(lua.globals().set("redis", new RedisApi(runner).table()));
     return lua;
   }
@@ -57,7 +57,7 @@ final class RedisApi {
         a -> {
           throw new LuaError(
               "Script attempted to access nonexistent global variable '"
-                  + Values.show(a.get(2))
+                  + LuaValues.show(a.get(2))
                   + "'");
         });
     names.metatable(metatable);
@@ -67,11 +67,11 @@ final class RedisApi {
   /** The part of the API that is also available during FUNCTION LOAD. */
   static LuaTable basics() {
     double version =
-        Stream.of(Engine.REDIS_VERSION.split("\\."))
+        Stream.of(DataEngine.REDIS_VERSION.split("\\."))
             .mapToInt(Integer::parseInt)
             .reduce(0, (high, low) -> 256 * high + low);
     LuaTable redis =
-        LuaTable.of("REDIS_VERSION", Engine.REDIS_VERSION).set("REDIS_VERSION_NUM", version);
+        LuaTable.of("REDIS_VERSION", DataEngine.REDIS_VERSION).set("REDIS_VERSION_NUM", version);
     define(redis, "log", RedisApi::writeLog);
     return redis
         .set("LOG_DEBUG", 0.0)
@@ -95,7 +95,7 @@ final class RedisApi {
         "sha1hex",
         a -> {
           require(a.count() == 1, "wrong number of arguments");
-          return Sources.sha1(Objects.requireNonNullElse(Values.text(a.get(1)), ""));
+          return ScriptText.sha1(Objects.requireNonNullElse(LuaValues.text(a.get(1)), ""));
         });
     define(redis, "status_reply", a -> reply(a, text -> LuaTable.of("ok", text)));
     define(redis, "error_reply", a -> reply(a, RedisApi::errorReply));
@@ -104,7 +104,7 @@ final class RedisApi {
     define(redis, "acl_check_cmd", this::isAllowed);
     define(redis, "replicate_commands", a -> true); // Effects replication is always on.
     define(redis, "breakpoint", a -> false); // As in Redis while no debugger is attached.
-    define(redis, "debug", a -> Values.several());
+    define(redis, "debug", a -> LuaValues.results());
     return redis;
   }
 
@@ -127,7 +127,7 @@ final class RedisApi {
   }
 
   private static Object raised(Object reply) {
-    if (reply instanceof LuaTable table && table.get("err") != Values.NIL) {
+    if (reply instanceof LuaTable table && table.get("err") != LuaValues.NIL) {
       throw new LuaError(table, 0);
     }
     return reply;
@@ -141,7 +141,7 @@ final class RedisApi {
     return run;
   }
 
-  private Object command(Given a) {
+  private Object command(LuaArguments a) {
     try {
       return run().execute(request(a));
     } catch (LuaError e) {
@@ -149,23 +149,25 @@ final class RedisApi {
     }
   }
 
-  private static Args request(Given a) {
+  private static Args request(LuaArguments a) {
     require(a.count() > 0, "Please specify at least one argument for this redis lib call");
     byte[][] words = new byte[a.count()][];
     long bytes = 0;
     for (int i = 0; i < words.length; i++) {
-      Object word = a.get(i + 1) instanceof Double number ? Doubles.format(number) : a.get(i + 1);
+      Object word =
+          a.get(i + 1) instanceof Double number ? DoubleFormat.format(number) : a.get(i + 1);
       if (!(word instanceof String text)) {
         throw error("Lua redis lib command arguments must be strings or integers");
       }
       bytes += text.length();
-      Heap.reserve(4 * bytes); // Copied to the request, the dataset, the AOF and replicas.
+      ScriptHeapGuard.reserve(
+          4 * bytes); // Copied to the request, the dataset, the AOF and replicas.
       words[i] = text.getBytes(ISO_8859_1);
     }
     return Args.of(words);
   }
 
-  private static Object reply(Given a, Function<String, LuaTable> maker) {
+  private static Object reply(LuaArguments a, Function<String, LuaTable> maker) {
     return (a.count() == 1 && a.get(1) instanceof String text)
         ? maker.apply(text)
         : error("wrong number or type of arguments").value();
@@ -176,26 +178,26 @@ final class RedisApi {
     return LuaTable.of("err", text.contains(" ") ? text : "ERR " + text);
   }
 
-  private static int choice(Given a) {
-    return Objects.requireNonNullElse(Values.number(a.get(1)), -1.0).intValue();
+  private static int choice(LuaArguments a) {
+    return Objects.requireNonNullElse(LuaValues.number(a.get(1)), -1.0).intValue();
   }
 
-  private Object setProtocol(Given a) {
+  private Object setProtocol(LuaArguments a) {
     require(a.count() == 1, "redis.setresp() requires one argument.");
     require(choice(a) == 2 || choice(a) == 3, "RESP version must be 2 or 3.");
     run().client.protocol(choice(a));
-    return Values.several();
+    return LuaValues.results();
   }
 
-  private Object setReplication(Given a) {
+  private Object setReplication(LuaArguments a) {
     require(
         choice(a) == 0 || choice(a) == REPL_ALL,
         "Invalid replication flags. This server supports only REPL_ALL and REPL_NONE.");
     run().call.engine().propagator().mute(choice(a) == 0);
-    return Values.several();
+    return LuaValues.results();
   }
 
-  private Object isAllowed(Given a) {
+  private Object isAllowed(LuaArguments a) {
     Args args = request(a);
     try {
       return run()
@@ -209,15 +211,15 @@ final class RedisApi {
     }
   }
 
-  private static Object writeLog(Given a) {
+  private static Object writeLog(LuaArguments a) {
     require(a.count() >= 2, "redis.log() requires two arguments or more.");
-    require(Values.number(a.get(1)) != null, "First argument must be a number (log level).");
+    require(LuaValues.number(a.get(1)) != null, "First argument must be a number (log level).");
     require(choice(a) >= 0 && choice(a) < LEVELS.size(), "Invalid debug level.");
     String line =
         Stream.of(a.from(2))
-            .map(word -> String.format("%.1024s", Values.show(word)))
+            .map(word -> String.format("%.1024s", LuaValues.show(word)))
             .collect(Collectors.joining(" "));
     log.atLevel(LEVELS.get(choice(a))).log("{}", new String(line.getBytes(ISO_8859_1), UTF_8));
-    return Values.several();
+    return LuaValues.results();
   }
 }

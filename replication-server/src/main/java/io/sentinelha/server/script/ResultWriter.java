@@ -2,35 +2,35 @@ package io.sentinelha.server.script;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
 import java.util.Iterator;
 
 /** Converts a script's return value to a RESP reply. */
 final class ResultWriter {
 
-  private static final int DEEPEST = 8_000;
+  private static final int MAX_DEPTH = 8_000;
 
   /** Tables can share subtables, so a small value can expand to an unbounded reply. */
-  private static final long MOST_VALUES = 100_000_000;
+  private static final long MAX_VALUES = 100_000_000;
 
-  private final Reply reply;
+  private final ReplyBuffer reply;
   private final boolean knowsBooleans;
   private long values;
 
   /** Booleans are sent as such once the script has called {@code redis.setresp(3)}. */
-  ResultWriter(Reply reply, boolean knowsBooleans) {
+  ResultWriter(ReplyBuffer reply, boolean knowsBooleans) {
     this.reply = reply;
     this.knowsBooleans = knowsBooleans;
   }
 
   void write(Object value, int depth) {
-    values = depth == DEEPEST ? MOST_VALUES : values + 1;
+    values = depth == MAX_DEPTH ? MAX_VALUES : values + 1;
     if (value instanceof String text) {
       reply.bulk(text.getBytes(ISO_8859_1));
     } else if (value instanceof Double number) {
-      reply.integer(Values.truncate(number));
+      reply.integer(LuaValues.truncate(number));
     } else if (value instanceof LuaTable table) {
       table(table, depth + 1);
     } else if (value instanceof Boolean flag && knowsBooleans) {
@@ -43,7 +43,7 @@ final class ResultWriter {
   }
 
   private void table(LuaTable table, int depth) {
-    if (values >= MOST_VALUES) {
+    if (values >= MAX_VALUES) {
       reply.error("ERR reached lua stack limit");
     } else if (table.get("err") instanceof String error) {
       reply.error(error.getBytes(ISO_8859_1));
@@ -75,7 +75,7 @@ final class ResultWriter {
       set.keys().forEach(member -> write(member, depth));
     } else {
       int length = 0;
-      while (table.at(length + 1) != Values.NIL) {
+      while (table.at(length + 1) != LuaValues.NIL) {
         length++;
       }
       reply.array(length);

@@ -21,21 +21,21 @@ final class ScriptCache {
   /** The overhead per script for its SHA-1 and map entry. */
   private static final int ENTRY_BYTES = 200;
 
-  private final BiFunction<String, String, Script> compiler;
+  private final BiFunction<String, String, CompiledScript> compiler;
   private final Map<String, String> loaded = new HashMap<>();
   private final Recent<String> evaluated = new Recent<>(EVALUATED_BYTES);
-  private final Recent<Script> compiled = new Recent<>(COMPILED_BYTES);
+  private final Recent<CompiledScript> compiled = new Recent<>(COMPILED_BYTES);
   private long loadedBytes;
 
   /** The compiler receives the SHA-1 and the source, and throws on a syntax error. */
-  ScriptCache(BiFunction<String, String, Script> compiler) {
+  ScriptCache(BiFunction<String, String, CompiledScript> compiler) {
     this.compiler = compiler;
   }
 
   /** For SCRIPT LOAD: the source is never evicted. */
-  Script load(String source) {
-    String sha = Sources.sha1(source);
-    Script script = compile(sha, source);
+  CompiledScript load(String source) {
+    String sha = ScriptText.sha1(source);
+    CompiledScript script = compile(sha, source);
     if (loaded.putIfAbsent(sha, source) == null) {
       loadedBytes += weight(source);
       evaluated.remove(sha);
@@ -44,16 +44,16 @@ final class ScriptCache {
   }
 
   /** For EVAL: the source is evicted when it is the least recently used. */
-  Script evaluate(String source) {
-    String sha = Sources.sha1(source);
-    Script script = compile(sha, source);
+  CompiledScript evaluate(String source) {
+    String sha = ScriptText.sha1(source);
+    CompiledScript script = compile(sha, source);
     if (source(sha).isEmpty()) {
       evaluated.put(sha, source, weight(source));
     }
     return script;
   }
 
-  Optional<Script> find(String sha) {
+  Optional<CompiledScript> find(String sha) {
     return source(sha).map(source -> compile(sha, source));
   }
 
@@ -71,8 +71,8 @@ final class ScriptCache {
     return loadedBytes + evaluated.bytes;
   }
 
-  private Script compile(String sha, String source) {
-    Script script = compiled.get(sha);
+  private CompiledScript compile(String sha, String source) {
+    CompiledScript script = compiled.get(sha);
     if (script == null) {
       script = compiler.apply(sha, source);
       compiled.put(sha, script, weight(source));
@@ -90,11 +90,11 @@ final class ScriptCache {
     private record Entry<T>(T value, long bytes) {}
 
     private final Map<String, Entry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private final long mostBytes;
+    private final long maxBytes;
     private long bytes;
 
-    Recent(long mostBytes) {
-      this.mostBytes = mostBytes;
+    Recent(long maxBytes) {
+      this.maxBytes = maxBytes;
     }
 
     @Nullable T get(String sha) {
@@ -105,7 +105,7 @@ final class ScriptCache {
     void put(String sha, T value, long weight) {
       bytes += weight;
       Iterator<Entry<T>> oldestFirst = entries.values().iterator();
-      while (bytes > mostBytes && oldestFirst.hasNext()) {
+      while (bytes > maxBytes && oldestFirst.hasNext()) {
         bytes -= oldestFirst.next().bytes();
         oldestFirst.remove();
       }

@@ -1,14 +1,14 @@
 package io.sentinelha.server.script;
 
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.command.Help;
-import io.sentinelha.resp.server.loop.HeapRoom;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.lua.Lua;
+import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaState;
+import io.sentinelha.server.lua.LuaValues;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,38 +24,38 @@ public final class ScriptCommands {
 
   private static final String FLAGS = "flags=";
 
-  private final Runner runner;
-  private ScriptCache known = new ScriptCache(this::compile);
+  private final LuaScriptRunner runner;
+  private ScriptCache cache = new ScriptCache(this::compile);
 
   /** Created lazily, because most servers never run a script. */
-  private @Nullable Lua world;
+  private @Nullable LuaState state;
 
-  private ScriptCommands(Runner runner) {
+  private ScriptCommands(LuaScriptRunner runner) {
     this.runner = runner;
   }
 
-  public static void register(Registry registry) {
-    Runner runner = new Runner(registry);
+  public static void register(DataCommandRegistry registry) {
+    LuaScriptRunner runner = new LuaScriptRunner(registry);
     ScriptCommands scripts = new ScriptCommands(runner);
     registry
         .table(ScriptCommands.class, "scripting.txt")
-        .on("eval", call -> scripts.run(call, scripts.known::evaluate))
-        .on("eval_ro", call -> scripts.run(call, scripts.known::evaluate))
+        .on("eval", call -> scripts.run(call, scripts.cache::evaluate))
+        .on("eval_ro", call -> scripts.run(call, scripts.cache::evaluate))
         .on("evalsha", call -> scripts.run(call, scripts::find))
         .on("evalsha_ro", call -> scripts.run(call, scripts::find))
         .on(
             "script|load",
-            call -> call.reply().bulk(scripts.load(Sources.text(call.args(), 2)).name()))
+            call -> call.reply().bulk(scripts.load(ScriptText.text(call.args(), 2)).name()))
         .on("script|debug", ScriptCommands::debug)
         .on("script|exists", scripts::exists)
         .on("script|flush", scripts::flush)
         .on("script|kill", runner::kill)
-        .on("script|help", call -> Help.write(call, "SCRIPT"))
+        .on("script|help", call -> SubcommandHelp.write(call, "SCRIPT"))
         .info(
             "Memory",
             line -> {
-              line.accept("number_of_cached_scripts", scripts.known.size());
-              line.accept("used_memory_scripts_eval", scripts.known.bytes());
+              line.accept("number_of_cached_scripts", scripts.cache.size());
+              line.accept("used_memory_scripts_eval", scripts.cache.bytes());
             });
     FunctionCommands functions =
         new FunctionCommands(registry.engine().databases().libraries(), runner);
@@ -63,14 +63,14 @@ public final class ScriptCommands {
     registry
         .engine()
         .executor()
-        .readingScripts(
+        .setReadOnlyScriptTest(
             (command, args) -> {
-              String text = Sources.text(args, 1);
+              String text = ScriptText.text(args, 1);
               return switch (command.name()) {
                 case "eval" -> declaresNoWrites(text);
                 case "evalsha" ->
                     scripts
-                        .known
+                        .cache
                         .source(text.toLowerCase(Locale.ROOT))
                         .filter(ScriptCommands::declaresNoWrites)
                         .isPresent();
@@ -81,59 +81,59 @@ public final class ScriptCommands {
 
   private static boolean declaresNoWrites(String source) {
     try {
-      return flags(source).contains(Script.Flag.NO_WRITES);
+      return flags(source).contains(CompiledScript.Flag.NO_WRITES);
     } catch (CommandError e) {
       return false; // The error is reported when the script runs.
     }
   }
 
-  private Lua world() {
-    if (world == null) {
-      world = RedisApi.world(runner, runner::watch);
+  private LuaState state() {
+    if (state == null) {
+      state = RedisApi.newState(runner, runner::watch);
     }
-    return world;
+    return state;
   }
 
-  private void run(Call call, Function<String, Script> source) {
-    Object[] parameters = Runner.parameters(call.args(), call.args().number(2));
-    Script script = source.apply(Sources.text(call.args(), 1));
-    world().globals().force("KEYS", parameters[0]);
-    world().globals().force("ARGV", parameters[1]);
-    runner.run(world(), script, call, Values.several());
+  private void run(DataCall call, Function<String, CompiledScript> source) {
+    Object[] parameters = LuaScriptRunner.parameters(call.args(), call.args().number(2));
+    CompiledScript script = source.apply(ScriptText.text(call.args(), 1));
+    state().globals().force("KEYS", parameters[0]);
+    state().globals().force("ARGV", parameters[1]);
+    runner.run(state(), script, call, LuaValues.results());
   }
 
-  private Script find(String sha) {
-    return known
+  private CompiledScript find(String sha) {
+    return cache
         .find(sha.toLowerCase(Locale.ROOT))
         .orElseThrow(() -> CommandError.of("NOSCRIPT No matching script. Please use EVAL."));
   }
 
-  private Script load(String source) {
-    if (!HeapRoom.OF_PROCESS.has(source.length())) {
+  private CompiledScript load(String source) {
+    if (!HeapHeadroom.OF_PROCESS.fits(source.length())) {
       throw CommandError.of("OOM not enough Java heap to cache another script: run SCRIPT FLUSH");
     }
-    return known.load(source);
+    return cache.load(source);
   }
 
-  private Script compile(String sha, String source) {
-    Set<Script.Flag> flags = flags(source);
+  private CompiledScript compile(String sha, String source) {
+    Set<CompiledScript.Flag> flags = flags(source);
     try {
-      LuaFunction body = world().compile(Sources.withoutShebang(source), CHUNK);
-      return new Script(sha, body, flags, source.startsWith("#!"));
+      LuaFunction body = state().compile(ScriptText.withoutShebang(source), CHUNK);
+      return new CompiledScript(sha, body, flags, source.startsWith("#!"));
     } catch (LuaError e) {
       throw CommandError.latin("ERR Error compiling script (new function): " + e.getMessage());
     }
   }
 
-  private static Set<Script.Flag> flags(String source) {
+  private static Set<CompiledScript.Flag> flags(String source) {
     if (!source.startsWith("#!")) {
       return Set.of();
     }
-    List<String> shebang = Sources.shebang(source, "ERR Invalid script shebang");
+    List<String> shebang = ScriptText.shebang(source, "ERR Invalid script shebang");
     if (!shebang.get(0).equals("#!lua")) {
       throw CommandError.latin("ERR Unexpected engine in script shebang: " + shebang.get(0));
     }
-    Set<Script.Flag> flags = EnumSet.noneOf(Script.Flag.class);
+    Set<CompiledScript.Flag> flags = EnumSet.noneOf(CompiledScript.Flag.class);
     for (String option : shebang.subList(1, shebang.size())) {
       if (!option.startsWith(FLAGS)) {
         throw CommandError.latin("ERR Unknown lua shebang option: " + option);
@@ -146,43 +146,43 @@ public final class ScriptCommands {
     return flags;
   }
 
-  private static Script.Flag flag(String word) {
-    return Script.Flag.of(word)
+  private static CompiledScript.Flag flag(String word) {
+    return CompiledScript.Flag.of(word)
         .orElseThrow(() -> CommandError.latin("ERR Unexpected flag in script shebang: " + word));
   }
 
-  private static void debug(Call call) {
+  private static void debug(DataCall call) {
     if (!call.args().is(2, "NO")) {
       throw CommandError.of("ERR This server has no Lua debugger: use redis.log");
     }
     call.reply().ok();
   }
 
-  private void exists(Call call) {
+  private void exists(DataCall call) {
     call.reply().array(call.args().count() - 2);
     for (int i = 2; i < call.args().count(); i++) {
       call.reply()
           .integer(
-              known.source(Sources.text(call.args(), i).toLowerCase(Locale.ROOT)).isPresent()
+              cache.source(ScriptText.text(call.args(), i).toLowerCase(Locale.ROOT)).isPresent()
                   ? 1
                   : 0);
     }
   }
 
-  private void flush(Call call) {
+  private void flush(DataCall call) {
     checkFlush(call, "SCRIPT");
-    known = new ScriptCache(this::compile);
-    world = null;
+    cache = new ScriptCache(this::compile);
+    state = null;
     call.reply().ok();
   }
 
   /** Validates the SYNC or ASYNC option of SCRIPT FLUSH and FUNCTION FLUSH. */
-  static void checkFlush(Call call, String container) {
-    boolean known =
+  static void checkFlush(DataCall call, String container) {
+    boolean cache =
         call.args().count() == 2
             || (call.args().count() == 3
                 && (call.args().is(2, "SYNC") || call.args().is(2, "ASYNC")));
-    if (!known) {
+    if (!cache) {
       String verb = container.equals("SCRIPT") ? " FLUSH only support" : " FLUSH only supports";
       throw CommandError.of("ERR " + container + verb + " SYNC|ASYNC option");
     }

@@ -4,17 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.Guard;
+import io.sentinelha.resp.server.CommandGuard;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.resp.server.loop.HeapRoom;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.spec.CommandFlag;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.script.Script.Flag;
+import io.sentinelha.server.script.CompiledScript.Flag;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -24,17 +24,20 @@ import org.jspecify.annotations.Nullable;
 final class ScriptRun {
 
   private static final Args ANY_WRITE = Args.of("set", "key", "value");
-  private static final List<Guard.Place> WRITE_GUARDS =
-      List.of(Guard.Place.READ_ONLY, Guard.Place.DISK, Guard.Place.REPLICAS);
+  private static final List<CommandGuard.GuardStage> WRITE_GUARDS =
+      List.of(
+          CommandGuard.GuardStage.READ_ONLY,
+          CommandGuard.GuardStage.DISK,
+          CommandGuard.GuardStage.REPLICAS);
 
-  final Script script;
-  final Call call;
+  final CompiledScript script;
+  final DataCall call;
 
   /** A separate client, so that the script's SELECT and RESP version do not affect the caller. */
-  final Client client;
+  final ServerClient client;
 
-  private final Engine engine;
-  private final CommandReplies replies = new CommandReplies();
+  private final DataEngine engine;
+  private final ScriptTransport replies = new ScriptTransport();
   private final long beganNanos;
 
   /** Bytes that an enclosing transaction had already queued for propagation. */
@@ -42,13 +45,13 @@ final class ScriptRun {
 
   private boolean hasWritten;
 
-  ScriptRun(Script script, Call call) {
+  ScriptRun(CompiledScript script, DataCall call) {
     this.script = script;
     this.call = call;
     this.engine = call.engine();
     this.pendingBefore = engine.propagator().pendingBytes();
     this.beganNanos = engine.clock().nanos();
-    this.client = engine.clients().unlisted(replies, call.client().user());
+    this.client = engine.clients().createInternal(replies, call.client().user());
     DataSession.of(client).select(call.db());
   }
 
@@ -68,10 +71,10 @@ final class ScriptRun {
   void admit() {
     Command write = Objects.requireNonNull(engine.commands().named("set"));
     if (!script.has(Flag.ALLOW_STALE)) {
-      require(Guard.Place.STALE, write, ANY_WRITE);
+      require(CommandGuard.GuardStage.STALE, write, ANY_WRITE);
     }
-    if (script.hasDeclared() && !script.has(Flag.NO_WRITES)) {
-      requireRoom();
+    if (script.declaresFlags() && !script.has(Flag.NO_WRITES)) {
+      requireNotOom();
       WRITE_GUARDS.forEach(place -> require(place, write, ANY_WRITE));
       if (call.command().has(CommandFlag.READONLY)) {
         throw CommandError.of("ERR Can not execute a script with write flag using *_ro command.");
@@ -110,13 +113,13 @@ final class ScriptRun {
   }
 
   private void check(Command command, Args args) {
-    if (!command.takes(args.count())) {
+    if (!command.acceptsArgumentCount(args.count())) {
       throw CommandError.of("ERR Wrong number of args calling Redis command from script");
     }
     if (command.has(CommandFlag.NOSCRIPT)) {
       throw CommandError.of("ERR This Redis command is not allowed from script");
     }
-    if (refusal(Guard.Place.STALE, command, args) != null) {
+    if (refusal(CommandGuard.GuardStage.STALE, command, args) != null) {
       throw CommandError.of("ERR Can not execute the command on a stale replica");
     }
     CommandError denial = engine.access().checkForScript(call.client(), command, args, true);
@@ -124,7 +127,7 @@ final class ScriptRun {
       throw denial;
     }
     checkWrite(command, args);
-    if (!LinkRole.repeats(call.client())) {
+    if (!LinkRole.isReplaying(call.client())) {
       checkHeap(command);
     }
   }
@@ -135,8 +138,9 @@ final class ScriptRun {
       engine.eviction().requireReserve(0);
     }
     boolean adds = command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
-    if (adds && !HeapRoom.OF_PROCESS.carries(engine.propagator().pendingBytes() - pendingBefore)) {
-      throw CommandError.TOO_MUCH_AT_ONCE;
+    if (adds
+        && !HeapHeadroom.OF_PROCESS.fitsWrite(engine.propagator().pendingBytes() - pendingBefore)) {
+      throw CommandError.HEAP_EXHAUSTED;
     }
   }
 
@@ -150,24 +154,27 @@ final class ScriptRun {
       WRITE_GUARDS.forEach(place -> require(place, command, args));
     }
     if (!hasWritten && command.has(CommandFlag.DENYOOM)) {
-      requireRoom();
+      requireNotOom();
     }
   }
 
-  private void requireRoom() {
-    if (!script.has(Flag.ALLOW_OOM) && !LinkRole.repeats(call.client())) {
-      engine.eviction().requireRoom();
+  private void requireNotOom() {
+    if (!script.has(Flag.ALLOW_OOM) && !LinkRole.isReplaying(call.client())) {
+      engine.eviction().requireNotOom();
     }
   }
 
-  private void require(Guard.Place place, Command command, Args args) {
+  private void require(CommandGuard.GuardStage place, Command command, Args args) {
     CommandError refusal = refusal(place, command, args);
     if (refusal != null) {
       throw refusal;
     }
   }
 
-  private @Nullable CommandError refusal(Guard.Place place, Command command, Args args) {
-    return LinkRole.repeats(call.client()) ? null : engine.refusal(place, client, command, args);
+  private @Nullable CommandError refusal(
+      CommandGuard.GuardStage place, Command command, Args args) {
+    return LinkRole.isReplaying(call.client())
+        ? null
+        : engine.checkGuards(place, client, command, args);
   }
 }

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The hash table of a database's keys, using extendible hashing so that it never rehashes
- * everything at once. A directory indexed by the leading hash bits points to {@link Segment}s. A
- * full segment is split in two, which moves a few hundred items; nearly empty siblings are merged.
+ * everything at once. A directory indexed by the leading hash bits points to {@link
+ * KeyTableSegment}s. A full segment is split in two, which moves a few hundred items; nearly empty
+ * siblings are merged.
  *
  * <p>The table stores only addresses, which {@link Keyspace} resolves. It is confined to one
  * thread. A snapshot is point-in-time: each item is emitted before its first change.
@@ -18,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 public abstract class BucketTable {
 
   /** Sibling segments with fewer items in total are merged. */
-  private static final int SPARSE = Segment.FULL / 3;
+  private static final int SPARSE = KeyTableSegment.FULL / 3;
 
   private static final long POSITIONS = 1L << 32;
 
   /** Presizing allocates at most two to this power segments, of 10 kB each. */
-  private static final int MOST_EXPECTED = 10;
+  private static final int MAX_PRESIZE_DEPTH = 10;
 
-  private Segment[] directory;
+  private KeyTableSegment[] directory;
 
   /** Leading bits of the hash that index the directory. */
   private int depth;
@@ -33,24 +34,24 @@ public abstract class BucketTable {
   private long size;
   private long expiring;
   private long segments = 1;
-  private final Handover handover = new Handover();
+  private final SnapshotTracker snapshotTracker = new SnapshotTracker();
 
   /** The position of the first segment that the snapshot has not visited. */
   private long walked;
 
   /** The segment freed by the last split, kept for reuse. */
-  private @Nullable Segment spare;
+  private @Nullable KeyTableSegment spare;
 
   @SuppressWarnings("UnusedVariable") // Keeps the JIT from removing the prefetch reads.
   private int prefetched;
 
   private long foundHash;
   private int foundIndex;
-  private int foundSlot = Segment.NONE;
+  private int foundSlot = KeyTableSegment.NONE;
 
   BucketTable() {
 
-    directory = new Segment[] {new Segment(0)};
+    directory = new KeyTableSegment[] {new KeyTableSegment(0)};
   }
 
   abstract long hashAt(long address);
@@ -75,7 +76,8 @@ public abstract class BucketTable {
 
   /** Approximate bytes of the table itself. */
   public final long memory() {
-    return segments * (Segment.SLOTS * 9L + Segment.BUCKETS * 4L + 128) + 4L * directory.length;
+    return segments * (KeyTableSegment.SLOTS * 9L + KeyTableSegment.BUCKETS * 4L + 128)
+        + 4L * directory.length;
   }
 
   /** Looks up a key and remembers its slot for the next operation. */
@@ -86,12 +88,12 @@ public abstract class BucketTable {
     return isFound();
   }
 
-  private Segment found() {
+  private KeyTableSegment found() {
     return directory[foundIndex];
   }
 
   final boolean isFound() {
-    return foundSlot != Segment.NONE;
+    return foundSlot != KeyTableSegment.NONE;
   }
 
   final long foundHash() {
@@ -104,12 +106,12 @@ public abstract class BucketTable {
 
   /** Call before modifying the item that was found, so that a running snapshot emits it first. */
   public final void touch() {
-    handover.touch(found(), foundSlot);
+    snapshotTracker.touch(found(), foundSlot);
   }
 
   /** Records that an item moved to another address. */
   final void readdress(long hash, long from, long to) {
-    Segment segment = segment(hash);
+    KeyTableSegment segment = segment(hash);
     segment.readdress(segment.slotOf(hash, from), to);
   }
 
@@ -119,7 +121,7 @@ public abstract class BucketTable {
 
   /** Replaces the item that was found. Call {@link #touch} first. */
   final void replaceFound(long address, long expireAt) {
-    Segment segment = found();
+    KeyTableSegment segment = found();
     expiring -= segment.expiringCount();
     segment.replace(foundSlot, address, expireAt);
     expiring += segment.expiringCount();
@@ -127,29 +129,29 @@ public abstract class BucketTable {
 
   final void removeFound() {
     touch();
-    Segment segment = found();
+    KeyTableSegment segment = found();
     expiring -= segment.expiringCount();
     segment.remove(foundSlot, foundHash);
-    foundSlot = Segment.NONE;
+    foundSlot = KeyTableSegment.NONE;
     expiring += segment.expiringCount();
     size--;
-    if (segment.size < SPARSE / 2 && (segment.size & 15) == 0 && !handover.isWalking()) {
-      join(segment, foundHash);
+    if (segment.size < SPARSE / 2 && (segment.size & 15) == 0 && !snapshotTracker.isRunning()) {
+      merge(segment, foundHash);
     }
   }
 
   /** Inserts an item under the key that the last lookup did not find. */
   final void insert(long address, long expireAt) {
     long hash = foundHash;
-    Segment segment = directory[index(hash)];
-    while (segment.size >= Segment.FULL) {
+    KeyTableSegment segment = directory[index(hash)];
+    while (segment.size >= KeyTableSegment.FULL) {
       split(segment, hash);
       segment = directory[index(hash)];
     }
-    int slot = segment.room(hash);
-    handover.touch(segment, slot);
+    int slot = segment.findFreeSlot(hash);
+    snapshotTracker.touch(segment, slot);
     expiring -= segment.expiringCount();
-    segment.take(slot, address, hash, expireAt);
+    segment.occupy(slot, address, hash, expireAt);
     expiring += segment.expiringCount();
     size++;
     foundIndex = index(hash);
@@ -160,41 +162,41 @@ public abstract class BucketTable {
     return (int) (hash >>> 1 >>> (63 - depth));
   }
 
-  final Segment segment(long hash) {
+  final KeyTableSegment segment(long hash) {
     return directory[index(hash)];
   }
 
   /** How many entries of the directory point to a segment. */
-  private int span(Segment segment) {
+  private int span(KeyTableSegment segment) {
     return 1 << (depth - segment.depth);
   }
 
-  private int firstIndex(Segment segment, long hash) {
+  private int firstIndex(KeyTableSegment segment, long hash) {
     return index(hash) & -span(segment);
   }
 
   /** Presizes an empty table to avoid splits. A wrong count wastes at most a few megabytes. */
-  public final void expect(long items) {
+  public final void presize(long items) {
     int wanted = 0;
-    while (wanted < MOST_EXPECTED && ((Segment.FULL * 3L / 4) << wanted) < items) {
+    while (wanted < MAX_PRESIZE_DEPTH && ((KeyTableSegment.FULL * 3L / 4) << wanted) < items) {
       wanted++;
     }
-    if (size > 0 || depth > 0 || handover.isWalking()) {
+    if (size > 0 || depth > 0 || snapshotTracker.isRunning()) {
       return;
     }
     depth = wanted;
-    directory = new Segment[1 << wanted];
+    directory = new KeyTableSegment[1 << wanted];
     for (int i = 0; i < directory.length; i++) {
-      directory[i] = new Segment(wanted);
+      directory[i] = new KeyTableSegment(wanted);
     }
     segments = directory.length;
-    foundSlot = Segment.NONE;
+    foundSlot = KeyTableSegment.NONE;
   }
 
-  private void split(Segment old, long hash) {
+  private void split(KeyTableSegment old, long hash) {
 
     if (old.depth == depth) {
-      Segment[] doubled = new Segment[2 * directory.length];
+      KeyTableSegment[] doubled = new KeyTableSegment[2 * directory.length];
       for (int i = 0; i < doubled.length; i++) {
         doubled[i] = directory[i >>> 1];
       }
@@ -203,11 +205,13 @@ public abstract class BucketTable {
     }
     int first = firstIndex(old, hash);
     int half = span(old) / 2;
-    Segment low = spare != null ? spare.reset(old.depth + 1) : new Segment(old.depth + 1);
-    Segment high = new Segment(old.depth + 1);
-    for (int slot = 0; slot < Segment.SLOTS; slot++) {
+    KeyTableSegment low =
+        spare != null ? spare.reset(old.depth + 1) : new KeyTableSegment(old.depth + 1);
+    KeyTableSegment high = new KeyTableSegment(old.depth + 1);
+    for (int slot = 0; slot < KeyTableSegment.SLOTS; slot++) {
       if (old.isTaken(slot)) {
-        long bits = old.depth < Segment.KEPT_BITS ? old.keptHash(slot) : hashAt(old.address(slot));
+        long bits =
+            old.depth < KeyTableSegment.KEPT_BITS ? old.keptHash(slot) : hashAt(old.address(slot));
         move(old, slot, (bits << old.depth) < 0 ? high : low);
       }
     }
@@ -217,26 +221,26 @@ public abstract class BucketTable {
     Arrays.fill(directory, first + half, first + 2 * half, high);
   }
 
-  private void move(Segment from, int slot, Segment to) {
+  private void move(KeyTableSegment from, int slot, KeyTableSegment to) {
     long hash = from.keptHash(slot);
-    int room = to.room(hash);
-    to.take(room, from.address(slot), hash, from.earliestExpiry(slot));
-    handover.moved(from, slot, to, room);
+    int freeSlot = to.findFreeSlot(hash);
+    to.occupy(freeSlot, from.address(slot), hash, from.earliestExpiry(slot));
+    snapshotTracker.moved(from, slot, to, freeSlot);
   }
 
-  private void join(Segment segment, long hash) {
+  private void merge(KeyTableSegment segment, long hash) {
     if (segment.depth == 0) {
       return;
     }
     int first = firstIndex(segment, hash);
     int span = span(segment);
-    Segment twin = directory[first ^ span];
-    if (twin.depth != segment.depth || twin.size + segment.size >= SPARSE) {
+    KeyTableSegment sibling = directory[first ^ span];
+    if (sibling.depth != segment.depth || sibling.size + segment.size >= SPARSE) {
       return;
     }
-    Segment both = new Segment(segment.depth - 1);
-    for (Segment part : new Segment[] {segment, twin}) {
-      for (int slot = 0; slot < Segment.SLOTS; slot++) {
+    KeyTableSegment both = new KeyTableSegment(segment.depth - 1);
+    for (KeyTableSegment part : new KeyTableSegment[] {segment, sibling}) {
+      for (int slot = 0; slot < KeyTableSegment.SLOTS; slot++) {
         if (part.isTaken(slot)) {
           move(part, slot, both);
         }
@@ -259,30 +263,30 @@ public abstract class BucketTable {
    * @return the next cursor; 0 at the end
    */
   public final long scan(long cursor, Consumer<Object> items) {
-    int bucket = (int) (cursor >>> 32) & (Segment.BUCKETS - 1);
+    int bucket = (int) (cursor >>> 32) & (KeyTableSegment.BUCKETS - 1);
     long position = cursor & (POSITIONS - 1);
-    Segment segment = directory[(int) (position >>> (32 - depth))];
+    KeyTableSegment segment = directory[(int) (position >>> (32 - depth))];
     int at = bucket;
-    for (int i = 0; i < Segment.BUCKETS; i++) {
-      for (int slot = at * Segment.WIDTH; slot < (at + 1) * Segment.WIDTH; slot++) {
-        if (segment.isTaken(slot) && Segment.home(segment.keptHash(slot)) == bucket) {
+    for (int i = 0; i < KeyTableSegment.BUCKETS; i++) {
+      for (int slot = at * KeyTableSegment.WIDTH; slot < (at + 1) * KeyTableSegment.WIDTH; slot++) {
+        if (segment.isTaken(slot) && KeyTableSegment.home(segment.keptHash(slot)) == bucket) {
           items.accept(item(segment.address(slot)));
         }
       }
-      if (!segment.wasPassed(at)) {
+      if (!segment.hasOverflow(at)) {
         break;
       }
-      at = (at + 1) & (Segment.BUCKETS - 1);
+      at = (at + 1) & (KeyTableSegment.BUCKETS - 1);
     }
     long next = positionAfter(segment, position);
     if (next < POSITIONS) {
       return ((long) bucket << 32) | next;
     }
-    return bucket + 1 == Segment.BUCKETS ? 0 : (bucket + 1L) << 32;
+    return bucket + 1 == KeyTableSegment.BUCKETS ? 0 : (bucket + 1L) << 32;
   }
 
   /** The first hash position after the segment that holds this position. */
-  private static long positionAfter(Segment segment, long position) {
+  private static long positionAfter(KeyTableSegment segment, long position) {
     long width = POSITIONS >>> segment.depth;
     return (position & -width) + width;
   }
@@ -290,7 +294,7 @@ public abstract class BucketTable {
   /** Emits all items. The table must not change meanwhile. */
   public final void forEach(Consumer<Object> items) {
     for (int i = 0; i < directory.length; i += span(directory[i])) {
-      for (int slot = 0; slot < Segment.SLOTS; slot++) {
+      for (int slot = 0; slot < KeyTableSegment.SLOTS; slot++) {
         if (directory[i].isTaken(slot)) {
           items.accept(item(directory[i].address(slot)));
         }
@@ -300,24 +304,24 @@ public abstract class BucketTable {
 
   /** A uniformly random item; null if the table is empty. */
   public final @Nullable Object random(RandomGenerator random) {
-    return size == 0 ? null : item(RandomItem.any(directory, size, random));
+    return size == 0 ? null : item(ItemSampler.any(directory, size, random));
   }
 
   /** A random item with a TTL; null if there is none. */
   public final @Nullable Object randomExpiring(RandomGenerator random) {
-    return expiring == 0 ? null : item(RandomItem.expiring(directory, random));
+    return expiring == 0 ? null : item(ItemSampler.expiring(directory, random));
   }
 
   /**
    * Emits expired items from a position on. The caller must remove them.
    *
-   * @param most the maximum number of segments to scan
+   * @param maxSegments the maximum number of segments to scan
    * @return the next position; 0 at the end
    */
-  public final long expired(long position, long now, int most, Consumer<Object> items) {
+  public final long expired(long position, long now, int maxSegments, Consumer<Object> items) {
     long at = position;
-    for (int i = 0; i < most && at < POSITIONS; i++) {
-      Segment segment = directory[(int) (at >>> (32 - depth))];
+    for (int i = 0; i < maxSegments && at < POSITIONS; i++) {
+      KeyTableSegment segment = directory[(int) (at >>> (32 - depth))];
       if (segment.nextExpiry <= now) {
         expired(segment, now, items);
       }
@@ -326,12 +330,15 @@ public abstract class BucketTable {
     return at < POSITIONS ? at : 0;
   }
 
-  private void expired(Segment segment, long now, Consumer<Object> items) {
+  private void expired(KeyTableSegment segment, long now, Consumer<Object> items) {
     List<Object> due = new ArrayList<>();
     long next = Long.MAX_VALUE;
     for (int slot = segment.nextExpiring(0);
-        slot != Segment.NONE;
-        slot = slot + 1 < Segment.SLOTS ? segment.nextExpiring(slot + 1) : Segment.NONE) {
+        slot != KeyTableSegment.NONE;
+        slot =
+            slot + 1 < KeyTableSegment.SLOTS
+                ? segment.nextExpiring(slot + 1)
+                : KeyTableSegment.NONE) {
       long expireAt = expireAt(segment.address(slot));
       if (expireAt <= now) {
         due.add(item(segment.address(slot)));
@@ -346,38 +353,38 @@ public abstract class BucketTable {
   // --- Snapshots ---
 
   /**
-   * Starts a point-in-time snapshot. Each item is emitted once, on this thread: by {@link #walk},
-   * or earlier if it is about to change.
+   * Starts a point-in-time snapshot. Each item is emitted once, on this thread: by {@link
+   * #advanceSnapshot}, or earlier if it is about to change.
    */
-  public final void beginSnapshot(Consumer<Object> taker) {
-    handover.begin(address -> taker.accept(Items.frozen(item(address))));
+  public final void beginSnapshot(Consumer<Object> sink) {
+    snapshotTracker.begin(address -> sink.accept(Items.frozen(item(address))));
     walked = 0;
   }
 
   /** Emits the items of the next segments; returns whether the snapshot is complete. */
-  public final boolean walk(int segments) {
-    for (int i = 0; i < segments && handover.isWalking(); i++) {
-      Segment segment = directory[(int) (walked >>> (32 - depth))];
+  public final boolean advanceSnapshot(int segments) {
+    for (int i = 0; i < segments && snapshotTracker.isRunning(); i++) {
+      KeyTableSegment segment = directory[(int) (walked >>> (32 - depth))];
       // Independent reads let the CPU overlap their cache misses.
-      for (int slot = 0; slot < Segment.SLOTS; slot++) {
+      for (int slot = 0; slot < KeyTableSegment.SLOTS; slot++) {
         prefetched += segment.isTaken(slot) ? prefetch(segment.address(slot)) : 0;
       }
-      for (int slot = 0; slot < Segment.SLOTS; slot++) {
-        handover.touch(segment, slot);
+      for (int slot = 0; slot < KeyTableSegment.SLOTS; slot++) {
+        snapshotTracker.touch(segment, slot);
       }
       walked = positionAfter(segment, walked);
       if (walked == POSITIONS) {
         endSnapshot();
       }
     }
-    return !handover.isWalking();
+    return !snapshotTracker.isRunning();
   }
 
   final boolean isInSnapshot() {
-    return handover.isWalking();
+    return snapshotTracker.isRunning();
   }
 
   public void endSnapshot() {
-    handover.end();
+    snapshotTracker.end();
   }
 }

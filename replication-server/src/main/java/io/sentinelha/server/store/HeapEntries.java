@@ -12,42 +12,42 @@ final class HeapEntries {
   /** Entries are stored in chunks, so that growing copies little. */
   private static final int CHUNK = 1024;
 
-  private final List<@Nullable Entry[]> entries = new ArrayList<>();
+  private final List<@Nullable HeapEntry[]> entries = new ArrayList<>();
 
   /** The free list: for each free index, the next one. */
   private final List<int[]> links = new ArrayList<>();
 
   private int firstFree;
 
-  static boolean isOne(long address) {
+  static boolean isHeapAddress(long address) {
     return address >= Arena.END;
   }
 
-  long add(Entry entry) {
-    int place = firstFree;
-    if (place / CHUNK == entries.size()) {
-      entries.add(new Entry[CHUNK]);
-      links.add(IntStream.rangeClosed(place + 1, place + CHUNK).toArray());
+  long add(HeapEntry entry) {
+    int index = firstFree;
+    if (index / CHUNK == entries.size()) {
+      entries.add(new HeapEntry[CHUNK]);
+      links.add(IntStream.rangeClosed(index + 1, index + CHUNK).toArray());
     }
-    firstFree = links.get(place / CHUNK)[place % CHUNK];
-    entries.get(place / CHUNK)[place % CHUNK] = entry;
-    return Arena.END + place;
+    firstFree = links.get(index / CHUNK)[index % CHUNK];
+    entries.get(index / CHUNK)[index % CHUNK] = entry;
+    return Arena.END + index;
   }
 
   /** Null if the address is free. */
-  @Nullable Entry find(long address) {
-    int place = (int) address;
-    return entries.get(place / CHUNK)[place % CHUNK];
+  @Nullable HeapEntry find(long address) {
+    int index = (int) address;
+    return entries.get(index / CHUNK)[index % CHUNK];
   }
 
-  Entry get(long address) {
+  HeapEntry get(long address) {
     return Objects.requireNonNull(find(address));
   }
 
   void free(long address) {
-    int place = (int) address;
-    entries.get(place / CHUNK)[place % CHUNK] = null;
-    links.get(place / CHUNK)[place % CHUNK] = firstFree;
-    firstFree = place;
+    int index = (int) address;
+    entries.get(index / CHUNK)[index % CHUNK] = null;
+    links.get(index / CHUNK)[index % CHUNK] = firstFree;
+    firstFree = index;
   }
 }

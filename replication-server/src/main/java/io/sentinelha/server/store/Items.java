@@ -6,15 +6,15 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * Accessors for items. An item is a key with its value: a {@code byte[]} {@linkplain Records
- * record} for a short string, otherwise an {@link Entry}.
+ * Accessors for items. An item is a key with its value: a {@code byte[]} {@linkplain RecordFormat
+ * record} for a short string, otherwise an {@link HeapEntry}.
  */
 public final class Items {
 
   /** No expiry. */
   public static final long NEVER = -1;
 
-  /** A string whose record would be larger is an {@link Entry} with a {@link LongString}. */
+  /** A string whose record would be larger is an {@link HeapEntry} with a {@link LongString}. */
   public static final int LARGEST_RECORD = Arena.LARGEST;
 
   /** Bytes of an entry, its key's array header and its address. */
@@ -47,15 +47,16 @@ public final class Items {
       long expireAt,
       boolean raw,
       IntFunction<byte[]> arrays) {
-    long length = Records.length(keyLength, expireAt, textLength);
+    long length = RecordFormat.length(keyLength, expireAt, textLength);
     if (length > LARGEST_RECORD) {
-      return new Entry(
+      return new HeapEntry(
           Arrays.copyOfRange(key, keyStart, keyStart + keyLength),
           new LongString(Arrays.copyOfRange(text, textStart, textStart + textLength)),
           expireAt);
     }
     byte[] record = arrays.apply((int) length);
-    int at = Records.begin(record, raw ? Records.RAW : 0, key, keyStart, keyLength, expireAt);
+    int at =
+        RecordFormat.begin(record, raw ? RecordFormat.RAW : 0, key, keyStart, keyLength, expireAt);
     System.arraycopy(text, textStart, record, at, textLength);
     return record;
   }
@@ -63,34 +64,34 @@ public final class Items {
   /** Overwrites a long string in place if the size is similar and no snapshot shares it. */
   public static boolean overwriteLong(Object old, byte[] text, int from, int length) {
     return length > LARGEST_RECORD
-        && ((LongString) ((Entry) old).value()).overwrite(text, from, length);
+        && ((LongString) ((HeapEntry) old).value()).overwrite(text, from, length);
   }
 
   public static boolean isString(Object item) {
-    return item instanceof byte[] || ((Entry) item).value().type() == ValueType.STRING;
+    return item instanceof byte[] || ((HeapEntry) item).value().type() == ValueType.STRING;
   }
 
   public static ValueType type(Object item) {
-    return item instanceof Entry entry ? entry.value().type() : ValueType.STRING;
+    return item instanceof HeapEntry entry ? entry.value().type() : ValueType.STRING;
   }
 
   /** Milliseconds since the epoch; {@link #NEVER} for none. */
   public static long expireAt(Object item) {
     if (item instanceof byte[] record) {
-      return Records.expireAt(record);
+      return RecordFormat.expireAt(record);
     }
-    return ((Entry) item).expireAt();
+    return ((HeapEntry) item).expireAt();
   }
 
   public static Object withExpireAt(Object item, long expireAt) {
     if (item instanceof byte[] record) {
-      Slice key = new Slice(record, Records.keyStart(record), Records.keyLength(record));
+      Slice key = new Slice(record, RecordFormat.keyStart(record), RecordFormat.keyLength(record));
       Object changed = string(key, text(item), expireAt, isRaw(item));
       access(changed, access(item));
       return changed;
     }
-    Entry entry = (Entry) item;
-    Entry changed = new Entry(entry.key(), entry.value(), expireAt);
+    HeapEntry entry = (HeapEntry) item;
+    HeapEntry changed = new HeapEntry(entry.key(), entry.value(), expireAt);
     changed.access = entry.access;
     return changed;
   }
@@ -100,91 +101,91 @@ public final class Items {
     if (item instanceof byte[]) {
       return item;
     }
-    Entry entry = (Entry) item;
-    Entry twin = new Entry(entry.key(), entry.value().frozen(), entry.expireAt());
-    twin.access = entry.access;
-    return twin;
+    HeapEntry entry = (HeapEntry) item;
+    HeapEntry copy = new HeapEntry(entry.key(), entry.value().frozen(), entry.expireAt());
+    copy.access = entry.access;
+    return copy;
   }
 
   public static Object withKey(Object item, Slice key, long expireAt) {
     if (item instanceof byte[]) {
       return string(key, text(item), expireAt, isRaw(item));
     }
-    return new Entry(key.toArray(), ((Entry) item).value(), expireAt);
+    return new HeapEntry(key.toArray(), ((HeapEntry) item).value(), expireAt);
   }
 
   /** A copy of its key. */
   public static byte[] key(Object item) {
     if (item instanceof byte[] record) {
-      int start = Records.keyStart(record);
-      return Arrays.copyOfRange(record, start, start + Records.keyLength(record));
+      int start = RecordFormat.keyStart(record);
+      return Arrays.copyOfRange(record, start, start + RecordFormat.keyLength(record));
     }
-    return ((Entry) item).key().clone();
+    return ((HeapEntry) item).key().clone();
   }
 
   /** The key, without copying. */
   public static Slice keySlice(Object item) {
     if (item instanceof byte[] record) {
-      return new Slice(record, Records.keyStart(record), Records.keyLength(record));
+      return new Slice(record, RecordFormat.keyStart(record), RecordFormat.keyLength(record));
     }
-    byte[] key = ((Entry) item).key();
+    byte[] key = ((HeapEntry) item).key();
     return new Slice(key, 0, key.length);
   }
 
   static long hash(Object item, SipHash hash) {
     if (item instanceof byte[] record) {
-      return hash.hash(record, Records.keyStart(record), Records.keyLength(record));
+      return hash.hash(record, RecordFormat.keyStart(record), RecordFormat.keyLength(record));
     }
-    byte[] key = ((Entry) item).key;
+    byte[] key = ((HeapEntry) item).key;
     return hash.hash(key, 0, key.length);
   }
 
   /** The bytes of a string, without copying. Do not modify or retain them. */
   public static Slice text(Object string) {
     if (string instanceof byte[] record) {
-      int start = Records.valueStart(record);
+      int start = RecordFormat.valueStart(record);
       return new Slice(record, start, record.length - start);
     }
-    return ((LongString) ((Entry) string).value()).slice();
+    return ((LongString) ((HeapEntry) string).value()).slice();
   }
 
   /** The array that holds the text of a string; see {@link #textStart}. */
   public static byte[] textArray(Object string) {
     return string instanceof byte[] record
         ? record
-        : ((LongString) ((Entry) string).value()).array();
+        : ((LongString) ((HeapEntry) string).value()).array();
   }
 
   /** Where in {@link #textArray} the text begins. */
   public static int textStart(Object string) {
-    return string instanceof byte[] record ? Records.valueStart(record) : 0;
+    return string instanceof byte[] record ? RecordFormat.valueStart(record) : 0;
   }
 
   public static int textLength(Object string) {
     if (string instanceof byte[] record) {
-      return record.length - Records.valueStart(record);
+      return record.length - RecordFormat.valueStart(record);
     }
-    return (int) ((Entry) string).value().size();
+    return (int) ((HeapEntry) string).value().size();
   }
 
   /** Whether OBJECT ENCODING must report {@code raw}: the string is long or was edited in place. */
   public static boolean isRaw(Object string) {
-    return !(string instanceof byte[] record) || Records.is(record, Records.RAW);
+    return !(string instanceof byte[] record) || RecordFormat.is(record, RecordFormat.RAW);
   }
 
   /** The 24 bits of LRU or LFU data. */
   public static int access(Object item) {
     if (item instanceof byte[] record) {
-      return Records.access(record);
+      return RecordFormat.access(record);
     }
-    return ((Entry) item).access;
+    return ((HeapEntry) item).access;
   }
 
   public static void access(Object item, int bits) {
     if (item instanceof byte[] record) {
-      Records.access(record, bits);
+      RecordFormat.access(record, bits);
     } else {
-      ((Entry) item).access = bits;
+      ((HeapEntry) item).access = bits;
     }
   }
 
@@ -193,8 +194,8 @@ public final class Items {
     if (item instanceof byte[] record) {
       return Arena.memoryFor(record.length);
     }
-    Entry entry = (Entry) item;
-    long packed = Records.packedLength(entry);
+    HeapEntry entry = (HeapEntry) item;
+    long packed = RecordFormat.packedLength(entry);
     return packed <= LARGEST_RECORD
         ? Arena.memoryFor((int) packed)
         : ENTRY_OVERHEAD + ((entry.key().length + 7L) & ~7L) + entry.value().memory();

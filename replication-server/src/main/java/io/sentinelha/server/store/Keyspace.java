@@ -1,7 +1,7 @@
 package io.sentinelha.server.store;
 
 import io.sentinelha.server.store.arena.Arena;
-import io.sentinelha.server.store.arena.Pages;
+import io.sentinelha.server.store.arena.PagePool;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the keys and values of one database. Short strings and small collections are {@link
- * Records} in an off-heap {@link Arena}; everything else is a Java object.
+ * RecordFormat} in an off-heap {@link Arena}; everything else is a Java object.
  *
  * <p>{@link #find} looks up a key and remembers its slot, on which {@link #put} or {@link #remove}
  * then acts. It returns a copy of a short string. It unpacks ("opens") a small collection into an
- * object, until {@link #settle} packs it again.
+ * object, until {@link #packOldest} packs it again.
  */
 public final class Keyspace extends BucketTable {
   /** This many collections stay unpacked, so that hot ones are not repacked after every command. */
   private static final int KEPT_OPEN = 32;
 
-  private record Open(long hash, long address, Entry entry) {}
+  private record Open(long hash, long address, HeapEntry entry) {}
 
   private final SipHash seed;
   private final Unpacker values;
@@ -30,7 +30,7 @@ public final class Keyspace extends BucketTable {
   private long bytes;
   private boolean discarded;
 
-  public Keyspace(SipHash seed, Pages pages, Unpacker values) {
+  public Keyspace(SipHash seed, PagePool pages, Unpacker values) {
     this.seed = seed;
     this.values = values;
     this.arena = new Arena(pages, (from, to) -> readdress(hashAt(to), from, to));
@@ -57,17 +57,17 @@ public final class Keyspace extends BucketTable {
       return null;
     }
     long address = foundAddress();
-    if (HeapEntries.isOne(address)) {
+    if (HeapEntries.isHeapAddress(address)) {
       return entries.get(address);
     }
     byte[] record = arena.read(address, arrays);
-    return Records.is(record, Records.PACKED)
+    return RecordFormat.is(record, RecordFormat.PACKED)
         ? openFound(arrays instanceof ReusedArrays ? record.clone() : record)
         : record;
   }
 
-  private Entry openFound(byte[] record) {
-    Entry entry = Records.unpack(record, values);
+  private HeapEntry openFound(byte[] record) {
+    HeapEntry entry = RecordFormat.unpack(record, values);
     long packed = foundAddress();
     readdressFound(store(entry));
     free(packed);
@@ -78,7 +78,7 @@ public final class Keyspace extends BucketTable {
   public void access(Object item, int bits) {
     Items.access(item, bits);
     if (item instanceof byte[]) {
-      Records.access(arena.page(foundAddress()), arena.start(foundAddress()), bits);
+      RecordFormat.access(arena.page(foundAddress()), arena.start(foundAddress()), bits);
     }
   }
 
@@ -108,7 +108,7 @@ public final class Keyspace extends BucketTable {
 
   private long store(Object item) {
     long address;
-    if (item instanceof Entry entry) {
+    if (item instanceof HeapEntry entry) {
       address = entries.add(entry);
       open.add(new Open(foundHash(), address, entry));
     } else {
@@ -119,7 +119,7 @@ public final class Keyspace extends BucketTable {
   }
 
   private void free(long address) {
-    if (HeapEntries.isOne(address)) {
+    if (HeapEntries.isHeapAddress(address)) {
       bytes -= Items.memory(entries.get(address));
       entries.free(address);
     } else {
@@ -129,21 +129,22 @@ public final class Keyspace extends BucketTable {
   }
 
   /** Packs the collections that were opened first. Callers must not retain any value. */
-  public void settle() {
+  public void packOldest() {
     while (open.size() > KEPT_OPEN) {
       pack(open.remove());
     }
   }
 
   /** Packs all open collections. */
-  public void settleAll() {
+  public void packAll() {
     while (!open.isEmpty()) {
       pack(open.remove());
     }
   }
 
   private void pack(Open one) {
-    byte[] record = entries.find(one.address()) == one.entry() ? Records.pack(one.entry()) : null;
+    byte[] record =
+        entries.find(one.address()) == one.entry() ? RecordFormat.pack(one.entry()) : null;
     if (record == null) {
       return;
     }
@@ -181,7 +182,7 @@ public final class Keyspace extends BucketTable {
 
   @Override
   int prefetch(long address) {
-    if (HeapEntries.isOne(address)) {
+    if (HeapEntries.isHeapAddress(address)) {
       return entries.get(address).key.length;
     }
     ByteBuffer page = arena.page(address);
@@ -196,30 +197,30 @@ public final class Keyspace extends BucketTable {
 
   @Override
   boolean matches(long address, byte[] key, int from, int length) {
-    if (HeapEntries.isOne(address)) {
+    if (HeapEntries.isHeapAddress(address)) {
       byte[] there = entries.get(address).key;
       return Arrays.equals(there, 0, there.length, key, from, from + length);
     }
-    return Records.hasKey(arena.page(address), arena.start(address), key, from, length);
+    return RecordFormat.hasKey(arena.page(address), arena.start(address), key, from, length);
   }
 
   @Override
   long expireAt(long address) {
-    return HeapEntries.isOne(address)
+    return HeapEntries.isHeapAddress(address)
         ? entries.get(address).expireAt()
-        : Records.expireAt(arena.page(address), arena.start(address));
+        : RecordFormat.expireAt(arena.page(address), arena.start(address));
   }
 
   @Override
   Object item(long address) {
     Object item = stored(address);
-    return item instanceof byte[] record && Records.is(record, Records.PACKED)
-        ? Records.unpack(record, values)
+    return item instanceof byte[] record && RecordFormat.is(record, RecordFormat.PACKED)
+        ? RecordFormat.unpack(record, values)
         : item;
   }
 
   private Object stored(long address) {
-    return HeapEntries.isOne(address)
+    return HeapEntries.isHeapAddress(address)
         ? entries.get(address)
         : arena.read(address, ReusedArrays.NONE);
   }

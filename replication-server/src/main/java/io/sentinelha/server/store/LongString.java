@@ -32,8 +32,8 @@ public final class LongString implements Value {
   public void write(int at, Slice text) {
     int end = Math.max(length, at + text.length());
     if (shared || end > content.length) {
-      int room = end > content.length ? (int) Math.min(end + (long) (end >> 1), 1 << 30) : end;
-      content = Arrays.copyOf(content, Math.max(room, end));
+      int capacity = end > content.length ? (int) Math.min(end + (long) (end >> 1), 1 << 30) : end;
+      content = Arrays.copyOf(content, Math.max(capacity, end));
       shared = false;
     }
     if (at > length) {
@@ -80,10 +80,10 @@ public final class LongString implements Value {
 
   @Override
   public Value frozen() {
-    LongString twin = new LongString(content);
-    twin.length = length;
-    twin.shared = true;
+    LongString copy = new LongString(content);
+    copy.length = length;
+    copy.shared = true;
     shared = true;
-    return twin;
+    return copy;
   }
 }

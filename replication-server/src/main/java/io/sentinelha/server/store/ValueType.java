@@ -10,16 +10,16 @@ public enum ValueType {
   MODULE("module", 5),
   STREAM("stream", 6);
 
-  private final String word;
+  private final String typeName;
   private final int number;
 
-  ValueType(String word, int number) {
-    this.word = word;
+  ValueType(String typeName, int number) {
+    this.typeName = typeName;
     this.number = number;
   }
 
-  public String word() {
-    return word;
+  public String typeName() {
+    return typeName;
   }
 
   public int number() {

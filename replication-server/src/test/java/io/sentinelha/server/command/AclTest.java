@@ -17,7 +17,7 @@ final class AclTest {
   private static final String DENIED_KEY =
       "-NOPERM this user has no permissions to access one of the keys used as arguments\r\n";
 
-  private final TestEngine test = new TestEngine(Families.all());
+  private final TestEngine test = new TestEngine(CommandFamilies.all());
   private final TestClient admin = test.client();
 
   private TestClient user(String... rules) {

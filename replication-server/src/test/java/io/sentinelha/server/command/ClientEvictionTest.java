@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.replication.Node;
+import io.sentinelha.server.replication.ReplicationTestNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ final class ClientEvictionTest {
   @ParameterizedTest
   @ValueSource(strings = {"1mb", "1%"})
   void largestClientIsEvictedUnlessExempt(String limit) throws Exception {
-    try (Node ours = Node.ours(folder, "--maxmemory", "100mb");
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder, "--maxmemory", "100mb");
         RawClient spared = new RawClient(ours.port());
         RawClient greedy = new RawClient(ours.port())) {
       spared.call("CLIENT", "NO-EVICT", "on");
@@ -28,7 +28,7 @@ final class ClientEvictionTest {
         client.call("SET", "a", "x".repeat(2 << 20));
       }
       ours.line("CONFIG SET maxmemory-clients " + limit);
-      Node.until(() -> ours.number("connected_clients") == 2);
+      ReplicationTestNode.until(() -> ours.number("connected_clients") == 2);
       assertThat(ours.number("evicted_clients")).isEqualTo(1);
       assertThat(spared.call("EXEC")).isEqualTo("*1\r\n+OK\r\n");
     }
@@ -37,7 +37,8 @@ final class ClientEvictionTest {
   @ParameterizedTest
   @ValueSource(strings = {"SUBSCRIBE", "PSUBSCRIBE", "WATCH", "CLIENT TRACKING ON BCAST PREFIX"})
   void retainedNamesCountTowardsClientMemory(String command) throws Exception {
-    try (Node ours = Node.ours(folder, "--maxmemory-clients", "200kb");
+    try (ReplicationTestNode ours =
+            ReplicationTestNode.bundled(folder, "--maxmemory-clients", "200kb");
         RawClient greedy = new RawClient(ours.port())) {
       assertThatIOException()
           .isThrownBy(
@@ -57,7 +58,8 @@ final class ClientEvictionTest {
     "CLIENT TRACKING ON BCAST PREFIX, CLIENT TRACKING OFF"
   })
   void releasedNamesNoLongerCount(String command, String undo) throws Exception {
-    try (Node ours = Node.ours(folder, "--maxmemory-clients", "200kb");
+    try (ReplicationTestNode ours =
+            ReplicationTestNode.bundled(folder, "--maxmemory-clients", "200kb");
         RawClient modest = new RawClient(ours.port())) {
       for (int i = 0; i < 300; i++) {
         modest.call((command + " " + i + "x".repeat(1_000)).split(" "));
@@ -69,7 +71,8 @@ final class ClientEvictionTest {
 
   @Test
   void aRequestThatIsTooLargeIsNotRun() throws Exception {
-    try (Node ours = Node.ours(folder, "--maxmemory-clients", "1mb");
+    try (ReplicationTestNode ours =
+            ReplicationTestNode.bundled(folder, "--maxmemory-clients", "1mb");
         RawClient greedy = new RawClient(ours.port())) {
       assertThatIOException().isThrownBy(() -> greedy.call("SET", "a", "x".repeat(2 << 20)));
       assertThat(ours.line("EXISTS a")).isEqualTo(":0\r\n");

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests what hash, list, set and sorted set commands propagate to the AOF and replicas. */
 final class CollectionPropagationTest {
 
-  private final TestEngine server = new TestEngine(Families.all());
+  private final TestEngine server = new TestEngine(CommandFamilies.all());
   private final TestClient client = server.client();
   private final TestClient waiter = server.client();
 

@@ -12,7 +12,7 @@ final class EvictionTest {
 
   private static final int KEYS = 4_000;
 
-  private final TestEngine test = new TestEngine(Families.all());
+  private final TestEngine test = new TestEngine(CommandFamilies.all());
   private final TestClient client = test.client();
   private final String value = "v".repeat(200);
 

@@ -2,7 +2,7 @@ package io.sentinelha.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.replication.Node;
+import io.sentinelha.server.replication.ReplicationTestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,7 +11,7 @@ final class LatencyPercentilesTest {
 
   @Test
   void infoShowsThePercentilesThatAreSet(@TempDir Path folder) throws Exception {
-    try (Node ours = Node.ours(folder)) {
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder)) {
       assertThat(ours.call("CONFIG", "SET", "latency-tracking-info-percentiles", "101"))
           .startsWith("-ERR");
       ours.call("CONFIG", "SET", "latency-tracking-info-percentiles", "0.0 12.50 100");

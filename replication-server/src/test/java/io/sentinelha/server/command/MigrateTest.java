@@ -2,7 +2,7 @@ package io.sentinelha.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.replication.Node;
+import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.NeedsRedis;
 import java.net.InetAddress;
@@ -19,9 +19,9 @@ final class MigrateTest {
   @Test
   @NeedsRedis
   void keysRejectedByTheTargetStayOnSourceAndReplica() throws Exception {
-    try (Node ours = Node.ours(folder.resolve("ours"));
-        Node replica = Node.real(folder.resolve("replica"));
-        Node target = Node.real(folder.resolve("target"))) {
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder.resolve("ours"));
+        ReplicationTestNode replica = ReplicationTestNode.real(folder.resolve("replica"));
+        ReplicationTestNode target = ReplicationTestNode.real(folder.resolve("target"))) {
       replica.follow(ours).linked();
       ours.call("SET", "a", "x".repeat(3 << 20), "EX", "1000");
       ours.line("HSET b f 1");
@@ -55,7 +55,8 @@ final class MigrateTest {
   @Test
   @NeedsLinux
   void theTargetSeesTheSourceAddress() throws Exception {
-    try (Node ours = Node.ours(folder, "--bind-source-addr", "127.0.0.2");
+    try (ReplicationTestNode ours =
+            ReplicationTestNode.bundled(folder, "--bind-source-addr", "127.0.0.2");
         ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       ours.line("SET a 1");
       ours.line("MIGRATE 127.0.0.1 " + target.getLocalPort() + " a 0 50");
@@ -68,7 +69,7 @@ final class MigrateTest {
 
   @Test
   void aSilentTargetLeavesTheKeyAndNoPasswordInTheSlowLog() throws Exception {
-    try (Node ours = Node.ours(folder);
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder);
         ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       ours.line("SET a 1");
       assertThat(
@@ -81,7 +82,7 @@ final class MigrateTest {
 
   @Test
   void aPasswordOrKeyThatLooksLikeAnOptionHidesNoKey() throws Exception {
-    try (Node ours = Node.ours(folder)) {
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder)) {
       assertThat(ours.line("COMMAND GETKEYS MIGRATE h 1 a 0 0 AUTH KEYS COPY"))
           .isEqualTo("*1\r\n$1\r\na\r\n");
       assertThat(

@@ -15,7 +15,7 @@ final class PropagationTest {
 
   private static final long NOW = 1_700_000_000_000L;
 
-  private final TestEngine server = new TestEngine(Families.all());
+  private final TestEngine server = new TestEngine(CommandFamilies.all());
   private final TestClient client = server.client();
 
   @ParameterizedTest

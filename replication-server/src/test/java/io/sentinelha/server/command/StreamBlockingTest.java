@@ -14,7 +14,7 @@ final class StreamBlockingTest {
   private static final String ENTRY = "*2\r\n$3\r\n2-1\r\n*2\r\n$1\r\nf\r\n$1\r\nv\r\n";
   private static final String ANSWER = "*1\r\n*2\r\n$1\r\ns\r\n*1\r\n" + ENTRY;
 
-  private final TestEngine server = new TestEngine(Families.all());
+  private final TestEngine server = new TestEngine(CommandFamilies.all());
   private final TestClient writer = server.client();
   private final TestClient first = server.client();
   private final TestClient second = server.client();

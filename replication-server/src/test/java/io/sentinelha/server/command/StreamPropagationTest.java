@@ -25,7 +25,7 @@ final class StreamPropagationTest {
           "set bits x",
           "pfadd hl a");
 
-  private final TestEngine server = new TestEngine(Families.all());
+  private final TestEngine server = new TestEngine(CommandFamilies.all());
   private final TestClient client = server.client();
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package io.sentinelha.server.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.replication.Node;
+import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,8 +40,8 @@ final class TrackingTest {
       """)
   @NeedsRedis
   void invalidationsAreThoseOfRedis(String mode, String reads, String writes) throws Exception {
-    try (Node ours = Node.ours(folder.resolve("ours"));
-        Node real = Node.real(folder.resolve("real"))) {
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder.resolve("ours"));
+        ReplicationTestNode real = ReplicationTestNode.real(folder.resolve("real"))) {
       assertThat(heard(ours, mode, reads, writes))
           .isNotEmpty()
           .isEqualTo(heard(real, mode, reads, writes));
@@ -51,8 +51,8 @@ final class TrackingTest {
   @Test
   @NeedsRedis
   void aFullSyncInvalidatesEverything() throws Exception {
-    try (Node ours = Node.ours(folder.resolve("ours"));
-        Node real = Node.real(folder.resolve("real"));
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder.resolve("ours"));
+        ReplicationTestNode real = ReplicationTestNode.real(folder.resolve("real"));
         RawClient cache = caching(ours, "ON", "GET a")) {
       ours.follow(real).linked();
 
@@ -60,7 +60,8 @@ final class TrackingTest {
     }
   }
 
-  private static RawClient caching(Node server, String mode, String reads) throws IOException {
+  private static RawClient caching(ReplicationTestNode server, String mode, String reads)
+      throws IOException {
     RawClient cache = new RawClient(server.port());
     for (String request : ("HELLO 3; CLIENT TRACKING " + mode + "; " + reads).split("; ")) {
       assertThat(cache.call(request.split(" "))).doesNotStartWith("-").doesNotStartWith(">");
@@ -68,8 +69,8 @@ final class TrackingTest {
     return cache;
   }
 
-  private static List<String> heard(Node server, String mode, String reads, String writes)
-      throws IOException {
+  private static List<String> heard(
+      ReplicationTestNode server, String mode, String reads, String writes) throws IOException {
     try (RawClient cache = caching(server, mode, reads)) {
       for (String write : writes.split("; ")) {
         server.line(write);
@@ -84,10 +85,10 @@ final class TrackingTest {
 
   @Test
   void expiryIsNotAttributedToTheClientThatFindsIt() throws Exception {
-    try (Node ours = Node.ours(folder);
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder);
         RawClient cache =
             caching(ours, "ON BCAST NOLOOP", "DEBUG SET-ACTIVE-EXPIRE 0; SET a 1 PX 1")) {
-      Node.until(() -> cache.call("EXISTS", "a").equals(":0\r\n"));
+      ReplicationTestNode.until(() -> cache.call("EXISTS", "a").equals(":0\r\n"));
 
       assertThat(cache.receive()).contains("invalidate");
     }

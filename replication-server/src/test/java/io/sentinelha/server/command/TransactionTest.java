@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class TransactionTest {
 
-  private final TestEngine server = new TestEngine(Families.all());
+  private final TestEngine server = new TestEngine(CommandFamilies.all());
   private final TestClient one = server.client();
   private final TestClient other = server.client();
 

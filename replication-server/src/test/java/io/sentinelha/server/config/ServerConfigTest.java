@@ -30,7 +30,7 @@ final class ServerConfigTest {
     List<String> arguments = List.of(file.toString(), "--tcp-keepalive", "-1", "--nor-this", "x");
     assertThatThrownBy(() -> DataServer.start(ServerConfig.of(arguments), status -> {}))
         .isInstanceOfSatisfying(
-            ConfigException.class,
+            ServerConfigException.class,
             e ->
                 assertThat(e.problems())
                     .containsExactlyInAnyOrder(
@@ -83,7 +83,7 @@ final class ServerConfigTest {
   void aMissingFileIsReported() {
     String missing = folder.resolve("missing.conf").toString();
     assertThatThrownBy(() -> DataServer.start(ServerConfig.of(List.of(missing)), status -> {}))
-        .isInstanceOf(ConfigException.class)
+        .isInstanceOf(ServerConfigException.class)
         .hasMessageContaining(missing + ": cannot be read");
   }
 
@@ -94,7 +94,7 @@ final class ServerConfigTest {
     arguments.addAll(List.of(more));
     try (DataServer server = DataServer.start(ServerConfig.of(arguments), status -> {})) {
       return "listens on " + server.port();
-    } catch (ConfigException e) {
+    } catch (ServerConfigException e) {
       return String.join("\n", e.problems()).replace(folder + "/", "");
     } catch (ListenException e) {
       throw new AssertionError(e);

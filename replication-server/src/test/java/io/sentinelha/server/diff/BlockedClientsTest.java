@@ -3,7 +3,7 @@ package io.sentinelha.server.diff;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.QuotedWords;
+import io.sentinelha.resp.QuotedTokens;
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
@@ -37,7 +37,7 @@ final class BlockedClientsTest {
                 ServerConfig.of(
                     List.of("--port", "0", "--dir", ours, "--enable-debug-command", "yes")),
                 status -> {})) {
-      Duel duel = new Duel(redis.port(), server.listen());
+      SequenceComparison duel = new SequenceComparison(redis.port(), server.listen());
       for (List<String> wait : lines.subList(0, dashes)) {
         for (List<String> event : lines.subList(dashes + 1, lines.size())) {
           duel.run(steps(wait, event), false)
@@ -86,7 +86,7 @@ final class BlockedClientsTest {
 
   private static List<String> words(String line) {
     byte[] bytes = line.getBytes(ISO_8859_1);
-    byte[][] words = QuotedWords.split(bytes, 0, bytes.length);
+    byte[][] words = QuotedTokens.split(bytes, 0, bytes.length);
     if (words == null) {
       throw new IllegalArgumentException(line);
     }

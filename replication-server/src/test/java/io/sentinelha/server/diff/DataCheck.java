@@ -2,7 +2,7 @@ package io.sentinelha.server.diff;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.sentinelha.server.diff.Duel.Difference;
+import io.sentinelha.server.diff.SequenceComparison.Difference;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +13,13 @@ final class DataCheck {
 
   private static final int DATABASES = 16;
 
-  private final Judge judge;
+  private final ReplyComparator judge;
   private final int at;
-  private final Peer real;
-  private final Peer ours;
+  private final DiffConnection real;
+  private final DiffConnection ours;
 
   /** {@code at} is the step index with which differences are reported. */
-  DataCheck(Judge judge, int at, Peer real, Peer ours) {
+  DataCheck(ReplyComparator judge, int at, DiffConnection real, DiffConnection ours) {
     this.judge = judge;
     this.at = at;
     this.real = real;
@@ -48,7 +48,7 @@ final class DataCheck {
     byte[] names = real.call("KEYS", "*");
     Step keys = new Step(0, List.of("keys", "*"));
     Optional<Difference> found = compare(keys, names, ours.call("KEYS", "*"));
-    if (found.isPresent() || !(Replies.tree(names) instanceof Replies.Aggregate all)) {
+    if (found.isPresent() || !(ReplyTrees.tree(names) instanceof ReplyTrees.Aggregate all)) {
       return found;
     }
     List<Step> questions = new ArrayList<>();

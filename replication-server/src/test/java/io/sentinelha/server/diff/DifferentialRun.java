@@ -78,14 +78,14 @@ final class DifferentialRun {
                         "--enable-debug-command",
                         "yes")),
                 status -> {})) {
-      Duel duel = new Duel(redis.port(), server.listen());
-      StreamMaker maker = new StreamMaker();
+      SequenceComparison duel = new SequenceComparison(redis.port(), server.listen());
+      SequenceGenerator maker = new SequenceGenerator();
       for (long next = seed;
           !limit.isReached(done, System.nanoTime() - began) && failures.size() < most;
           next++) {
         List<Step> steps = maker.make(next, STREAM);
         boolean resp3 = next % 2 == 0;
-        Optional<Duel.Difference> found = duel.run(steps, resp3);
+        Optional<SequenceComparison.Difference> found = duel.run(steps, resp3);
         if (found.isPresent()) {
           failures.add(explain(duel, next, steps, resp3, found.get()));
           System.out.println(failures.get(failures.size() - 1));
@@ -103,7 +103,11 @@ final class DifferentialRun {
   }
 
   private static String explain(
-      Duel duel, long seed, List<Step> steps, boolean resp3, Duel.Difference found) {
+      SequenceComparison duel,
+      long seed,
+      List<Step> steps,
+      boolean resp3,
+      SequenceComparison.Difference found) {
     List<Step> until = steps.subList(0, Math.min(steps.size(), found.index() + 1));
     List<Step> few = new Shrinker(s -> duel.run(s, resp3).isPresent()).shrink(until);
     StringBuilder text = new StringBuilder("seed " + seed + (resp3 ? ", RESP3" : ", RESP2"));

@@ -14,15 +14,15 @@ import java.util.random.RandomGenerator;
  * Generates random commands from a resource with one template per line.
  *
  * <p>{@code ( a | b )} is a choice, {@code [ a ]} is optional, {@code { a }} repeats one to four
- * times, {@code { 500 a }} 500 times, and {@code <x>} is a placeholder for {@link Values#word}. A
- * leading {@code N *} weights a line, and {@code ;} separates commands.
+ * times, {@code { 500 a }} 500 times, and {@code <x>} is a placeholder for {@link
+ * ArgumentGenerator#word}. A leading {@code N *} weights a line, and {@code ;} separates commands.
  */
 final class Grammar {
 
   private static final int MOST_REPEATS = 4;
 
   private interface Node {
-    void expand(Values values, List<String> into);
+    void expand(ArgumentGenerator values, List<String> into);
   }
 
   private final List<Node> lines = new ArrayList<>();
@@ -60,7 +60,7 @@ final class Grammar {
   }
 
   /** The words of a random line. */
-  List<String> make(Values values, RandomGenerator random) {
+  List<String> make(ArgumentGenerator values, RandomGenerator random) {
     List<String> words = new ArrayList<>();
     lines.get(random.nextInt(lines.size())).expand(values, words);
     return words;

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 final class RestartRun implements AutoCloseable {
 
   private static final int STEPS = 600;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The persistence configuration at the time of the kill. */
   private enum Mode {
@@ -46,92 +46,94 @@ final class RestartRun implements AutoCloseable {
     }
   }
 
-  private final Path redisFolder;
-  private final Path ourFolder;
-  private final StreamMaker maker = new StreamMaker("restarts.txt");
+  private final Path redisDirectory;
+  private final Path ourDirectory;
+  private final SequenceGenerator maker = new SequenceGenerator("restarts.txt");
   private RealServer redis;
   private ForkedServer server;
 
   /** Starts both. */
-  RestartRun(Path folder) throws IOException {
-    redisFolder = Files.createDirectories(folder.resolve("redis"));
-    ourFolder = Files.createDirectories(folder.resolve("ours"));
+  RestartRun(Path directory) throws IOException {
+    redisDirectory = Files.createDirectories(directory.resolve("redis"));
+    ourDirectory = Files.createDirectories(directory.resolve("ours"));
     Files.writeString(
-        ourFolder.resolve("redis.conf"),
-        "save \"\"\npropagation-error-behavior panic\ndir \"" + ourFolder + "\"\n");
-    redis = RealServer.start(redisFolder);
+        ourDirectory.resolve("redis.conf"),
+        "save \"\"\npropagation-error-behavior panic\ndir \"" + ourDirectory + "\"\n");
+    redis = RealServer.start(redisDirectory);
     server = startOurs();
   }
 
   private ForkedServer startOurs() throws IOException {
     return ForkedServer.java(
-        ServerMain.class, ourFolder, ourFolder.resolve("redis.conf").toString());
+        ServerMain.class, ourDirectory, ourDirectory.resolve("redis.conf").toString());
   }
 
   /** The outcome of the writes: when the short-lived keys expire, and any difference so far. */
-  private record Written(long soon, Optional<Duel.Difference> difference) {}
+  private record Written(long soon, Optional<SequenceComparison.Difference> difference) {}
 
   /** Returns a difference found before or after the restart, if any. */
   Optional<String> round(long seed) throws IOException {
     Mode mode = Mode.values()[Math.floorMod(seed, Mode.values().length)];
     String settings;
     Written written;
-    try (Peer real = new Peer(redis.port());
-        Peer ours = new Peer(server.port())) {
+    try (DiffConnection real = new DiffConnection(redis.port());
+        DiffConnection ours = new DiffConnection(server.port())) {
       set(real, mode);
       set(ours, mode);
       written = write(seed, mode, real, ours);
       if (written.difference().isPresent()) {
-        return Optional.of(told(seed, mode, "before the restart", written.difference().get()));
+        return Optional.of(describe(seed, mode, "before the restart", written.difference().get()));
       }
       setOdd(ours, new SplittableRandom(seed));
       settings = settings(ours);
-      beforeDeath(real, mode);
-      beforeDeath(ours, mode);
+      flushBeforeKill(real, mode);
+      flushBeforeKill(ours, mode);
     }
     restart(mode, written.soon());
-    try (Peer ours = new Peer(server.port())) {
+    try (DiffConnection ours = new DiffConnection(server.port())) {
       if (!settings(ours).equals(settings)) {
         return Optional.of("seed " + seed + ": " + settings + " became " + settings(ours));
       }
     }
-    return new Duel(redis.port(), server.port())
-        .goOn(List.of())
-        .map(difference -> told(seed, mode, "after the restart", difference));
+    return new SequenceComparison(redis.port(), server.port())
+        .runWithoutFlush(List.of())
+        .map(difference -> describe(seed, mode, "after the restart", difference));
   }
 
   /** Writes to both, retrying with a longer margin if a key expired before the writes finished. */
-  private Written write(long seed, Mode mode, Peer real, Peer ours) throws IOException {
-    Duel duel = new Duel(redis.port(), server.port());
+  private Written write(long seed, Mode mode, DiffConnection real, DiffConnection ours)
+      throws IOException {
+    SequenceComparison duel = new SequenceComparison(redis.port(), server.port());
     for (long margin = 1_000; ; margin *= 2) {
-      Optional<Duel.Difference> found = duel.run(maker.make(seed, STEPS), false);
+      Optional<SequenceComparison.Difference> found = duel.run(maker.make(seed, STEPS), false);
       if (mode.rewrites()) {
         real.call("BGREWRITEAOF");
         ours.call("BGREWRITEAOF");
       }
       long soon = System.currentTimeMillis() + margin;
       if (found.isEmpty()) {
-        found = duel.goOn(maker.make(~seed, STEPS, soon));
+        found = duel.runWithoutFlush(maker.make(~seed, STEPS, soon));
       }
-      if (System.currentTimeMillis() < soon || margin > PATIENCE.toMillis()) {
+      if (System.currentTimeMillis() < soon || margin > TIMEOUT.toMillis()) {
         return new Written(soon, found);
       }
     }
   }
 
-  private static String told(long seed, Mode mode, String when, Duel.Difference difference) {
+  private static String describe(
+      long seed, Mode mode, String when, SequenceComparison.Difference difference) {
     return "seed " + seed + ", " + mode + ", " + when + ": " + difference;
   }
 
-  private static void set(Peer peer, Mode mode) throws IOException {
+  private static void set(DiffConnection peer, Mode mode) throws IOException {
     peer.call("CONFIG", "SET", "appendfsync", mode.sync, "aof-use-rdb-preamble", mode.preamble);
     peer.call("CONFIG", "SET", "appendonly", mode.appendOnly);
     awaitInfo(peer, "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0");
   }
 
-  private static void awaitInfo(Peer peer, String... lines) {
+  private static void awaitInfo(DiffConnection peer, String... lines) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               String info = new String(peer.call("INFO", "persistence"), ISO_8859_1);
@@ -140,7 +142,7 @@ final class RestartRun implements AutoCloseable {
   }
 
   /** Flushes data that the persistence mode does not promise to keep across a kill. */
-  private static void beforeDeath(Peer peer, Mode mode) throws IOException {
+  private static void flushBeforeKill(DiffConnection peer, Mode mode) throws IOException {
     if (mode == Mode.DUMP) {
       peer.call("SAVE");
     } else {
@@ -148,7 +150,7 @@ final class RestartRun implements AutoCloseable {
     }
   }
 
-  private static void setOdd(Peer ours, SplittableRandom random) throws IOException {
+  private static void setOdd(DiffConnection ours, SplittableRandom random) throws IOException {
     String odd = "a \"b\" 'c'\\\n\u00c3\u00a9#" + random.nextInt(100);
     ours.call("CONFIG", "SET", "masterauth", odd, "tls-key-file-pass", odd);
     ours.call("CONFIG", "SET", "slowlog-max-len", Integer.toString(random.nextInt(1_000)));
@@ -156,7 +158,7 @@ final class RestartRun implements AutoCloseable {
     ours.call("CONFIG", "REWRITE");
   }
 
-  private static String settings(Peer ours) throws IOException {
+  private static String settings(DiffConnection ours) throws IOException {
     String all = new String(ours.call("CONFIG", "GET", "*"), ISO_8859_1);
     String port = "\\$4\r\nport\r\n\\$\\d+\r\n\\d+\r\n";
     return all.replaceAll(port, "") + new String(ours.call("ACL", "LIST"), ISO_8859_1);
@@ -166,11 +168,11 @@ final class RestartRun implements AutoCloseable {
   private void restart(Mode mode, long soon) throws IOException {
     server.close();
     redis.close();
-    await().atMost(PATIENCE).until(() -> System.currentTimeMillis() > soon);
-    redis = RealServer.start(redisFolder, "--appendonly", mode == Mode.DUMP ? "no" : "yes");
+    await().atMost(TIMEOUT).until(() -> System.currentTimeMillis() > soon);
+    redis = RealServer.start(redisDirectory, "--appendonly", mode == Mode.DUMP ? "no" : "yes");
     server = startOurs();
-    try (Peer real = new Peer(redis.port())) {
-      await().atMost(PATIENCE).until(() -> real.call("PING")[0] == '+');
+    try (DiffConnection real = new DiffConnection(redis.port())) {
+      await().atMost(TIMEOUT).until(() -> real.call("PING")[0] == '+');
     }
   }
 

@@ -6,7 +6,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.spec.CommandFlag;
-import io.sentinelha.server.command.Families;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
@@ -51,15 +51,15 @@ final class RestartedDataTest {
   /** A new write command needs a line in a grammar. */
   @Test
   void grammarsCoverEveryWriteCommand() {
-    CommandTable table = new TestEngine(Families.all()).engine.commands();
+    CommandTable table = new TestEngine(CommandFamilies.all()).engine.commands();
     Set<String> missing = new TreeSet<>();
     table.all().stream()
         .flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()))
         .filter(command -> command.has(CommandFlag.WRITE))
         .map(Command::fullName)
-        .filter(name -> !name.startsWith("function")) // FunctionsTest has them.
+        .filter(name -> !name.startsWith("function")) // CompiledLibrariesTest has them.
         .forEach(missing::add);
-    StreamMaker maker = new StreamMaker("restarts.txt");
+    SequenceGenerator maker = new SequenceGenerator("restarts.txt");
     for (long seed = 1; seed < 200 && !missing.isEmpty(); seed++) {
       for (Step step : maker.make(seed, 1_000)) {
         Command command =

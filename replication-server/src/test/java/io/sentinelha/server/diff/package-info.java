@@ -3,7 +3,7 @@
  * data must match byte for byte. {@code make diff} runs a long session.
  *
  * <p>{@link io.sentinelha.server.diff.Grammar} describes the generator's templates, and {@link
- * io.sentinelha.server.diff.Accepted} the tolerated differences.
+ * io.sentinelha.server.diff.ToleratedDifferences} the tolerated differences.
  */
 @NullMarked
 package io.sentinelha.server.diff;

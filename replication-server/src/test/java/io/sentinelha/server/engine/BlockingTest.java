@@ -2,8 +2,8 @@ package io.sentinelha.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.Families;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.ValueType;
@@ -20,7 +20,7 @@ final class BlockingTest {
   private final TestClient giver = server.client();
 
   private static List<CommandFamily> families() {
-    List<CommandFamily> all = new ArrayList<>(Families.all());
+    List<CommandFamily> all = new ArrayList<>(CommandFamilies.all());
     all.add(
         registry -> {
           registry.table(BlockingTest.class, "blget.txt");
@@ -29,20 +29,20 @@ final class BlockingTest {
     return all;
   }
 
-  private static void take(Call call) {
+  private static void take(DataCall call) {
     Object found = call.findString(1);
     if (found != null) {
       call.reply().bulk(Items.text(found));
       call.remove(1);
       call.changed(1, NotificationClass.GENERIC, "del");
       call.propagate("DEL".getBytes(java.nio.charset.StandardCharsets.UTF_8), call.args().bytes(1));
-    } else if (call.mayWait()) {
+    } else if (call.mayBlock()) {
       call.block(
           List.of(call.args().value(1)),
           ValueType.STRING,
           false,
           call.args().number(2),
-          Reply::nil);
+          ReplyBuffer::nil);
     } else {
       call.reply().nil();
     }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.keyspace.Database;
-import io.sentinelha.server.keyspace.LookAhead;
+import io.sentinelha.server.keyspace.KeyPrefetcher;
 import io.sentinelha.server.store.Items;
-import io.sentinelha.server.store.KeyBatch;
 import io.sentinelha.server.store.Keyspace;
+import io.sentinelha.server.store.PrefetchBatch;
 import io.sentinelha.server.store.SipHash;
-import io.sentinelha.server.store.arena.Pages;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.store.arena.PagePool;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ final class LookAheadTest {
   private static final int KEYS = 1 << 15;
 
   private final Database db = new Database(0, LookAheadTest::empty);
-  private final LookAhead lookAhead = new LookAhead();
+  private final KeyPrefetcher lookAhead = new KeyPrefetcher();
 
   @BeforeEach
   void fill() {
@@ -36,37 +36,37 @@ final class LookAheadTest {
 
   @Test
   void looksAtNoMoreRequestsAtOnceThanABatchHolds() {
-    byte[] stream = gets(KeyBatch.MOST + 4);
-    int one = stream.length / (KeyBatch.MOST + 4);
+    byte[] stream = gets(PrefetchBatch.CAPACITY + 4);
+    int one = stream.length / (PrefetchBatch.CAPACITY + 4);
 
-    int behind = lookAhead.touch(db, stream, 0, stream.length);
+    int behind = lookAhead.prefetch(db, stream, 0, stream.length);
 
-    assertThat(behind).isEqualTo(KeyBatch.MOST * one);
-    assertThat(lookAhead.touch(db, stream, behind, stream.length)).isEqualTo(stream.length);
+    assertThat(behind).isEqualTo(PrefetchBatch.CAPACITY * one);
+    assertThat(lookAhead.prefetch(db, stream, behind, stream.length)).isEqualTo(stream.length);
   }
 
   @Test
   void leavesRequestsAloneThatAreAllAboutOneKey() {
     byte[] stream = (get(7) + get(7) + get(8) + get(9)).repeat(9).getBytes(ISO_8859_1);
 
-    assertThat(lookAhead.touch(db, stream, 0, stream.length)).isEqualTo(stream.length);
+    assertThat(lookAhead.prefetch(db, stream, 0, stream.length)).isEqualTo(stream.length);
   }
 
   @Test
   void leavesASmallDatabaseAlone() {
     Database small = new Database(0, LookAheadTest::empty);
-    byte[] stream = gets(3 * KeyBatch.MOST);
+    byte[] stream = gets(3 * PrefetchBatch.CAPACITY);
 
-    assertThat(lookAhead.touch(small, stream, 0, stream.length)).isEqualTo(stream.length);
+    assertThat(lookAhead.prefetch(small, stream, 0, stream.length)).isEqualTo(stream.length);
   }
 
   @Test
   void aPlaceThatWasFoundBeforeIsStillTheOneThatIsChanged() {
-    byte[] stream = gets(KeyBatch.MOST);
+    byte[] stream = gets(PrefetchBatch.CAPACITY);
     byte[] key = key(4711).getBytes(ISO_8859_1);
     db.find(key);
 
-    lookAhead.touch(db, stream, 0, stream.length);
+    lookAhead.prefetch(db, stream, 0, stream.length);
     db.keys().put(Items.string(slice(key), slice(new byte[9]), Items.NEVER, false));
 
     assertThat(Items.textLength(Objects.requireNonNull(db.find(key)))).isEqualTo(9);
@@ -86,7 +86,7 @@ final class LookAheadTest {
       int from = random.nextInt(stream.length);
       int to = random.nextInt(from, stream.length + 1);
 
-      assertThat(lookAhead.touch(db, stream, from, to)).isBetween(from, to);
+      assertThat(lookAhead.prefetch(db, stream, from, to)).isBetween(from, to);
     }
   }
 
@@ -112,6 +112,8 @@ final class LookAheadTest {
 
   private static Keyspace empty() {
     return new Keyspace(
-        SipHash.seeded(new SplittableRandom(1)), new Pages(), new Forms(new SplittableRandom(1)));
+        SipHash.seeded(new SplittableRandom(1)),
+        new PagePool(),
+        new EncodingLimits(new SplittableRandom(1)));
   }
 }

@@ -1,13 +1,13 @@
 package io.sentinelha.server.engine;
 
-import io.sentinelha.resp.server.loop.Clock;
-import io.sentinelha.resp.server.loop.Scheduler;
+import io.sentinelha.resp.server.loop.ServerClock;
+import io.sentinelha.resp.server.loop.TaskScheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** A clock and scheduler that advance only when a test advances them. */
-public final class ManualClock implements Clock, Scheduler {
+public final class ManualClock implements ServerClock, TaskScheduler {
 
   private static final long BEGIN = 1_700_000_000_000L;
 

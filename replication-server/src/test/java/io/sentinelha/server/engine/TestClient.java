@@ -3,18 +3,18 @@ package io.sentinelha.server.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.Transport;
 
 /** A client of a {@link TestEngine}. */
 public final class TestClient implements Transport {
 
-  private final Engine engine;
+  private final DataEngine engine;
   private final StringBuilder out = new StringBuilder();
-  public final Client client;
+  public final ServerClient client;
   public boolean closed;
 
-  public TestClient(Engine engine) {
+  public TestClient(DataEngine engine) {
     this.engine = engine;
     this.client = engine.clients().open(this);
   }
@@ -27,7 +27,7 @@ public final class TestClient implements Transport {
     }
     engine.updateTime();
     engine.executor().execute(client, Args.of(bytes));
-    engine.endTurn();
+    engine.endIteration();
     return received();
   }
 
@@ -50,7 +50,7 @@ public final class TestClient implements Transport {
   }
 
   @Override
-  public void wake() {}
+  public void scheduleFlush() {}
 
   @Override
   public void resume() {}

@@ -3,7 +3,7 @@ package io.sentinelha.server.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.RequestReader;
-import io.sentinelha.server.keyspace.Propagation;
+import io.sentinelha.server.keyspace.PropagationSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 public final class TestEngine {
 
   public final ManualClock clock = new ManualClock();
-  public final Engine engine;
+  public final DataEngine engine;
 
   /** The propagated commands, without SELECT. */
   public final List<String> stream = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class TestEngine {
   public TestEngine(List<CommandFamily> families) {
     List<CommandFamily> all = new ArrayList<>(families);
     all.add(registry -> registry.propagation(new Recorder()));
-    engine = new Engine(clock, new SplittableRandom(7), clock, all);
+    engine = new DataEngine(clock, new SplittableRandom(7), clock, all);
     engine.open();
   }
 
@@ -34,7 +34,7 @@ public final class TestEngine {
     engine.updateTime();
   }
 
-  private final class Recorder implements Propagation {
+  private final class Recorder implements PropagationSink {
     @Override
     public boolean isActive() {
       return true;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.Crc64;
-import io.sentinelha.server.rdb.DeafVisitor;
-import io.sentinelha.server.rdb.DumpBytes;
-import io.sentinelha.server.rdb.Limits;
+import io.sentinelha.server.rdb.DiscardingRdbVisitor;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.server.rdb.RdbInput;
+import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.ValueReader;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.rdb.RdbValueReader;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.testkit.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -63,18 +63,18 @@ final class DamageTest {
 
   @Test
   void corruptRdbFilesLoadOrAreRejected() {
-    byte[] good = DumpBytes.everyForm(12).newForms().newestForms().end();
+    byte[] good = RdbBuilder.everyForm(12).newForms().newestForms().end();
     // A zero checksum is not verified, so the parser sees every corruption.
     Arrays.fill(good, good.length - 8, good.length, (byte) 0);
-    Forms forms = new Forms(random);
+    EncodingLimits forms = new EncodingLimits(random);
     int loaded = 0;
     for (int round = 0; round < 10 * ROUNDS; round++) {
       byte[] bad = damaged(good);
       boolean known = random.nextBoolean();
       InputStream stream = new ByteArrayInputStream(bad);
-      RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE, Limits.DEFAULT);
+      RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE, RdbLimits.DEFAULT);
       try {
-        new RdbReader(in, new ValueReader(forms), new DeafVisitor()).read();
+        new RdbReader(in, new RdbValueReader(forms), new DiscardingRdbVisitor()).read();
         loaded++;
       } catch (IOException e) {
         assertThat(e).hasMessageContaining(" at offset ");
@@ -87,8 +87,9 @@ final class DamageTest {
 
   @Test
   void corruptPayloadsLoadOrAreRejected() throws Exception {
-    Files.write(folder.resolve("dump.rdb"), DumpBytes.everyForm(12).newForms().newestForms().end());
-    try (DiskEngine server = new DiskEngine(folder)) {
+    Files.write(
+        folder.resolve("dump.rdb"), RdbBuilder.everyForm(12).newForms().newestForms().end());
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       List<byte[]> payloads = new ArrayList<>();
       for (String key : "lzf list set zset hash lzl is16 hlp zlp ql2 s1 s2 s3".split(" ")) {
         String reply = server.call("DUMP", key);
@@ -126,7 +127,7 @@ final class DamageTest {
 
   @Test
   void corruptAofFilesLoadOrAreRejected() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder, "appendonly", "yes")) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, "appendonly", "yes")) {
       for (int i = 0; i < 20; i++) {
         server.call("SET", "key:" + i, "value".repeat(i));
         server.line("MULTI");
@@ -140,7 +141,7 @@ final class DamageTest {
     int refused = 0;
     for (int round = 0; round < ROUNDS / 10; round++) {
       Files.write(file, damaged(good));
-      try (DiskEngine server = new DiskEngine(folder, "appendonly", "yes")) {
+      try (PersistentTestEngine server = new PersistentTestEngine(folder, "appendonly", "yes")) {
         refused += server.ended == 1 ? 1 : 0;
         assertThat(server.ended).isIn(-1, 1);
       }

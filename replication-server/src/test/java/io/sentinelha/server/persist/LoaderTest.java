@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.Families;
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.command.CommandFamilies;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.server.keyspace.Database;
-import io.sentinelha.server.keyspace.Libraries;
+import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.load.LoadListener;
-import io.sentinelha.server.persist.load.Loader;
-import io.sentinelha.server.persist.load.Progress;
+import io.sentinelha.server.persist.load.LoadProgress;
+import io.sentinelha.server.persist.load.RdbKeyInserter;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 import java.util.List;
@@ -22,16 +22,16 @@ final class LoaderTest {
 
   private static final long MOST_BYTES = 16 << 20;
 
-  private final Engine engine = new TestEngine(Families.all()).engine;
-  private final List<Database> aside = engine.databases().aside();
-  private final Loader loader =
-      new Loader(
+  private final DataEngine engine = new TestEngine(CommandFamilies.all()).engine;
+  private final List<Database> aside = engine.databases().createDetached();
+  private final RdbKeyInserter loader =
+      new RdbKeyInserter(
           engine,
           aside,
-          new Progress(),
-          Loader.Mode.OF_MASTER,
+          new LoadProgress(),
+          RdbKeyInserter.Mode.FULL_SYNC,
           engine::now,
-          new Libraries(),
+          new FunctionSources(),
           LoadListener.NONE);
 
   private static Object item(String key) {
@@ -52,7 +52,7 @@ final class LoaderTest {
   void replacedDataIsReleased() throws IOException {
     Database served = engine.databases().get(0);
     served.keys().put(item("old"));
-    loader.take(new Object[] {item("new")});
+    loader.applyBatch(new Object[] {item("new")});
 
     engine.replace(aside);
 

@@ -3,7 +3,7 @@ package io.sentinelha.server.persist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.persist.file.Manifest;
+import io.sentinelha.server.persist.file.AofManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +16,10 @@ final class ManifestTest {
 
   @TempDir Path folder;
 
-  private Manifest read(String text) throws IOException {
+  private AofManifest read(String text) throws IOException {
     Path file = folder.resolve("m");
     Files.writeString(file, text);
-    return Manifest.read(file);
+    return AofManifest.read(file);
   }
 
   @Test
@@ -31,7 +31,7 @@ final class ManifestTest {
         file a.3.incr.aof seq 3 type i
         file "a\\n.4.incr.aof" seq 4 type i
         """;
-    Manifest manifest = read("# a remark\n" + text);
+    AofManifest manifest = read("# a remark\n" + text);
     assertThat(new String(manifest.bytes(), java.nio.charset.StandardCharsets.UTF_8))
         .isEqualTo(text);
     assertThat(manifest.incrementSequence()).isEqualTo(4);
@@ -42,9 +42,9 @@ final class ManifestTest {
 
   @Test
   void aRewriteMakesHistoryOfAllButTheIncrementSinceItsCut() throws Exception {
-    Manifest before = read("file b1 seq 1 type b\nfile i1 seq 1 type i\nfile i2 seq 2 type i\n");
-    Manifest after =
-        before.withBase(new Manifest.Part("b2", 2, 'b'), List.of(before.increments().get(1)));
+    AofManifest before = read("file b1 seq 1 type b\nfile i1 seq 1 type i\nfile i2 seq 2 type i\n");
+    AofManifest after =
+        before.withBase(new AofManifest.Part("b2", 2, 'b'), List.of(before.increments().get(1)));
     assertThat(new String(after.bytes(), java.nio.charset.StandardCharsets.UTF_8))
         .isEqualTo(
             """
@@ -74,6 +74,6 @@ final class ManifestTest {
 
   @Test
   void noManifestIsAnEmptyOne() throws Exception {
-    assertThat(Manifest.read(folder.resolve("missing")).isEmpty()).isTrue();
+    assertThat(AofManifest.read(folder.resolve("missing")).isEmpty()).isTrue();
   }
 }

@@ -3,7 +3,7 @@ package io.sentinelha.server.persist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ final class RealDumpTest {
   }
 
   private String ourDigest(String... directives) throws Exception {
-    try (DiskEngine server = new DiskEngine(folder, directives)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, directives)) {
       assertThat(server.ended).isEqualTo(-1);
       return server.digest();
     }
@@ -146,7 +146,7 @@ final class RealDumpTest {
       assertThat(client.call("SAVE")).isEqualTo("+OK\r\n");
     }
     assertThat(ourDigest()).isEqualTo(digest);
-    try (DiskEngine server = new DiskEngine(folder)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       assertThat(server.line("BGSAVE")).startsWith("+");
       server.await(() -> server.info("rdb_saves").equals("1"));
     }
@@ -157,16 +157,16 @@ final class RealDumpTest {
   @ParameterizedTest(name = "version {0}")
   @ValueSource(ints = {4, 6, 8, 9, 10})
   void oldFormsMeanWhatTheyMeanToARealServer(int version) throws Exception {
-    DumpBytes bytes = DumpBytes.everyForm(version);
+    RdbBuilder bytes = RdbBuilder.everyForm(version);
     Files.write(dump(), version < 9 ? bytes.end() : bytes.newForms().end());
     assertThat(ourDigest()).isEqualTo(realDigest());
   }
 
   @Test
   void formsOfLaterVersionsLoadAndAreSavedInThoseOfVersionTen() throws Exception {
-    Files.write(dump(), DumpBytes.everyForm(12).newForms().newestForms().end());
+    Files.write(dump(), RdbBuilder.everyForm(12).newForms().newestForms().end());
     String digest;
-    try (DiskEngine server = new DiskEngine(folder)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       assertThat(server.ended).isEqualTo(-1);
       digest = server.digest();
       assertThat(server.line("DEBUG DIGEST-VALUE slp s1 s3 none").split("\r\n"))
@@ -181,7 +181,7 @@ final class RealDumpTest {
   void valuesTravelBetweenServersWithDumpAndRestore() throws Exception {
     try (RealServer redis = RealServer.start(folder);
         RawClient real = new RawClient(redis.port());
-        DiskEngine ours = new DiskEngine(folder)) {
+        PersistentTestEngine ours = new PersistentTestEngine(folder)) {
       fill(real, 9);
       for (int db = 0; db < 16; db++) {
         real.call("SELECT", Integer.toString(db));

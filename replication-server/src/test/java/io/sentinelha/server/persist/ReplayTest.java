@@ -20,8 +20,8 @@ final class ReplayTest {
   @TempDir Path folder;
 
   /** Starts a server with its clock advanced by the given time. */
-  private DiskEngine startedAfter(long millis) throws IOException {
-    DiskEngine server = DiskEngine.beforeLoading(folder, ON);
+  private PersistentTestEngine startedAfter(long millis) throws IOException {
+    PersistentTestEngine server = PersistentTestEngine.beforeLoading(folder, ON);
     server.time.pass(millis);
     server.persistence.load();
     server.await(() -> server.ended >= 0 || server.info("loading").equals("0"));
@@ -43,7 +43,7 @@ final class ReplayTest {
   @ParameterizedTest(name = "rewritten: {0}")
   @ValueSource(strings = {"no", "as a dump", "as commands"})
   void aKeyThatHasExpiredDoesNotComeBackInPart(String rewritten) throws Exception {
-    try (DiskEngine server = new DiskEngine(folder, ON)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
       server.line("INCR hits");
       server.line("EXPIRE hits 3");
       server.line("SET text a PX 3000");
@@ -68,13 +68,13 @@ final class ReplayTest {
       server.line("SETRANGE got 1 b");
       server.line("APPEND kept b");
     }
-    try (DiskEngine server = startedAfter(4_000)) {
+    try (PersistentTestEngine server = startedAfter(4_000)) {
       assertThat(server.line("EXISTS hits text list hash got")).isEqualTo(":0\r\n");
       assertThat(server.line("GET kept")).isEqualTo("$2\r\nab\r\n");
       assertThat(server.line("TTL kept")).isEqualTo(":996\r\n");
       server.line("INCR hits");
     }
-    try (DiskEngine server = startedAfter(5_000)) {
+    try (PersistentTestEngine server = startedAfter(5_000)) {
       assertThat(server.line("GET hits")).isEqualTo("$1\r\n1\r\n");
       assertThat(server.line("TTL hits")).isEqualTo(":-1\r\n");
     }
@@ -83,7 +83,7 @@ final class ReplayTest {
   @Test
   void aStreamThatWasShortenedWithALimitIsTheSameAgain() throws Exception {
     String digest;
-    try (DiskEngine server = new DiskEngine(folder, ON)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
       server.line("CONFIG SET stream-node-max-entries 2");
       for (int i = 1; i < 10; i++) {
         server.line("XADD e " + i + "-1 f " + i);
@@ -94,7 +94,7 @@ final class ReplayTest {
       assertThat(server.line("XLEN e")).isEqualTo(":5\r\n");
       digest = server.digest();
     }
-    try (DiskEngine server = startedAfter(0)) {
+    try (PersistentTestEngine server = startedAfter(0)) {
       assertThat(server.line("XLEN e")).isEqualTo(":5\r\n");
       assertThat(server.digest()).isEqualTo(digest);
     }
@@ -102,12 +102,12 @@ final class ReplayTest {
 
   @Test
   void aCommandThatIsRefusedIsCountedAndTheRestIsLoadedAsInRedis() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder, ON)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
       server.line("SET a 1");
     }
     append("LPUSH", "a", "x");
     append("INCR", "a");
-    try (DiskEngine server = startedAfter(0)) {
+    try (PersistentTestEngine server = startedAfter(0)) {
       assertThat(server.line("GET a")).isEqualTo("$1\r\n2\r\n");
       assertThat(server.line("INFO stats")).contains("unexpected_error_replies:1\r\n");
     }
@@ -115,11 +115,12 @@ final class ReplayTest {
 
   @Test
   void commandsForADatabaseThatIsMissingDoNotGoIntoAnother() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder, ON)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
       server.line("SELECT 9");
       server.line("SET a 1");
     }
-    try (DiskEngine server = new DiskEngine(folder, "appendonly", "yes", "databases", "2")) {
+    try (PersistentTestEngine server =
+        new PersistentTestEngine(folder, "appendonly", "yes", "databases", "2")) {
       assertThat(server.ended).isEqualTo(1);
     }
   }

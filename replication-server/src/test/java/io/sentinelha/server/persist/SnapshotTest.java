@@ -6,8 +6,8 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.persist.file.HelperThread;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
-import io.sentinelha.server.persist.snapshot.Snapshots;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.persist.snapshot.SnapshotRunner;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
@@ -35,7 +35,7 @@ final class SnapshotTest {
     return text.getBytes(java.nio.charset.StandardCharsets.UTF_8);
   }
 
-  private void fill(DiskEngine server) {
+  private void fill(PersistentTestEngine server) {
     for (int i = 0; i < KEYS; i++) {
       server.call("SET", "key:" + i, "value:" + i);
     }
@@ -46,18 +46,18 @@ final class SnapshotTest {
     }
     Database db = server.engine.databases().get(0);
     for (int i = 0; i < 200; i++) {
-      HashValue hash = new HashValue(server.engine.forms());
-      ListValue list = new ListValue(server.engine.forms());
+      HashValue hash = new HashValue(server.engine.encodingLimits());
+      ListValue list = new ListValue(server.engine.encodingLimits());
       for (int j = 0; j < 10 * i; j++) {
         hash.put(Slice.of(key("f" + j)), Slice.of(key("v" + j)));
         list.push(true, Slice.of(key("e" + j + "x".repeat(j % 50))));
       }
       hash.put(Slice.of(key("f")), Slice.of(key("v")));
       list.push(true, Slice.of(key("e")));
-      for (Entry entry :
-          new Entry[] {
-            new Entry(key("hash:" + i), hash, Items.NEVER),
-            new Entry(key("list:" + i), list, 1_800_000_000_000L)
+      for (HeapEntry entry :
+          new HeapEntry[] {
+            new HeapEntry(key("hash:" + i), hash, Items.NEVER),
+            new HeapEntry(key("list:" + i), list, 1_800_000_000_000L)
           }) {
         db.find(entry.key());
         db.keys().put(entry);
@@ -65,7 +65,7 @@ final class SnapshotTest {
     }
   }
 
-  private void change(DiskEngine server) {
+  private void change(PersistentTestEngine server) {
     String name = "key:" + random.nextInt(2 * KEYS);
     switch (random.nextInt(10)) {
       case 0 -> server.call("DEL", name);
@@ -80,7 +80,7 @@ final class SnapshotTest {
     }
   }
 
-  private void changeByCommand(DiskEngine server, int which, String member) {
+  private void changeByCommand(PersistentTestEngine server, int which, String member) {
     switch (random.nextInt(6)) {
       case 0 -> server.call("SADD", "set:" + which, member);
       case 1 -> server.call("SREM", "set:" + which, member);
@@ -91,15 +91,15 @@ final class SnapshotTest {
     }
   }
 
-  private void changeCollection(DiskEngine server) {
+  private void changeCollection(PersistentTestEngine server) {
     Database db = server.engine.databases().get(0);
     Slice some = Slice.of(key("f" + random.nextInt(2_000)));
     int which = random.nextInt(200);
-    if (db.find(key("hash:" + which)) instanceof Entry entry) {
+    if (db.find(key("hash:" + which)) instanceof HeapEntry entry) {
       db.keys().touch();
       ((HashValue) entry.value()).put(some, Slice.of(key("v" + random.nextInt(2_000))));
     }
-    if (db.find(key("list:" + which)) instanceof Entry entry) {
+    if (db.find(key("list:" + which)) instanceof HeapEntry entry) {
       db.keys().touch();
       ListValue list = (ListValue) entry.value();
       list.push(random.nextBoolean(), some);
@@ -108,7 +108,7 @@ final class SnapshotTest {
   }
 
   private String digestOfDump() throws Exception {
-    try (DiskEngine other = new DiskEngine(folder)) {
+    try (PersistentTestEngine other = new PersistentTestEngine(folder)) {
       assertThat(other.ended).isEqualTo(-1);
       return other.digest();
     }
@@ -117,7 +117,7 @@ final class SnapshotTest {
   @Test
   @Slow
   void snapshotIgnoresConcurrentWrites() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       fill(server);
       for (int round = 0; round < 3; round++) {
         String before = server.digest();
@@ -167,12 +167,13 @@ final class SnapshotTest {
             said.add("abort");
           }
         };
-    try (DiskEngine server = new DiskEngine(folder)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       server.call("SET", "a", "b");
       try (HelperThread helper = new HelperThread("helper", false)) {
-        Snapshots snapshots = new Snapshots(server.engine, helper);
-        Dumps dumps = new Dumps(server.engine, new PersistenceSettings());
-        snapshots.begin(dumps.encoder(dumps.notes(false)), slow, f -> said.add("over"));
+        SnapshotRunner snapshots = new SnapshotRunner(server.engine, helper);
+        SnapshotEncoderFactory dumps =
+            new SnapshotEncoderFactory(server.engine, new PersistenceSettings());
+        snapshots.begin(dumps.rdbEncoder(dumps.auxFields(false)), slow, f -> said.add("over"));
         server.await(() -> syncing.getCount() == 0);
         snapshots.cancel();
         synced.countDown();
@@ -184,7 +185,7 @@ final class SnapshotTest {
   @Test
   @Slow
   void tablesThatAreExchangedOrDroppedAreWrittenAsTheyWere() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       fill(server);
       server.line("SELECT 3");
       server.line("SET other database");
@@ -201,7 +202,7 @@ final class SnapshotTest {
 
   @Test
   void whatFlushAllDeletesIsNotSavedAfterIt() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder, "save", "10000 10000")) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, "save", "10000 10000")) {
       fill(server);
       server.line("BGSAVE");
       server.turn();
@@ -218,7 +219,7 @@ final class SnapshotTest {
 
   @Test
   void anEmptyDataSetCanBeSaved() throws Exception {
-    try (DiskEngine server = new DiskEngine(folder)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       server.line("BGSAVE");
       server.await(() -> server.info("rdb_saves").equals("1"));
       assertThat(digestOfDump()).isEqualTo("+" + "0".repeat(40));

@@ -4,15 +4,15 @@ import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.server.Client;
-import io.sentinelha.resp.server.loop.NoTransport;
-import io.sentinelha.server.command.Families;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.NullTransport;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.TestEngine;
-import io.sentinelha.server.replication.replica.Applier;
-import io.sentinelha.server.replication.replica.Refusal;
-import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.replication.replica.FailedMasterCommand;
+import io.sentinelha.server.replication.replica.ReplicationStreamApplier;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ApplierTest {
 
   @Test
   void exceptionStopsTheStreamAndCountsAsPartlyApplied() {
-    List<CommandFamily> families = new ArrayList<>(Families.all());
+    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
     families.add(
         registry ->
             registry
@@ -34,19 +34,20 @@ final class ApplierTest {
                     call -> {
                       throw new IllegalStateException("half-way");
                     }));
-    Engine engine = new TestEngine(families).engine;
-    History history = new History("a".repeat(40));
+    DataEngine engine = new TestEngine(families).engine;
+    ReplicationHistory history = new ReplicationHistory("a".repeat(40));
     ReplicationStream stream = new ReplicationStream(history, new ReplicationSettings());
     stream.create();
-    Client client = engine.clients().open(new NoTransport());
-    Applier applier = new Applier(engine, stream, client, question -> {});
+    ServerClient client = engine.clients().open(new NullTransport());
+    ReplicationStreamApplier applier =
+        new ReplicationStreamApplier(engine, stream, client, question -> {});
     String before = encoded("SET k v");
     byte[] all = (before + encoded("EXPLODE") + encoded("SET k w")).getBytes(ISO_8859_1);
 
     assertThat(applier.receive(all, 0, all.length)).isNotNull();
 
-    assertThat(applier.refusal())
-        .isEqualTo(new Refusal("explode", "it failed on this replica with ERR", true));
+    assertThat(applier.failure())
+        .isEqualTo(new FailedMasterCommand("explode", "it failed on this replica with ERR", true));
     assertThat(history.offset()).isEqualTo(before.length());
   }
 }

@@ -15,18 +15,18 @@ final class ChainTest {
 
   @TempDir private Path folder;
 
-  private Node node(boolean ours, String name) throws Exception {
+  private ReplicationTestNode node(boolean ours, String name) throws Exception {
     return ours
-        ? Node.ours(folder.resolve(name), "--repl-backlog-size", "100mb")
-        : Node.real(folder.resolve(name), "--repl-backlog-size", "100mb");
+        ? ReplicationTestNode.bundled(folder.resolve(name), "--repl-backlog-size", "100mb")
+        : ReplicationTestNode.real(folder.resolve(name), "--repl-backlog-size", "100mb");
   }
 
   @ParameterizedTest
   @CsvSource({"true,false,true", "false,true,false", "true,true,true", "false,true,true"})
   void allServersHaveTheSameData(boolean first, boolean second, boolean third) throws Exception {
-    try (Node top = node(first, "top");
-        Node middle = node(second, "middle");
-        Node end = node(third, "end")) {
+    try (ReplicationTestNode top = node(first, "top");
+        ReplicationTestNode middle = node(second, "middle");
+        ReplicationTestNode end = node(third, "end")) {
       try (MixedWrites load = new MixedWrites(top.port())) {
         load.more(1000);
         middle.follow(top).linked();

@@ -16,19 +16,19 @@ final class CountersTest {
 
   @TempDir private Path folder;
 
-  private Node start(boolean isOurs) throws Exception {
-    return isOurs ? Node.ours(folder) : Node.real(folder);
+  private ReplicationTestNode start(boolean isOurs) throws Exception {
+    return isOurs ? ReplicationTestNode.bundled(folder) : ReplicationTestNode.real(folder);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aCommandThatWaitedCountsOnce(boolean isOurs) throws Exception {
-    try (Node server = start(isOurs);
+    try (ReplicationTestNode server = start(isOurs);
         RawClient waiting = new RawClient(server.port())) {
       String id = waiting.call("CLIENT", "ID").substring(1).trim();
       for (String end : List.of("RPUSH list 1", "CLIENT UNBLOCK " + id + " ERROR")) {
         waiting.send("BLPOP", "list", "0");
-        Node.until(() -> server.info("blocked_clients").equals("1"));
+        ReplicationTestNode.until(() -> server.info("blocked_clients").equals("1"));
         server.line(end);
         waiting.receive();
       }
@@ -40,7 +40,7 @@ final class CountersTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aFailedLoginIsLoggedAsItWasTyped(boolean isOurs) throws Exception {
-    try (Node server = start(isOurs)) {
+    try (ReplicationTestNode server = start(isOurs)) {
       server.line("Auth nobody wrong");
       assertThat(server.line("ACL LOG")).contains("object\r\n$4\r\nAuth\r\n");
     }
@@ -49,7 +49,7 @@ final class CountersTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theCommandsOfAScriptAreInTheSlowLog(boolean isOurs) throws Exception {
-    try (Node server = start(isOurs)) {
+    try (ReplicationTestNode server = start(isOurs)) {
       server.line("CONFIG SET slowlog-log-slower-than 0");
       server.call("EVAL", "return redis.call('strlen', 'k')", "0");
       assertThat(server.line("SLOWLOG GET")).contains("\nstrlen\r");
@@ -59,7 +59,7 @@ final class CountersTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void flushallSavesAndLeavesNoChanges(boolean isOurs) throws Exception {
-    try (Node server = start(isOurs)) {
+    try (ReplicationTestNode server = start(isOurs)) {
       server.call("CONFIG", "SET", "save", "900 1");
       server.line("SET k 1");
       server.line("FLUSHALL");

@@ -51,9 +51,9 @@ final class DeployedConfigTest {
 
   @Test
   void valkeysNamesForThePasswordOfTheMasterWork() throws Exception {
-    try (Node master = Node.ours(folder.resolve("master"));
-        Node replica =
-            Node.ours(
+    try (ReplicationTestNode master = ReplicationTestNode.bundled(folder.resolve("master"));
+        ReplicationTestNode replica =
+            ReplicationTestNode.bundled(
                 folder.resolve("replica"), "--primaryuser", "copy", "--primaryauth", "word")) {
       master.line("ACL SETUSER copy on >word +@all");
       replica.follow(master).linked();
@@ -66,7 +66,8 @@ final class DeployedConfigTest {
   void theCommandLineMayIncludeFiles() throws Exception {
     Path more = Files.writeString(folder.resolve("more.conf"), "hz 20\ntimeout 7\n");
 
-    try (Node server = Node.ours(folder, "--include", "" + more, "--timeout", "8")) {
+    try (ReplicationTestNode server =
+        ReplicationTestNode.bundled(folder, "--include", "" + more, "--timeout", "8")) {
       assertThat(server.line("CONFIG GET hz")).endsWith("20\r\n");
       assertThat(server.line("CONFIG GET timeout")).endsWith("8\r\n");
     }
@@ -75,8 +76,9 @@ final class DeployedConfigTest {
   @Test
   @NeedsLinux
   void aReplicaOverIpv6IsToldWithoutBrackets() throws Exception {
-    try (Node master = Node.ours(folder.resolve("master"), "--bind", "127.0.0.1", "::1");
-        Node replica = Node.ours(folder.resolve("replica"))) {
+    try (ReplicationTestNode master =
+            ReplicationTestNode.bundled(folder.resolve("master"), "--bind", "127.0.0.1", "::1");
+        ReplicationTestNode replica = ReplicationTestNode.bundled(folder.resolve("replica"))) {
       replica.line("REPLICAOF ::1 " + master.port());
       replica.linked();
 
@@ -95,8 +97,9 @@ final class DeployedConfigTest {
             user app on >word ~* alldbs -@all +get +client|setinfo +hexpire +@json
             """);
 
-    try (Node server =
-        Node.ours(folder, "--aclfile", "" + users, "--rename-command", "HEXPIRE", "")) {
+    try (ReplicationTestNode server =
+        ReplicationTestNode.bundled(
+            folder, "--aclfile", "" + users, "--rename-command", "HEXPIRE", "")) {
       assertThat(server.line("ACL LIST")).contains("-@all +get\r\n");
       assertThat(server.line("ACL SETUSER app db=1"))
           .as("a limit must not be lost")
@@ -106,8 +109,9 @@ final class DeployedConfigTest {
 
   @Test
   void valuesOfNewerServersThatMeanTheSameHereAreTaken() throws Exception {
-    try (Node server =
-        Node.ours(folder, "--repl-diskless-load", "flushdb", "--shutdown-on-sigterm", "failover")) {
+    try (ReplicationTestNode server =
+        ReplicationTestNode.bundled(
+            folder, "--repl-diskless-load", "flushdb", "--shutdown-on-sigterm", "failover")) {
       assertThat(server.line("CONFIG GET repl-diskless-load")).contains("swapdb");
     }
   }
@@ -150,7 +154,7 @@ final class DeployedConfigTest {
     "gopher-enabled, no"
   })
   void whatRedisTakesAtTheEndOfARangeIsTaken(String name, String value) throws Exception {
-    try (Node server = Node.ours(folder, "--" + name, value)) {
+    try (ReplicationTestNode server = ReplicationTestNode.bundled(folder, "--" + name, value)) {
       assertThat(server.line("SET a 1")).isEqualTo("+OK\r\n");
       assertThat(server.line("RPUSH l 1")).isEqualTo(":1\r\n");
       assertThat(server.line("RPUSH l 2")).isEqualTo(":2\r\n");
@@ -160,7 +164,8 @@ final class DeployedConfigTest {
 
   @Test
   void newerClassesOfEventsAreLeftOutOfAFileAndRefusedLater() throws Exception {
-    try (Node server = Node.ours(folder, "--notify-keyspace-events", "KxocaSTIV")) {
+    try (ReplicationTestNode server =
+        ReplicationTestNode.bundled(folder, "--notify-keyspace-events", "KxocaSTIV")) {
       assertThat(server.line("CONFIG GET notify-keyspace-events")).endsWith("$2\r\nxK\r\n");
       assertThat(server.line("CONFIG SET notify-keyspace-events Ko"))
           .contains("Invalid event class");
@@ -169,8 +174,9 @@ final class DeployedConfigTest {
 
   @Test
   void aRenamedCommandCanBeRenamedAgain() throws Exception {
-    try (Node server =
-        Node.ours(folder, "--rename-command", "ECHO", "a", "--rename-command", "A", "b")) {
+    try (ReplicationTestNode server =
+        ReplicationTestNode.bundled(
+            folder, "--rename-command", "ECHO", "a", "--rename-command", "A", "b")) {
       assertThat(server.line("b x")).isEqualTo("$1\r\nx\r\n");
       assertThat(server.line("a x")).startsWith("-ERR unknown command");
     }
@@ -181,8 +187,8 @@ final class DeployedConfigTest {
   @NeedsRedis
   void commandTellsOfTheNamesThatClientsUse(String question) throws Exception {
     String[] renames = {"--rename-command", "GET", "g2", "--rename-command", "FLUSHALL", ""};
-    try (Node ours = Node.ours(folder.resolve("ours"), renames);
-        Node real = Node.real(folder.resolve("real"), renames)) {
+    try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder.resolve("ours"), renames);
+        ReplicationTestNode real = ReplicationTestNode.real(folder.resolve("real"), renames)) {
       assertThat(ours.line("COMMAND " + question)).isEqualTo(real.line("COMMAND " + question));
     }
   }

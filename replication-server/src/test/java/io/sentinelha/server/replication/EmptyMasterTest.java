@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class EmptyMasterTest {
 
   @TempDir private Path folder;
-  private Node master;
-  private Node replica;
+  private ReplicationTestNode master;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
-    master = Node.real(folder.resolve("one"), "--repl-backlog-size", "16kb");
-    replica = Node.ours(folder.resolve("ours"));
+    master = ReplicationTestNode.real(folder.resolve("one"), "--repl-backlog-size", "16kb");
+    replica = ReplicationTestNode.bundled(folder.resolve("ours"));
   }
 
   @AfterEach
@@ -38,7 +38,7 @@ final class EmptyMasterTest {
     replica.follow(master).caughtUpWith(master);
     int port = master.port();
     master.close();
-    master = Node.ours(port, folder.resolve("two"));
+    master = ReplicationTestNode.bundled(port, folder.resolve("two"));
   }
 
   @ParameterizedTest
@@ -46,7 +46,7 @@ final class EmptyMasterTest {
   void replicaKeepsItsData(String how) throws Exception {
     replica.line("CONFIG SET repl-diskless-load " + how);
     reborn();
-    Node.until(() -> replica.info("master_refused_empty").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_refused_empty").equals("1"));
     assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
     assertThat(replica.info("master_link_status")).isEqualTo("down");
     assertThat(replica.info("role")).isEqualTo("slave");
@@ -65,7 +65,7 @@ final class EmptyMasterTest {
   @Test
   void aMasterThatHasDataAgainIsFollowed() throws Exception {
     reborn();
-    Node.until(() -> replica.info("master_refused_empty").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_refused_empty").equals("1"));
     master.line("SET other w");
     replica.caughtUpWith(master);
     assertThat(replica.line("GET k")).isEqualTo("$-1\r\n");
@@ -76,7 +76,7 @@ final class EmptyMasterTest {
   @Test
   void repeatedReplicaofOverridesTheRefusal() throws Exception {
     reborn();
-    Node.until(() -> replica.info("master_refused_empty").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_refused_empty").equals("1"));
     assertThat(replica.line("REPLICAOF 127.0.0.1 " + master.port())).isEqualTo("+OK\r\n");
     replica.caughtUpWith(master);
     assertThat(replica.line("DBSIZE")).isEqualTo(":0\r\n");
@@ -94,7 +94,7 @@ final class EmptyMasterTest {
   void aReplicaWithoutDataFollowsAnEmptyMaster() throws Exception {
     replica.follow(master).caughtUpWith(master);
     master.line("SET k v");
-    Node.until(() -> replica.line("GET k").equals("$1\r\nv\r\n"));
+    ReplicationTestNode.until(() -> replica.line("GET k").equals("$1\r\nv\r\n"));
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.sentinelha.server.replication;
 import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.Slow;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -26,12 +26,12 @@ final class FaultsTest {
 
   @TempDir private Path folder;
   private FakeMaster master;
-  private Node replica;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
     master = new FakeMaster();
-    replica = Node.ours(folder);
+    replica = ReplicationTestNode.bundled(folder);
     replica.follow(master.port());
     master.accept().greet();
     full(ID, 1000, dump("good"));
@@ -45,7 +45,7 @@ final class FaultsTest {
   }
 
   private static byte[] dump(String value) {
-    return DumpBytes.version(10).u8(0xfe, 0).key(0, "k").string(value).end();
+    return RdbBuilder.version(10).u8(0xfe, 0).key(0, "k").string(value).end();
   }
 
   private void full(String id, long offset, byte[] dump) throws Exception {
@@ -59,8 +59,8 @@ final class FaultsTest {
     assertThat(replica.line("GET k")).isEqualTo("$4\r\ngood\r\n");
     assertThat(replica.info("master_replid")).isEqualTo(ID);
     master.send("+CONTINUE\r\n" + encoded("SET n 1"));
-    Node.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
-    Node.until(
+    ReplicationTestNode.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
+    ReplicationTestNode.until(
         () -> {
           try (Stream<Path> files = Files.list(folder)) {
             return files.noneMatch(file -> file.getFileName().toString().startsWith("temp-"));
@@ -87,7 +87,8 @@ final class FaultsTest {
     master.cut().accept().greet();
     byte[] dump = dump("bad!");
     master.send("+FULLRESYNC " + OTHER_ID + " 5\r\n$" + (dump.length + 100) + "\r\n").send(dump);
-    Node.until(() -> replica.info("master_sync_read_bytes").equals("" + dump.length));
+    ReplicationTestNode.until(
+        () -> replica.info("master_sync_read_bytes").equals("" + dump.length));
     master.cut();
     assertNothingIsLost();
   }
@@ -178,7 +179,7 @@ final class FaultsTest {
   @Test
   void theDumpOfANewerMasterIsRead() throws Exception {
     master.cut().accept().greet();
-    full(OTHER_ID, 5, DumpBytes.version(11).u8(0xfe, 0).newestForms().end());
+    full(OTHER_ID, 5, RdbBuilder.version(11).u8(0xfe, 0).newestForms().end());
     assertThat(master.acknowledged(5)).isEqualTo(5);
     assertThat(replica.number("slave_repl_offset")).isEqualTo(5);
     assertThat(replica.info("db0")).isNotEmpty();

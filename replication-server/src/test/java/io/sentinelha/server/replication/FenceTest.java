@@ -3,7 +3,7 @@ package io.sentinelha.server.replication;
 import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,15 +22,15 @@ final class FenceTest {
 
   @TempDir private Path folder;
   private FakeMaster master;
-  private Node replica;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
     master = new FakeMaster();
-    replica = Node.ours(folder);
+    replica = ReplicationTestNode.bundled(folder);
     replica.follow(master.port());
     master.accept().greet();
-    byte[] dump = DumpBytes.version(10).u8(0xfe, 0).key(0, "k").string("v").end();
+    byte[] dump = RdbBuilder.version(10).u8(0xfe, 0).key(0, "k").string("v").end();
     master.send("+FULLRESYNC " + ID + " 1000\r\n$" + dump.length + "\r\n").send(dump);
     master.acknowledged(1000);
   }
@@ -58,7 +58,7 @@ final class FenceTest {
     assertThat(replica.follow(master.port()).info("replication_fenced_epoch")).isEmpty();
     assertThat(master.accept().greet()).isEqualTo("PSYNC " + ID + " 1001");
     master.send("+CONTINUE\r\n" + encoded("SET n 1"));
-    Node.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
+    ReplicationTestNode.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
     assertThat(replica.line("REPLICATION FENCE 3")).startsWith("-STALEEPOCH Epoch 3 is over");
   }
 
@@ -128,7 +128,8 @@ final class FenceTest {
     int port = replica.port();
     replica.line("REPLICATION FENCE 3");
     replica.close();
-    replica = Node.ours(port, folder, "--replicaof", "127.0.0.1", "" + master.port());
+    replica =
+        ReplicationTestNode.bundled(port, folder, "--replicaof", "127.0.0.1", "" + master.port());
     assertThat(replica.info("replication_fenced_epoch")).isEqualTo("3");
     assertThat(master.isLeftAlone(2500)).isTrue();
     assertThat(replica.line("REPLICATION FENCE 2")).startsWith("-STALEEPOCH");
@@ -140,8 +141,8 @@ final class FenceTest {
   void aFenceThatAStartAsMasterHasLiftedStaysSo() throws Exception {
     replica.line("REPLICATION FENCE " + Long.MAX_VALUE);
     replica.close();
-    Node.ours(folder).close();
-    replica = Node.ours(folder, "--replicaof", "127.0.0.1", "" + master.port());
+    ReplicationTestNode.bundled(folder).close();
+    replica = ReplicationTestNode.bundled(folder, "--replicaof", "127.0.0.1", "" + master.port());
 
     assertThat(master.accept().command()).isEqualTo("PING");
   }
@@ -154,7 +155,7 @@ final class FenceTest {
     replica.line("SAVE");
     replica.close();
     replica =
-        Node.ours(
+        ReplicationTestNode.bundled(
             folder, "--replicaof", "127.0.0.1", "" + master.port(), "--key-load-delay", "300");
 
     assertThat(replica.line("REPLICATION FENCE 3")).startsWith("-LOADING");
@@ -164,10 +165,10 @@ final class FenceTest {
   void corruptFenceFileFailsTheStartWithAMessage() throws Exception {
     replica.close();
     Files.writeString(folder.resolve("replication.fence"), "epoch");
-    org.assertj.core.api.Assertions.assertThatThrownBy(() -> Node.ours(folder))
+    org.assertj.core.api.Assertions.assertThatThrownBy(() -> ReplicationTestNode.bundled(folder))
         .hasMessageContaining("is corrupt");
     Files.delete(folder.resolve("replication.fence"));
-    replica = Node.ours(folder);
+    replica = ReplicationTestNode.bundled(folder);
   }
 
   @Test

@@ -15,16 +15,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FetchTest {
 
   @TempDir private Path folder;
-  private Node master;
-  private Node ahead;
-  private Node behind;
+  private ReplicationTestNode master;
+  private ReplicationTestNode ahead;
+  private ReplicationTestNode behind;
 
   @BeforeEach
   void oneIsFencedEarlierThanTheOther() throws Exception {
-    master = Node.ours(folder.resolve("master"));
-    ahead = Node.ours(folder.resolve("ahead"), "--repl-backlog-size", "16kb").follow(master);
+    master = ReplicationTestNode.bundled(folder.resolve("master"));
+    ahead =
+        ReplicationTestNode.bundled(folder.resolve("ahead"), "--repl-backlog-size", "16kb")
+            .follow(master);
     ahead.line("CONFIG SET replica-serve-stale-data no repl-diskless-sync-delay 3600");
-    behind = Node.ours(folder.resolve("behind")).follow(master);
+    behind = ReplicationTestNode.bundled(folder.resolve("behind")).follow(master);
     ahead.linked();
     behind.linked();
     master.line("SELECT 3");
@@ -47,13 +49,14 @@ final class FetchTest {
 
     assertThat(fetch(5)).isEqualTo("+OK\r\n");
 
-    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    ReplicationTestNode.until(
+        () -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
     assertThat(behind.digest()).isEqualTo(master.digest());
     assertThat(ahead.number("sync_full")).isEqualTo(fullSyncs);
     assertThat(behind.info("replication_fenced_epoch")).isEqualTo("5");
     assertThat(behind.info("master_link_status")).isEqualTo("down");
     assertThat(behind.number("master_port")).isEqualTo(master.port());
-    Node.until(() -> ahead.number("connected_slaves") == 0);
+    ReplicationTestNode.until(() -> ahead.number("connected_slaves") == 0);
 
     behind.line("REPLICAOF NO ONE");
     ahead.follow(behind).linked();
@@ -64,7 +67,8 @@ final class FetchTest {
   void replicaResyncsPartiallyAfterAFetch() throws Exception {
     write(10);
     fetch(5);
-    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    ReplicationTestNode.until(
+        () -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
     master.line("SET late 1");
 
     behind.line("REPLICATION UNFENCE 5");
@@ -105,14 +109,16 @@ final class FetchTest {
     write(1);
     ahead.line("CONFIG SET requirepass secret");
 
-    Node.until(() -> fetch(5).startsWith("-ERR fetching from 127.0.0.1:" + ahead.port()));
+    ReplicationTestNode.until(
+        () -> fetch(5).startsWith("-ERR fetching from 127.0.0.1:" + ahead.port()));
 
     behind.line("CONFIG SET masterauth secret");
     assertThat(fetch(5)).contains("NOAUTH");
     ahead.line("REPLICATION FENCE 6");
     behind.line("REPLICATION FENCE 6");
     assertThat(fetch(6)).isEqualTo("+OK\r\n");
-    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    ReplicationTestNode.until(
+        () -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
   }
 
   @Test
@@ -120,12 +126,13 @@ final class FetchTest {
     write(1000);
     ahead.line("CONFIG SET rdb-key-save-delay 500000");
     fetch(5);
-    Node.until(() -> ahead.number("sync_full") == 1);
+    ReplicationTestNode.until(() -> ahead.number("sync_full") == 1);
 
     ahead.line("REPLICATION FENCE 6");
     behind.line("REPLICATION FENCE 6");
 
-    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    ReplicationTestNode.until(
+        () -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
     assertThat(ahead.number("sync_full")).isEqualTo(1);
   }
 

@@ -48,8 +48,8 @@ final class FullSyncTest {
   void underAWriteLoadAllDataArrive(String diskless) throws Exception {
     Path own = Files.createTempDirectory(folder, "ours");
     try (TestServer master = new TestServer(own, "--repl-diskless-sync", diskless)) {
-      Load.fill(master.client, KEYS);
-      try (Load load = new Load(master.port());
+      BackgroundWriteLoad.fill(master.client, KEYS);
+      try (BackgroundWriteLoad load = new BackgroundWriteLoad(master.port());
           RealServer real = follower(master);
           RawClient replica = new RawClient(real.port())) {
         isUp(replica);
@@ -67,8 +67,8 @@ final class FullSyncTest {
   @NeedsRedis
   void aReplicaThatParsesFromTheSocketSurvivesTheStreamBehindTheSnapshot() throws Exception {
     try (TestServer master = new TestServer(Files.createTempDirectory(folder, "ours"))) {
-      Load.fill(master.client, KEYS);
-      try (Load load = new Load(master.port());
+      BackgroundWriteLoad.fill(master.client, KEYS);
+      try (BackgroundWriteLoad load = new BackgroundWriteLoad(master.port());
           RealServer real = follower(master, "--repl-diskless-load", "swapdb");
           RawClient replica = new RawClient(real.port())) {
         isUp(replica);
@@ -82,8 +82,8 @@ final class FullSyncTest {
   @NeedsRedis
   void replicasOfAReplicaGetTheSame() throws Exception {
     try (TestServer master = new TestServer(Files.createTempDirectory(folder, "ours"))) {
-      Load.fill(master.client, KEYS / 10);
-      try (Load load = new Load(master.port());
+      BackgroundWriteLoad.fill(master.client, KEYS / 10);
+      try (BackgroundWriteLoad load = new BackgroundWriteLoad(master.port());
           RealServer first = follower(master);
           RealServer second =
               RealServer.start(

@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HostileReplicaTest {
 
   @TempDir private Path folder;
-  private Node master;
+  private ReplicationTestNode master;
 
   @BeforeEach
   void start() throws Exception {
-    master = Node.ours(folder.resolve("master"));
+    master = ReplicationTestNode.bundled(folder.resolve("master"));
     master.line("SET k v");
   }
 
@@ -45,7 +45,7 @@ final class HostileReplicaTest {
       })
   void garbageHarmsNobodyElse(String garbage) throws Exception {
     try (RawClient hostile = new RawClient(master.port());
-        Node good = Node.ours(folder.resolve("good"))) {
+        ReplicationTestNode good = ReplicationTestNode.bundled(folder.resolve("good"))) {
       hostile.sendRaw(garbage);
       good.follow(master).caughtUpWith(master);
       assertThat(master.line("SET n 1")).isEqualTo("+OK\r\n");
@@ -60,12 +60,12 @@ final class HostileReplicaTest {
     Path files = Files.createDirectory(folder.resolve("real"));
     try (RealServer frozen = RealServer.start(files, "--repl-diskless-load", "disabled");
         RawClient client = new RawClient(frozen.port());
-        Node good = Node.ours(folder.resolve("good"))) {
+        ReplicationTestNode good = ReplicationTestNode.bundled(folder.resolve("good"))) {
       master.line("CONFIG SET repl-backlog-size 100kb");
       master.call("CONFIG", "SET", "client-output-buffer-limit", "replica 8mb 0 0");
       good.follow(master).caughtUpWith(master);
       client.call("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
-      Node.until(() -> master.info("slave1").contains("state=online"));
+      ReplicationTestNode.until(() -> master.info("slave1").contains("state=online"));
       frozen.freeze(true);
       String value = "x".repeat(100_000);
       for (int i = 0; master.number("connected_slaves") == 2; i++) {
@@ -74,7 +74,7 @@ final class HostileReplicaTest {
       }
       RealMasterTest.assertSame(master, good);
       frozen.freeze(false);
-      Node.until(
+      ReplicationTestNode.until(
           () ->
               master.info("slave1").contains("state=online")
                   && client.call("DEBUG", "DIGEST").trim().equals(master.digest()));

@@ -3,7 +3,7 @@ package io.sentinelha.server.replication;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.replication.wire.IncomingDump;
+import io.sentinelha.server.replication.wire.IncomingRdb;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -29,7 +29,7 @@ final class IncomingDumpTest {
         text.append(MARK, 0, random.nextInt(MARK.length())).append("x".repeat(random.nextInt(90)));
       }
       byte[] all = (text + MARK + BEHIND).getBytes(ISO_8859_1);
-      IncomingDump dump = Objects.requireNonNull(IncomingDump.announced("$EOF:" + MARK));
+      IncomingRdb dump = Objects.requireNonNull(IncomingRdb.announced("$EOF:" + MARK));
       int at = 0;
       while (!dump.isComplete()) {
         assertThat(at).as("bytes of %d, and no mark", all.length).isLessThan(all.length);

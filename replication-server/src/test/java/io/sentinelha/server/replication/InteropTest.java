@@ -32,7 +32,7 @@ final class InteropTest {
     "--repl-backlog-size", "256mb", "--repl-ping-replica-period", "3600"
   };
 
-  private record Member(boolean ours, Path folder, Node node) {}
+  private record Member(boolean ours, Path folder, ReplicationTestNode node) {}
 
   @TempDir private Path folder;
 
@@ -63,14 +63,19 @@ final class InteropTest {
   }
 
   private static Member start(boolean ours, Path home) throws Exception {
-    return new Member(ours, home, ours ? Node.ours(home, DIRECTIVES) : Node.real(home, DIRECTIVES));
+    return new Member(
+        ours,
+        home,
+        ours
+            ? ReplicationTestNode.bundled(home, DIRECTIVES)
+            : ReplicationTestNode.real(home, DIRECTIVES));
   }
 
   private Path fresh() {
     return folder.resolve("member" + folders++);
   }
 
-  private Node node(int index) {
+  private ReplicationTestNode node(int index) {
     return members.get(index).node();
   }
 
@@ -106,17 +111,17 @@ final class InteropTest {
       for (int i = 0; i < CUTS; i++) {
         load.more(100 + random.nextInt(400));
         int replica = 1 + random.nextInt(members.size() - 1);
-        Node master = node(replica - 1);
+        ReplicationTestNode master = node(replica - 1);
         long before = master.number("sync_partial_ok");
         boolean atMaster = random.nextBoolean();
-        Node cutter = atMaster ? master : node(replica);
+        ReplicationTestNode cutter = atMaster ? master : node(replica);
         assertThat(cutter.line("CLIENT KILL TYPE " + (atMaster ? "replica" : "master")))
             .isEqualTo(":1\r\n");
-        Node.until(() -> master.number("sync_partial_ok") == before + 1);
+        ReplicationTestNode.until(() -> master.number("sync_partial_ok") == before + 1);
         node(replica).linked();
       }
     }
-    Node.until(() -> nothingExpiresSoon(node(0)));
+    ReplicationTestNode.until(() -> nothingExpiresSoon(node(0)));
     for (int i = 1; i < members.size(); i++) {
       same(node(0), node(i));
       assertThat(node(i - 1).info("sync_full")).isEqualTo("1");
@@ -124,21 +129,22 @@ final class InteropTest {
   }
 
   /** The most recent keys expire within milliseconds. */
-  private static boolean nothingExpiresSoon(Node master) throws IOException {
+  private static boolean nothingExpiresSoon(ReplicationTestNode master) throws IOException {
     long before = master.number("expired_keys");
     MixedWrites.lookAtAll(master.port());
     return master.number("expired_keys") == before;
   }
 
-  private static void same(Node master, Node replica) throws Exception {
+  private static void same(ReplicationTestNode master, ReplicationTestNode replica)
+      throws Exception {
     MixedWrites.lookAtAll(master.port());
     assertSame(master, replica);
   }
 
   /** Promotes a replica. The former master replicates from it, and no full sync is needed. */
   private void theSecondIsPromoted() throws Exception {
-    Node former = node(0);
-    Node promoted = node(1);
+    ReplicationTestNode former = node(0);
+    ReplicationTestNode promoted = node(1);
     long fullSyncs = promoted.number("sync_full");
     promoted.line("REPLICAOF NO ONE");
     promoted.line("SET promoted yes");
@@ -178,6 +184,6 @@ final class InteropTest {
     member.node().close();
     Member again = start(member.ours(), withData ? member.folder() : fresh());
     members.set(index, again);
-    Node.until(() -> again.node().info("loading").equals("0"));
+    ReplicationTestNode.until(() -> again.node().info("loading").equals("0"));
   }
 }

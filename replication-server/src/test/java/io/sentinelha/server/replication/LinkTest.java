@@ -4,7 +4,7 @@ import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
@@ -22,12 +22,14 @@ final class LinkTest {
 
   @TempDir private Path folder;
   private FakeMaster master;
-  private Node replica;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
     master = new FakeMaster();
-    replica = Node.ours(folder, "--replica-announce-ip", "10.0.0.9", "--masterauth", "secret");
+    replica =
+        ReplicationTestNode.bundled(
+            folder, "--replica-announce-ip", "10.0.0.9", "--masterauth", "secret");
   }
 
   @AfterEach
@@ -37,7 +39,7 @@ final class LinkTest {
   }
 
   private static byte[] dump(String key, String value) {
-    return DumpBytes.version(10).u8(0xfe, 0).key(0, key).string(value).end();
+    return RdbBuilder.version(10).u8(0xfe, 0).key(0, key).string(value).end();
   }
 
   /** A full sync that ends at offset 1000 with the key k, from a file. */
@@ -54,8 +56,10 @@ final class LinkTest {
   @NeedsRedis
   @NeedsLinux
   void theMasterSeesTheSourceAddress() throws Exception {
-    try (Node real = Node.real(folder.resolve("real"));
-        Node bound = Node.ours(folder.resolve("bound"), "--bind-source-addr", "127.0.0.2")) {
+    try (ReplicationTestNode real = ReplicationTestNode.real(folder.resolve("real"));
+        ReplicationTestNode bound =
+            ReplicationTestNode.bundled(
+                folder.resolve("bound"), "--bind-source-addr", "127.0.0.2")) {
       real.line("CONFIG SET protected-mode no"); // Redis treats only 127.0.0.1 as local.
       bound.follow(real).linked();
 
@@ -110,13 +114,14 @@ final class LinkTest {
     syncAt1000();
     String begin = encoded("MULTI") + encoded("SET n 1");
     master.send(begin);
-    Node.until(() -> replica.number("slave_read_repl_offset") == 1000 + begin.length());
+    ReplicationTestNode.until(
+        () -> replica.number("slave_read_repl_offset") == 1000 + begin.length());
     assertThat(replica.info("slave_repl_offset")).isEqualTo("1000");
     assertThat(replica.line("GET n")).isEqualTo("$-1\r\n");
     master.cut().accept();
     assertThat(master.greet()).isEqualTo("PSYNC " + ID + " 1001");
     master.send("+CONTINUE\r\n" + begin + encoded("SET m 2") + encoded("EXEC"));
-    Node.until(() -> replica.line("GET m").equals("$1\r\n2\r\n"));
+    ReplicationTestNode.until(() -> replica.line("GET m").equals("$1\r\n2\r\n"));
     assertThat(replica.info("master_link_status")).isEqualTo("up");
   }
 
@@ -125,7 +130,8 @@ final class LinkTest {
     syncAt1000();
     String set = encoded("SET n 1");
     master.send(set + encoded("SET m 12345").substring(0, 30));
-    Node.until(() -> replica.number("slave_read_repl_offset") == 1000 + set.length() + 30);
+    ReplicationTestNode.until(
+        () -> replica.number("slave_read_repl_offset") == 1000 + set.length() + 30);
     master.cut().accept();
     assertThat(master.greet()).isEqualTo("PSYNC " + ID + " " + (1001 + set.length()));
   }
@@ -186,7 +192,7 @@ final class LinkTest {
     assertThat(master.command()).isEqualTo("SYNC");
     byte[] dump = dump("k", "v");
     master.send("$" + dump.length + "\r\n").send(dump).send(encoded("SET n 1"));
-    Node.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
+    ReplicationTestNode.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
     master.cut().accept();
     assertThat(master.greet()).isEqualTo("PSYNC ? -1");
   }
@@ -200,7 +206,7 @@ final class LinkTest {
     assertThat(replica.line("GET n")).isEqualTo("$-1\r\n");
     assertThat(replica.line("DBSIZE")).isEqualTo(":2\r\n");
     master.send(encoded("PERSIST n"));
-    Node.until(() -> replica.line("GET n").equals("$1\r\n6\r\n"));
+    ReplicationTestNode.until(() -> replica.line("GET n").equals("$1\r\n6\r\n"));
   }
 
   @Test
@@ -208,7 +214,7 @@ final class LinkTest {
     replica.follow(master.port());
     master.accept().greet();
     byte[] dump =
-        DumpBytes.version(10)
+        RdbBuilder.version(10)
             .u8(0xfa)
             .string("repl-stream-db")
             .string("3")
@@ -218,7 +224,7 @@ final class LinkTest {
             .end();
     master.send("+FULLRESYNC " + ID + " 0\r\n$" + dump.length + "\r\n").send(dump);
     master.send(encoded("SET n 1"));
-    Node.until(() -> replica.info("db3").startsWith("keys=1,"));
+    ReplicationTestNode.until(() -> replica.info("db3").startsWith("keys=1,"));
   }
 
   @Test
@@ -235,7 +241,7 @@ final class LinkTest {
   void staleDataAreServedUnlessThatIsForbidden() throws Exception {
     syncAt1000();
     master.close();
-    Node.until(() -> replica.info("master_link_status").equals("down"));
+    ReplicationTestNode.until(() -> replica.info("master_link_status").equals("down"));
     assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
     replica.line("CONFIG SET replica-serve-stale-data no");
     assertThat(replica.line("GET k"))

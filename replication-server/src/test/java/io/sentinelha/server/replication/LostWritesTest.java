@@ -30,13 +30,13 @@ final class LostWritesTest {
   };
 
   @TempDir private Path folder;
-  private Node master;
-  private Node replica;
+  private ReplicationTestNode master;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
-    master = Node.ours(folder.resolve("one"), SYNCED);
-    replica = Node.ours(folder.resolve("replica"), SYNCED);
+    master = ReplicationTestNode.bundled(folder.resolve("one"), SYNCED);
+    replica = ReplicationTestNode.bundled(folder.resolve("replica"), SYNCED);
     replica.follow(master).caughtUpWith(master);
     assertThat(master.line("SET k v")).isEqualTo("+OK\r\n");
   }
@@ -50,16 +50,17 @@ final class LostWritesTest {
   private void restart(String files) throws Exception {
     int port = master.port();
     master.close();
-    master = Node.ours(port, folder.resolve(files), SYNCED);
+    master = ReplicationTestNode.bundled(port, folder.resolve(files), SYNCED);
   }
 
   @Test
   void dataStayThoughTheMasterHasNewOnes() throws Exception {
     restart("empty");
-    try (Node writer = Node.ours(folder.resolve("fresh"), SYNCED)) {
+    try (ReplicationTestNode writer =
+        ReplicationTestNode.bundled(folder.resolve("fresh"), SYNCED)) {
       writer.follow(master).caughtUpWith(master);
       assertThat(master.line("SET other w")).as("a fresh replica has it").contains("UNCONFIRMED");
-      Node.until(() -> replica.info("master_lost_writes").equals("1"));
+      ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
       assertThat(master.line("SET other x")).contains("UNCONFIRMED");
     }
     assertThat(replica.info("master_link_status")).isEqualTo("down");
@@ -70,10 +71,10 @@ final class LostWritesTest {
   @Test
   void repeatedReplicaofOverridesTheRefusal() throws Exception {
     restart("empty");
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
     master.line("SET other w");
     assertThat(replica.line("REPLICAOF 127.0.0.1 " + master.port())).isEqualTo("+OK\r\n");
-    Node.until(() -> master.line("SET other w").equals("+OK\r\n"));
+    ReplicationTestNode.until(() -> master.line("SET other w").equals("+OK\r\n"));
     assertThat(replica.info("master_lost_writes")).isEmpty();
     assertThat(replica.line("GET other")).isEqualTo("$1\r\nw\r\n");
   }
@@ -82,7 +83,7 @@ final class LostWritesTest {
   void aMasterThatCameBackWithEverythingIsFollowed() throws Exception {
     List<String> replies = new ArrayList<>();
     restart("one");
-    Node.until(() -> master.info("loading").equals("0"));
+    ReplicationTestNode.until(() -> master.info("loading").equals("0"));
     replies.add(master.line("SET k w"));
     replica.caughtUpWith(master);
     replies.add(master.line("SET k x"));
@@ -96,7 +97,7 @@ final class LostWritesTest {
     String claim = replica.info("master_replid") + ":" + replica.info("master_repl_offset");
     for (int i = 0; i < 2; i++) {
       restart("one");
-      Node.until(() -> master.line("SET k w").equals("+OK\r\n"));
+      ReplicationTestNode.until(() -> master.line("SET k w").equals("+OK\r\n"));
     }
     assertThat(master.line("REPLCONF history " + claim)).isEqualTo("+OK\r\n");
     assertThat(master.line("REPLCONF history " + claim + "000")).startsWith("-LOSTWRITES");
@@ -107,20 +108,21 @@ final class LostWritesTest {
   @CsvSource({"empty, fenced", "empty, former", "heir, fenced", "heir, former"})
   void aSuccessorThatIsRestartedAtOnceMustHaveKeptEverything(String files, String who)
       throws Exception {
-    Node heir = Node.ours(folder.resolve("heir"), SYNCED);
+    ReplicationTestNode heir = ReplicationTestNode.bundled(folder.resolve("heir"), SYNCED);
     int port = heir.port();
     try (heir) {
       heir.follow(master).caughtUpWith(master);
       replica.line("REPLICATION FENCE 1");
       heir.line("REPLICAOF NO ONE");
     }
-    Node follower = who.equals("fenced") ? replica : master;
+    ReplicationTestNode follower = who.equals("fenced") ? replica : master;
     follower.follow(port);
 
-    try (Node again = Node.ours(port, folder.resolve(files), SYNCED)) {
+    try (ReplicationTestNode again =
+        ReplicationTestNode.bundled(port, folder.resolve(files), SYNCED)) {
       if (files.equals("empty")) {
         again.line("DEBUG POPULATE 3");
-        Node.until(() -> follower.info("master_lost_writes").equals("1"));
+        ReplicationTestNode.until(() -> follower.info("master_lost_writes").equals("1"));
         assertThat(follower.line("GET k")).isEqualTo("$1\r\nv\r\n");
         follower.follow(port);
       }
@@ -130,7 +132,7 @@ final class LostWritesTest {
 
   @Test
   void aFencedReplicaFollowsOneThatWasPromotedWithLess() throws Exception {
-    try (Node heir = Node.ours(folder.resolve("heir"), SYNCED)) {
+    try (ReplicationTestNode heir = ReplicationTestNode.bundled(folder.resolve("heir"), SYNCED)) {
       heir.follow(master).caughtUpWith(master);
       heir.line("REPLICAOF NO ONE");
       master.line("SET late v");
@@ -144,18 +146,18 @@ final class LostWritesTest {
     replica.close();
     List<String> lines = new ArrayList<>(List.of(SYNCED));
     lines.addAll(List.of("--replicaof", "127.0.0.1", Integer.toString(master.port())));
-    replica = Node.ours(folder.resolve("replica"), lines.toArray(String[]::new));
+    replica = ReplicationTestNode.bundled(folder.resolve("replica"), lines.toArray(String[]::new));
   }
 
   @Test
   void aReplicaThatWasRestartedTooDoesNotCopyWritesThatNobodyConfirmed() throws Exception {
     replica.close();
     restart("empty");
-    Node.until(() -> master.info("loading").equals("0"));
+    ReplicationTestNode.until(() -> master.info("loading").equals("0"));
     assertThat(master.line("DEBUG POPULATE 3")).isEqualTo("+OK\r\n");
     restartReplica();
 
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
     assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
     assertThat(replica.follow(master).linked().digest()).isEqualTo(master.digest());
   }
@@ -170,14 +172,14 @@ final class LostWritesTest {
     for (int i = 0; i < historiesSince; i++) {
       restart("one");
     }
-    Node.until(() -> master.line("SET late v").equals("+OK\r\n"));
+    ReplicationTestNode.until(() -> master.line("SET late v").equals("+OK\r\n"));
     replica.close();
     int port = master.port();
     master.close();
-    master = Node.ours(port, old, "--sync-replicas", "1");
+    master = ReplicationTestNode.bundled(port, old, "--sync-replicas", "1");
     restartReplica();
 
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
     assertThat(master.line("EXISTS k late")).isEqualTo(":1\r\n");
     assertThat(replica.line("EXISTS k late")).isEqualTo(":2\r\n");
   }
@@ -187,7 +189,7 @@ final class LostWritesTest {
     assertThat(master.line("REPLCONF holds other:5:1/9.0.5")).isEqualTo("+OK\r\n");
     replica.close();
     restart("empty");
-    Node.until(() -> master.info("loading").equals("0"));
+    ReplicationTestNode.until(() -> master.info("loading").equals("0"));
     assertThat(master.line("REPLCONF holds other:5:1/9.0.5")).startsWith("-LOSTWRITES");
   }
 
@@ -201,7 +203,7 @@ final class LostWritesTest {
     restart("empty");
     restartReplica();
 
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
     assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
   }
 
@@ -214,26 +216,26 @@ final class LostWritesTest {
         Files.copy(file, folder.resolve("backup").resolve(folder.resolve("one").relativize(file)));
       }
     }
-    master = Node.ours(port, folder.resolve("one"), SYNCED);
-    Node.until(() -> master.line("SET late v").equals("+OK\r\n"));
+    master = ReplicationTestNode.bundled(port, folder.resolve("one"), SYNCED);
+    ReplicationTestNode.until(() -> master.line("SET late v").equals("+OK\r\n"));
     replica.close();
     restart("backup");
     restartReplica();
 
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
     assertThat(replica.line("EXISTS k late")).isEqualTo(":2\r\n");
   }
 
   @Test
   void aMasterThatHasAllDataButNoRankLearnsItFromAReplica() throws Exception {
     restart("one");
-    Node.until(() -> master.line("SET k w").equals("+OK\r\n"));
+    ReplicationTestNode.until(() -> master.line("SET k w").equals("+OK\r\n"));
     assertThat(master.info("replication_rank")).contains("/0.2.");
     Files.delete(folder.resolve("one/replication.rank"));
 
     restart("one");
 
-    Node.until(() -> master.line("SET k x").equals("+OK\r\n"));
+    ReplicationTestNode.until(() -> master.line("SET k x").equals("+OK\r\n"));
     assertThat(replica.info("replication_rank")).contains("/0.3.");
   }
 
@@ -248,7 +250,7 @@ final class LostWritesTest {
     String its = era.equals("own") ? master.info("replication_rank").split("/", 2)[0] : era;
     replica.close();
     restart("one");
-    Node.until(() -> master.info("loading").equals("0"));
+    ReplicationTestNode.until(() -> master.info("loading").equals("0"));
 
     String claim = "other:" + offset + ":" + its + "/9.0." + offset;
     assertThat(master.line("REPLCONF holds " + claim)).startsWith(reply);
@@ -258,10 +260,10 @@ final class LostWritesTest {
   void masterAwaitsAReplicaThatIsAheadUntilOverridden() throws Exception {
     String keeper = "127.0.0.1:" + replica.port();
     restart("empty");
-    Node.until(() -> master.info("master_awaits_replicas").equals(keeper));
+    ReplicationTestNode.until(() -> master.info("master_awaits_replicas").equals(keeper));
     replica.close();
     restart("empty");
-    replica = Node.ours(folder.resolve("fresh"), SYNCED);
+    replica = ReplicationTestNode.bundled(folder.resolve("fresh"), SYNCED);
     replica.follow(master).caughtUpWith(master);
     master.line("CONFIG SET sync-replicas-timeout 3500");
 
@@ -269,7 +271,7 @@ final class LostWritesTest {
     assertThat(master.info("master_awaits_replicas")).isEqualTo(keeper);
 
     master.line("REPLICAOF NO ONE");
-    Node.until(() -> master.line("SET other w").equals("+OK\r\n"));
+    ReplicationTestNode.until(() -> master.line("SET other w").equals("+OK\r\n"));
   }
 
   @Test
@@ -277,19 +279,19 @@ final class LostWritesTest {
     replica.line("REPLICATION FENCE 3");
     restart("empty");
 
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
     assertThat(master.info("master_awaits_replicas")).isEqualTo("127.0.0.1:" + replica.port());
     assertThat(master.info("sync_full")).isEqualTo("0");
 
     restart("one");
-    Node.until(() -> replica.info("master_lost_writes").isEmpty());
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").isEmpty());
     assertThat(replica.info("master_link_status")).isEqualTo("down");
   }
 
   @Test
   void supervisorsRepeatedReplicaofIsNoOverride() throws Exception {
     restart("empty");
-    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("master_lost_writes").equals("1"));
 
     replica.line("MULTI");
     replica.line("SLAVEOF 127.0.0.1 " + master.port());
@@ -331,10 +333,10 @@ final class LostWritesTest {
     int port = master.port();
     master.close();
     String slow = "--sync-replicas 1 --sync-replicas-timeout 100 --key-load-delay 1000";
-    master = Node.ours(port, folder.resolve("one"), slow.split(" "));
+    master = ReplicationTestNode.bundled(port, folder.resolve("one"), slow.split(" "));
 
     AtomicLong stillLoadingAt = new AtomicLong(System.nanoTime());
-    Node.until(
+    ReplicationTestNode.until(
         () -> {
           long asked = System.nanoTime();
           String reply = master.line("SET k w");
@@ -351,17 +353,18 @@ final class LostWritesTest {
   @Test
   void dataThatWereNeverReplicatedAreNoReasonToRefuse() throws Exception {
     Path left = folder.resolve("left");
-    try (Node alone = Node.ours(left)) {
+    try (ReplicationTestNode alone = ReplicationTestNode.bundled(left)) {
       alone.line("SET left over");
       alone.line("SAVE");
     }
     replica.close();
     restart("empty");
-    Node.until(() -> master.info("loading").equals("0"));
+    ReplicationTestNode.until(() -> master.info("loading").equals("0"));
     assertThat(master.line("DEBUG POPULATE 3")).isEqualTo("+OK\r\n");
 
     replica =
-        Node.ours(left, "--sync-replicas", "1", "--replicaof", "127.0.0.1", "" + master.port());
+        ReplicationTestNode.bundled(
+            left, "--sync-replicas", "1", "--replicaof", "127.0.0.1", "" + master.port());
 
     assertThat(replica.linked().digest()).isEqualTo(master.digest());
   }

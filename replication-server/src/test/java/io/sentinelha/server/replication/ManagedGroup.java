@@ -32,7 +32,7 @@ final class ManagedGroup implements AutoCloseable {
   static final String DURABLE = "--sync-replicas 1 --appendonly yes";
 
   private final Path root;
-  private final List<Node> running = new ArrayList<>();
+  private final List<ReplicationTestNode> running = new ArrayList<>();
   private long epoch = 10;
 
   ManagedGroup(Path root) {
@@ -40,13 +40,14 @@ final class ManagedGroup implements AutoCloseable {
   }
 
   /** Starts a server with an append-only file, in the master role. */
-  Node start() throws Exception {
+  ReplicationTestNode start() throws Exception {
     return start(FreePorts.next(), DURABLE);
   }
 
-  Node start(int port, String directives) throws Exception {
+  ReplicationTestNode start(int port, String directives) throws Exception {
     String all = "--repl-ping-replica-period 3600 " + directives;
-    Node node = Node.ours(port, directory(port), all.strip().split(" ", -1));
+    ReplicationTestNode node =
+        ReplicationTestNode.bundled(port, directory(port), all.strip().split(" ", -1));
     running.add(node);
     until(() -> node.info("loading").equals("0"));
     return node;
@@ -56,23 +57,23 @@ final class ManagedGroup implements AutoCloseable {
     return root.resolve(Integer.toString(port));
   }
 
-  Path viewFile(Node node) {
+  Path viewFile(ReplicationTestNode node) {
     return directory(node.port()).resolve("replication.view");
   }
 
-  void stop(Node node) throws IOException {
+  void stop(ReplicationTestNode node) throws IOException {
     if (running.remove(node)) {
       node.close();
     }
   }
 
-  Node restart(Node node, String directives) throws Exception {
+  ReplicationTestNode restart(ReplicationTestNode node, String directives) throws Exception {
     stop(node);
     return start(node.port(), directives);
   }
 
   /** Directives of a server that starts as a replica. */
-  static String replicaOf(Node master) {
+  static String replicaOf(ReplicationTestNode master) {
     return DURABLE + " --replicaof 127.0.0.1 " + master.port();
   }
 
@@ -89,12 +90,12 @@ final class ManagedGroup implements AutoCloseable {
   }
 
   /** Collects promises for the next epoch. */
-  ViewChange promise(Node... servers) throws IOException {
+  ViewChange promise(ReplicationTestNode... servers) throws IOException {
     epoch++;
     Term term = new Term(epoch, servers[0].port());
     Map<String, Report> reports = new LinkedHashMap<>();
     List<Member> members = new ArrayList<>();
-    for (Node server : servers) {
+    for (ReplicationTestNode server : servers) {
       assertThat(server.line("REPLICATION PROMISE " + term)).isEqualTo(OK);
       reports.put(member(server).address(), report(server));
       members.add(member(server));
@@ -103,15 +104,18 @@ final class ManagedGroup implements AutoCloseable {
   }
 
   /** A whole view change, which the first server must be entitled to win. */
-  void elect(Node master, Node... replicas) throws IOException {
+  void elect(ReplicationTestNode master, ReplicationTestNode... replicas) throws IOException {
     ViewChange change =
-        promise(Stream.concat(Stream.of(master), Stream.of(replicas)).toArray(Node[]::new));
+        promise(
+            Stream.concat(Stream.of(master), Stream.of(replicas))
+                .toArray(ReplicationTestNode[]::new));
     assertThat(change.setWithoutQuorum()).isEmpty();
     assertThat(change.isUpToDate(report(master))).isTrue();
     lead(change, master, replicas);
   }
 
-  void lead(ViewChange change, Node master, Node... replicas) throws IOException {
+  void lead(ViewChange change, ReplicationTestNode master, ReplicationTestNode... replicas)
+      throws IOException {
     reconfigure(master, "NO ONE");
     assertThat(master.line("REPLICATION LEAD " + change.nextView() + " " + master.info("run_id")))
         .isEqualTo(OK);
@@ -119,53 +123,55 @@ final class ManagedGroup implements AutoCloseable {
   }
 
   /** Points servers at the master, and waits until they have stored its view. */
-  void attach(Node master, Node... replicas) throws IOException {
-    for (Node replica : replicas) {
+  void attach(ReplicationTestNode master, ReplicationTestNode... replicas) throws IOException {
+    for (ReplicationTestNode replica : replicas) {
       pointAt(master, replica);
     }
-    for (Node replica : replicas) {
+    for (ReplicationTestNode replica : replicas) {
       until(() -> isCaughtUp(replica, master));
     }
   }
 
-  static boolean isCaughtUp(Node replica, Node master) throws IOException {
+  static boolean isCaughtUp(ReplicationTestNode replica, ReplicationTestNode master)
+      throws IOException {
     return replica.info("replication_view").equals(master.info("replication_view"))
         && replica.info("replication_witness").equals("1")
         && replica.info("master_link_status").equals("up")
         && position(replica).equals(position(master));
   }
 
-  void pointAt(Node master, Node replica) throws IOException {
+  void pointAt(ReplicationTestNode master, ReplicationTestNode replica) throws IOException {
     assertThat(reconfigure(replica, "127.0.0.1 " + master.port())).contains("+OK");
     assertThat(replica.line("REPLICATION UNFENCE " + epoch)).isEqualTo(OK);
   }
 
-  String reconfigure(Node server, String target) throws IOException {
+  String reconfigure(ReplicationTestNode server, String target) throws IOException {
     server.line("REPLICATION EPOCH " + epoch);
     server.line("MULTI");
     server.line("SLAVEOF " + target);
     return server.line("EXEC");
   }
 
-  String fetch(Node server, Node source, Position wanted) throws IOException {
+  String fetch(ReplicationTestNode server, ReplicationTestNode source, Position wanted)
+      throws IOException {
     return server.line(
         "REPLICATION FETCH %d 127.0.0.1 %d %d %s"
             .formatted(epoch, source.port(), wanted.offset(), wanted.history()));
   }
 
-  static Member member(Node server) throws IOException {
+  static Member member(ReplicationTestNode server) throws IOException {
     return new Member(server.info("replication_member"), "127.0.0.1:" + server.port());
   }
 
-  static View view(Node server) throws IOException {
+  static View view(ReplicationTestNode server) throws IOException {
     return ViewText.view(server.info("replication_view")).orElseThrow();
   }
 
-  static Position position(Node server) throws IOException {
+  static Position position(ReplicationTestNode server) throws IOException {
     return new Position(server.info("master_replid"), server.number("master_repl_offset"));
   }
 
-  static Report report(Node server) throws IOException {
+  static Report report(ReplicationTestNode server) throws IOException {
     return new Report(
         server.info("replication_member"),
         ViewText.term(server.info("replication_promised")).orElseThrow(),
@@ -176,20 +182,20 @@ final class ManagedGroup implements AutoCloseable {
         server.number("replication_leading") == 1);
   }
 
-  static void assertConfirms(Node master) throws IOException {
+  static void assertConfirms(ReplicationTestNode master) throws IOException {
     assertThat(master.line("INCR confirmed")).startsWith(":");
   }
 
-  static void assertUnconfirmed(Node master, String request) throws IOException {
+  static void assertUnconfirmed(ReplicationTestNode master, String request) throws IOException {
     master.line("CONFIG SET sync-replicas-timeout 100");
     assertThat(master.line(request)).startsWith("-UNCONFIRMED");
     master.line("CONFIG SET sync-replicas-timeout 10000");
   }
 
-  /** Like {@link Node#until}, without a delay before the first attempt. */
+  /** Like {@link ReplicationTestNode#until}, without a delay before the first attempt. */
   static void until(Callable<Boolean> condition) {
     await()
-        .atMost(Node.PATIENCE)
+        .atMost(ReplicationTestNode.PATIENCE)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(10))
@@ -198,7 +204,7 @@ final class ManagedGroup implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (Node node : List.copyOf(running)) {
+    for (ReplicationTestNode node : List.copyOf(running)) {
       stop(node);
     }
   }

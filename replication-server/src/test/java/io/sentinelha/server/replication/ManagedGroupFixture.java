@@ -15,9 +15,9 @@ abstract class ManagedGroupFixture {
 
   @TempDir Path directory;
   ManagedGroup group;
-  Node a;
-  Node b;
-  Node c;
+  ReplicationTestNode a;
+  ReplicationTestNode b;
+  ReplicationTestNode c;
 
   @BeforeEach
   void formGroup() throws Exception {

@@ -28,14 +28,14 @@ final class MembershipTest extends ManagedGroupFixture {
     until(() -> view(a).sets().equals(List.of(new ReplicaSet(k, List.of(members)))));
   }
 
-  private void add(Node server) throws IOException {
+  private void add(ReplicationTestNode server) throws IOException {
     Member member = member(server);
     until(() -> a.line("REPLICATION ADD " + member).equals(OK));
   }
 
   @Test
   void aReplicaConfirmsOnlyAfterAQuorumOfTheOldSetHasAddedIt() throws Exception {
-    Node d = group.start();
+    ReplicationTestNode d = group.start();
     assertThat(a.line("REPLICATION ADD " + member(d))).contains("has not caught up");
     assertThat(b.line("REPLICATION ADD " + member(d))).startsWith("-NOTLEADING");
     group.attach(a, d);
@@ -89,7 +89,7 @@ final class MembershipTest extends ManagedGroupFixture {
 
   @Test
   void forceCompletesAChangeThatTheOldSetCannotAgreeTo() throws Exception {
-    Node d = group.start();
+    ReplicationTestNode d = group.start();
     group.attach(a, d);
     List<Member> gone = List.of(member(b), member(c));
     group.stop(b);
@@ -120,7 +120,7 @@ final class MembershipTest extends ManagedGroupFixture {
 
   @Test
   void anAbsentMemberTimesOutWhileMoreThanTwoKPlusOneRemain() throws Exception {
-    Node d = group.start();
+    ReplicationTestNode d = group.start();
     group.attach(a, d);
     add(d);
     awaitCommitted(1, member(a), member(b), member(c), member(d));
@@ -155,8 +155,9 @@ final class MembershipTest extends ManagedGroupFixture {
   @NeedsRedis
   void aSubReplicaAndARedisServerReplicateButNeverConfirm() throws Exception {
     String stored = Files.readString(group.viewFile(b));
-    Node sub = group.start().follow(b).linked();
-    try (Node redis = Node.real(directory.resolve("redis")).follow(a).linked()) {
+    ReplicationTestNode sub = group.start().follow(b).linked();
+    try (ReplicationTestNode redis =
+        ReplicationTestNode.real(directory.resolve("redis")).follow(a).linked()) {
       assertConfirms(a);
       sub.caughtUpWith(a);
       assertThat(sub.digest()).isEqualTo(a.digest());
@@ -203,7 +204,7 @@ final class MembershipTest extends ManagedGroupFixture {
   @Test
   void aReplicaThatLeavesDuringAFullSyncDoesNotRejoin() throws Exception {
     a.line("CONFIG SET repl-diskless-sync-delay 3600");
-    Node d = group.start().follow(a);
+    ReplicationTestNode d = group.start().follow(a);
     until(() -> a.number("connected_slaves") == 3);
 
     d.line("CONFIG SET sync-replicas 0");
@@ -232,7 +233,7 @@ final class MembershipTest extends ManagedGroupFixture {
 
   @Test
   void repeatingARefusedReplicaofByHandLeavesTheGroup() throws Exception {
-    Node other = group.start(FreePorts.next(), "");
+    ReplicationTestNode other = group.start(FreePorts.next(), "");
     other.line("SET foreign 1");
     b.follow(other);
     until(() -> b.info("master_lost_writes").equals("1"));
@@ -245,7 +246,7 @@ final class MembershipTest extends ManagedGroupFixture {
     assertThat(b.digest()).isEqualTo(other.digest());
   }
 
-  private static boolean isUnmanaged(Node server) throws IOException {
+  private static boolean isUnmanaged(ReplicationTestNode server) throws IOException {
     return server.info("replication_promised").isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -24,12 +24,12 @@ final class MissedCommandTest {
 
   @TempDir private Path folder;
   private FakeMaster master;
-  private Node replica;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
     master = new FakeMaster();
-    replica = Node.ours(folder.resolve("ours"));
+    replica = ReplicationTestNode.bundled(folder.resolve("ours"));
     replica.follow(master.port());
     master.accept().greet();
     full(1000, "old");
@@ -42,13 +42,13 @@ final class MissedCommandTest {
   }
 
   private void full(long offset, String value) throws Exception {
-    master.full(ID, offset, DumpBytes.version(10).u8(0xfe, 0).key(0, "k").string(value).end());
+    master.full(ID, offset, RdbBuilder.version(10).u8(0xfe, 0).key(0, "k").string(value).end());
   }
 
   /** Asserts that the replica has stopped at this offset because of this command. */
   private void assertStopped(String command, long offset) throws Exception {
     assertThat(master.isClosed()).isTrue();
-    Node.until(() -> replica.info("replica_incomplete").equals("1"));
+    ReplicationTestNode.until(() -> replica.info("replica_incomplete").equals("1"));
     assertThat(replica.info("master_refused_command")).isEqualTo(command);
     assertThat(replica.info("master_link_status")).isEqualTo("down");
     assertThat(replica.number("slave_repl_offset")).isEqualTo(offset);
@@ -58,7 +58,7 @@ final class MissedCommandTest {
   void hincrbyfloatOfRedis8IsApplied() throws Exception {
     master.send(encoded("HSETEX h KEEPTTL FIELDS 1 f 3.5"));
 
-    Node.until(() -> replica.line("HGET h f").equals("$3\r\n3.5\r\n"));
+    ReplicationTestNode.until(() -> replica.line("HGET h f").equals("$3\r\n3.5\r\n"));
     assertThat(replica.info("master_link_status")).isEqualTo("up");
   }
 
@@ -147,10 +147,10 @@ final class MissedCommandTest {
 
   @Test
   void partlyAppliedTransactionPreventsPartialResync() throws Exception {
-    try (Node other = Node.ours(folder.resolve("other"))) {
+    try (ReplicationTestNode other = ReplicationTestNode.bundled(folder.resolve("other"))) {
       other.follow(replica).linked();
       master.send(SET);
-      Node.until(() -> other.line("GET n").equals("$1\r\n1\r\n"));
+      ReplicationTestNode.until(() -> other.line("GET n").equals("$1\r\n1\r\n"));
       master.send(encoded("MULTI") + encoded("INCR n") + encoded("LPUSH k 1") + encoded("EXEC"));
       assertStopped("lpush", 1000 + SET.length());
       assertThat(other.number("slave_repl_offset")).isEqualTo(1000 + SET.length());
@@ -192,7 +192,9 @@ final class MissedCommandTest {
     assertStopped(command.toLowerCase(Locale.ROOT), 1000 + SET.length());
     replica.line("SAVE");
     replica.close();
-    replica = Node.ours(folder.resolve("ours"), "--replicaof", "127.0.0.1 " + master.port());
+    replica =
+        ReplicationTestNode.bundled(
+            folder.resolve("ours"), "--replicaof", "127.0.0.1 " + master.port());
     String asked = master.acceptNext();
     if (isKnown) {
       assertThat(asked).startsWith("PSYNC ").doesNotContain(ID);

@@ -90,7 +90,7 @@ final class MixedWrites implements AutoCloseable {
   /** Waits for the given number of further writes. */
   void more(long commands) {
     long end = count.get() + commands;
-    Node.until(() -> count.get() >= end || done.isDone());
+    ReplicationTestNode.until(() -> count.get() >= end || done.isDone());
   }
 
   @Override

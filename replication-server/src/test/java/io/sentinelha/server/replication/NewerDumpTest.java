@@ -3,12 +3,12 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.rdb.DeafVisitor;
-import io.sentinelha.server.rdb.Limits;
+import io.sentinelha.server.rdb.DiscardingRdbVisitor;
 import io.sentinelha.server.rdb.RdbInput;
+import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.ValueReader;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.rdb.RdbValueReader;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,12 +26,12 @@ final class NewerDumpTest {
   @Test
   void aDumpOfRedis88WithKnownTypesOpensWhole(@TempDir Path folder) throws Exception {
     copy("redis-8.8.rdb", folder);
-    try (Node loaded = Node.ours(folder);
-        Node typed = Node.ours(folder.resolve("typed"))) {
+    try (ReplicationTestNode loaded = ReplicationTestNode.bundled(folder);
+        ReplicationTestNode typed = ReplicationTestNode.bundled(folder.resolve("typed"))) {
       for (String write : List.of("set s v", "rpush l a", "hset h a 1", "sadd t a", "zadd z 1 a")) {
         typed.line(write);
       }
-      Node.until(() -> loaded.info("loading").equals("0"));
+      ReplicationTestNode.until(() -> loaded.info("loading").equals("0"));
 
       assertThat(loaded.digest()).isEqualTo(typed.digest());
     }
@@ -40,8 +40,8 @@ final class NewerDumpTest {
   @Test
   void aStreamOfRedis88OpensWithItsGroups(@TempDir Path folder) throws Exception {
     copy("redis-8.8-stream.rdb", folder);
-    try (Node loaded = Node.ours(folder)) {
-      Node.until(() -> loaded.info("loading").equals("0"));
+    try (ReplicationTestNode loaded = ReplicationTestNode.bundled(folder)) {
+      ReplicationTestNode.until(() -> loaded.info("loading").equals("0"));
 
       assertThat(loaded.line("XLEN x")).isEqualTo(":2\r\n");
       assertThat(loaded.line("XPENDING x g")).startsWith("*4\r\n:1\r\n").contains("1-1", "reader");
@@ -61,9 +61,9 @@ final class NewerDumpTest {
     try (InputStream dump = NewerDumpTest.class.getResourceAsStream(file)) {
       RdbReader reader =
           new RdbReader(
-              RdbInput.of(dump, Long.MAX_VALUE, Limits.DEFAULT),
-              new ValueReader(new Forms(new SplittableRandom(1))),
-              new DeafVisitor());
+              RdbInput.of(dump, Long.MAX_VALUE, RdbLimits.DEFAULT),
+              new RdbValueReader(new EncodingLimits(new SplittableRandom(1))),
+              new DiscardingRdbVisitor());
 
       assertThatThrownBy(reader::read).hasMessageContaining(name);
     }

@@ -30,9 +30,9 @@ final class PartialSyncTest {
         RealServer real = follower(master.port());
         RawClient replica = new RawClient(real.port())) {
       FullSyncTest.isUp(replica);
-      Load.write(master.client, 2_000);
+      BackgroundWriteLoad.write(master.client, 2_000);
       SplittableRandom random = new SplittableRandom(11);
-      try (Load load = new Load(master.port())) {
+      try (BackgroundWriteLoad load = new BackgroundWriteLoad(master.port())) {
         for (int i = 1; i <= 20; i++) {
           long goal = load.writes() + random.nextInt(200);
           TestServer.eventually(() -> load.writes() >= goal);

@@ -112,7 +112,7 @@ final class PromiseTest extends ManagedGroupFixture {
   void aReplicaRefusesTheWrongMasterAndKeepsItsData(String kind) throws Exception {
     group.elect(b, c);
     assertConfirms(b);
-    Node wrong = kind.equals("stale") ? a : group.start(FreePorts.next(), "");
+    ReplicationTestNode wrong = kind.equals("stale") ? a : group.start(FreePorts.next(), "");
     if (kind.equals("unmanaged") || kind.equals("other group")) {
       wrong.line("SET foreign 1");
     }
@@ -132,7 +132,7 @@ final class PromiseTest extends ManagedGroupFixture {
     assertThat(view(c)).isEqualTo(view(b));
   }
 
-  private static long syncsServedBy(Node master) throws IOException {
+  private static long syncsServedBy(ReplicationTestNode master) throws IOException {
     return master.number("sync_full") + master.number("sync_partial_ok");
   }
 
@@ -165,7 +165,7 @@ final class PromiseTest extends ManagedGroupFixture {
 
   @Test
   void failoverToAServerOutsideTheGroupIsAborted() throws Exception {
-    Node extra = group.start(FreePorts.next(), "").follow(a).linked();
+    ReplicationTestNode extra = group.start(FreePorts.next(), "").follow(a).linked();
 
     assertThat(a.line("FAILOVER TO 127.0.0.1 " + extra.port())).isEqualTo(OK);
 

@@ -31,7 +31,7 @@ final class PromisedFetchTest extends ManagedGroupFixture {
   void thePreferredServerCopiesWhatItLacksAndLeads(int bytes, int fullSyncs, String role)
       throws Exception {
     leaveBehind(bytes);
-    Node source = role.equals("master") ? a : b;
+    ReplicationTestNode source = role.equals("master") ? a : b;
     long before = source.number("sync_full");
     ViewChange change = group.promise(source, c);
     assertThat(change.isUpToDate(report(c))).isFalse();

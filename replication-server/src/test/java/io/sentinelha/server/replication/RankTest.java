@@ -22,14 +22,14 @@ final class RankTest {
   };
 
   @TempDir private Path folder;
-  private Node master;
-  private Node replica;
+  private ReplicationTestNode master;
+  private ReplicationTestNode replica;
 
   @BeforeEach
   void start() throws Exception {
-    master = Node.ours(folder.resolve("master"));
+    master = ReplicationTestNode.bundled(folder.resolve("master"));
     master.line("CONFIG SET sync-replicas 1 sync-replicas-timeout 8000");
-    replica = Node.ours(folder.resolve("replica"), SYNCED);
+    replica = ReplicationTestNode.bundled(folder.resolve("replica"), SYNCED);
     replica.follow(master).caughtUpWith(master);
     assertThat(master.line("SET k v")).isEqualTo("+OK\r\n");
   }
@@ -40,11 +40,11 @@ final class RankTest {
     master.close();
   }
 
-  private static Rank rankOf(Node node) throws Exception {
+  private static Rank rankOf(ReplicationTestNode node) throws Exception {
     return ViewText.rank(node.info("replication_rank")).orElseThrow();
   }
 
-  private static void writeUnconfirmed(Node node) throws Exception {
+  private static void writeUnconfirmed(ReplicationTestNode node) throws Exception {
     node.line("CONFIG SET sync-replicas-timeout 1");
     assertThat(node.line("SET junk " + "x".repeat(5_000))).startsWith("-UNCONFIRMED");
     node.line("CONFIG SET sync-replicas-timeout 8000");
@@ -53,8 +53,8 @@ final class RankTest {
   private void restartReplica(String... more) throws Exception {
     replica.close();
     String[] all = Stream.of(SYNCED, more).flatMap(Stream::of).toArray(String[]::new);
-    replica = Node.ours(folder.resolve("replica"), all);
-    Node.until(() -> replica.info("loading").equals("0"));
+    replica = ReplicationTestNode.bundled(folder.resolve("replica"), all);
+    ReplicationTestNode.until(() -> replica.info("loading").equals("0"));
   }
 
   @Test
@@ -62,7 +62,7 @@ final class RankTest {
     replica.line("REPLICATION FENCE 7");
     replica.line("REPLICAOF NO ONE");
     writeUnconfirmed(master);
-    try (Node third = Node.ours(folder.resolve("third"))) {
+    try (ReplicationTestNode third = ReplicationTestNode.bundled(folder.resolve("third"))) {
       third.follow(replica);
       assertThat(replica.line("SET k w")).isEqualTo("+OK\r\n");
 
@@ -107,7 +107,7 @@ final class RankTest {
     replica.line("REPLICATION FENCE 7");
     replica.line("REPLICAOF NO ONE");
     restartReplica("--appendonly", "no", "--dbfilename", "none.rdb");
-    try (Node third = Node.ours(folder.resolve("third"))) {
+    try (ReplicationTestNode third = ReplicationTestNode.bundled(folder.resolve("third"))) {
       third.follow(replica);
       assertThat(replica.line("SET k w")).isEqualTo("+OK\r\n");
 
@@ -117,8 +117,8 @@ final class RankTest {
 
   @Test
   void replicaOfAMasterWithoutATermHasNoRank() throws Exception {
-    try (Node plain = Node.ours(folder.resolve("plain"));
-        Node fresh = Node.ours(folder.resolve("fresh"), SYNCED)) {
+    try (ReplicationTestNode plain = ReplicationTestNode.bundled(folder.resolve("plain"));
+        ReplicationTestNode fresh = ReplicationTestNode.bundled(folder.resolve("fresh"), SYNCED)) {
       assertThat(rankOf(fresh)).isEqualTo(Rank.NONE);
       plain.line("SET k v");
 
@@ -148,8 +148,8 @@ final class RankTest {
 
   @Test
   void aServerThatHasNothingToDoWithSyncReplicasKeepsNoRank() throws Exception {
-    try (Node plain = Node.ours(folder.resolve("plain"));
-        Node follower = Node.ours(folder.resolve("follower"))) {
+    try (ReplicationTestNode plain = ReplicationTestNode.bundled(folder.resolve("plain"));
+        ReplicationTestNode follower = ReplicationTestNode.bundled(folder.resolve("follower"))) {
       plain.line("SET k v");
       follower.follow(plain).caughtUpWith(plain);
       plain.line("WAIT 1 1000");

@@ -24,8 +24,10 @@ final class RealMasterTest {
     "no, swapdb",
   })
   void theDataAreTheSameUnderLoad(String diskless, String how) throws Exception {
-    try (Node master = Node.real(folder.resolve("real"), "--repl-diskless-sync", diskless);
-        Node replica = Node.ours(folder.resolve("ours"), "--repl-diskless-load", how)) {
+    try (ReplicationTestNode master =
+            ReplicationTestNode.real(folder.resolve("real"), "--repl-diskless-sync", diskless);
+        ReplicationTestNode replica =
+            ReplicationTestNode.bundled(folder.resolve("ours"), "--repl-diskless-load", how)) {
       try (MixedWrites load = new MixedWrites(master.port())) {
         load.more(3000);
         replica.follow(master).linked();
@@ -38,8 +40,9 @@ final class RealMasterTest {
 
   @Test
   void brokenLinkResyncsPartially() throws Exception {
-    try (Node master = Node.real(folder.resolve("real"), "--repl-backlog-size", "100mb");
-        Node replica = Node.ours(folder.resolve("ours"))) {
+    try (ReplicationTestNode master =
+            ReplicationTestNode.real(folder.resolve("real"), "--repl-backlog-size", "100mb");
+        ReplicationTestNode replica = ReplicationTestNode.bundled(folder.resolve("ours"))) {
       try (MixedWrites load = new MixedWrites(master.port())) {
         load.more(500);
         replica.follow(master).linked();
@@ -50,7 +53,7 @@ final class RealMasterTest {
           String other = atMaster ? "" : replica.line("CLIENT KILL TYPE master");
           assertThat(cut + other).isEqualTo(":1\r\n");
           long partial = i + 1L;
-          Node.until(() -> master.number("sync_partial_ok") == partial);
+          ReplicationTestNode.until(() -> master.number("sync_partial_ok") == partial);
           replica.linked();
         }
       }
@@ -61,8 +64,9 @@ final class RealMasterTest {
 
   @Test
   void whatTheBacklogDoesNotHaveAnyMoreComesWithAFullSync() throws Exception {
-    try (Node master = Node.real(folder.resolve("real"), "--repl-backlog-size", "16kb");
-        Node replica = Node.ours(folder.resolve("ours"))) {
+    try (ReplicationTestNode master =
+            ReplicationTestNode.real(folder.resolve("real"), "--repl-backlog-size", "16kb");
+        ReplicationTestNode replica = ReplicationTestNode.bundled(folder.resolve("ours"))) {
       master.line("SET k v");
       replica.follow(master).caughtUpWith(master);
       replica.line("REPLICATION FENCE 1");
@@ -79,12 +83,13 @@ final class RealMasterTest {
   void fullSyncRewritesTheAof() throws Exception {
     Path files = folder.resolve("ours");
     String digest;
-    try (Node master = Node.real(folder.resolve("real"))) {
-      try (Node replica = Node.ours(files, "--appendonly", "yes")) {
+    try (ReplicationTestNode master = ReplicationTestNode.real(folder.resolve("real"))) {
+      try (ReplicationTestNode replica =
+          ReplicationTestNode.bundled(files, "--appendonly", "yes")) {
         replica.line("SET old 1");
         master.line("SET k v");
         replica.follow(master).caughtUpWith(master);
-        Node.until(
+        ReplicationTestNode.until(
             () ->
                 replica.info("aof_rewrite_in_progress").equals("0")
                     && replica.info("aof_rewrite_scheduled").equals("0"));
@@ -93,28 +98,30 @@ final class RealMasterTest {
       }
       digest = master.digest();
     }
-    try (Node again = Node.ours(files, "--appendonly", "yes")) {
-      Node.until(() -> again.info("loading").equals("0"));
+    try (ReplicationTestNode again = ReplicationTestNode.bundled(files, "--appendonly", "yes")) {
+      ReplicationTestNode.until(() -> again.info("loading").equals("0"));
       assertThat(again.digest()).isEqualTo(digest);
     }
   }
 
   @Test
   void aMasterThatAsksForAPasswordGetsIt() throws Exception {
-    try (Node master = Node.real(folder.resolve("real"));
-        Node replica = Node.ours(folder.resolve("ours"), "--masterauth", "secret")) {
+    try (ReplicationTestNode master = ReplicationTestNode.real(folder.resolve("real"));
+        ReplicationTestNode replica =
+            ReplicationTestNode.bundled(folder.resolve("ours"), "--masterauth", "secret")) {
       master.line("SET k v");
       master.line("CONFIG SET requirepass secret");
       replica.follow(master).linked();
-      Node.until(() -> replica.line("GET k").equals("$1\r\nv\r\n"));
+      ReplicationTestNode.until(() -> replica.line("GET k").equals("$1\r\nv\r\n"));
     }
   }
 
-  static void assertSame(Node master, Node replica) throws Exception {
+  static void assertSame(ReplicationTestNode master, ReplicationTestNode replica) throws Exception {
     replica.caughtUpWith(master);
-    Node.until(() -> replica.info("slave_repl_offset").equals(master.info("master_repl_offset")));
+    ReplicationTestNode.until(
+        () -> replica.info("slave_repl_offset").equals(master.info("master_repl_offset")));
     // Expired keys that are not yet deleted would make the digests differ.
-    Node.until(() -> replica.digest().equals(master.digest()));
+    ReplicationTestNode.until(() -> replica.digest().equals(master.digest()));
     assertThat(replica.info("unexpected_error_replies")).isEqualTo("0");
   }
 }

@@ -24,8 +24,8 @@ final class ReleasedFilesTest {
   void releasedFilesLoadCompletely(String appendOnly) throws Exception {
     Path dir = folder.resolve("data");
     Path released = copy("released", dir);
-    try (Node ours =
-        Node.ours(
+    try (ReplicationTestNode ours =
+        ReplicationTestNode.bundled(
             dir,
             "--appendonly",
             appendOnly,
@@ -34,7 +34,7 @@ final class ReleasedFilesTest {
             "--replicaof",
             "127.0.0.1",
             "" + FreePorts.next())) {
-      Node.until(() -> ours.number("loading") == 0);
+      ReplicationTestNode.until(() -> ours.number("loading") == 0);
       assertThat(ours.digest()).isEqualTo(DIGEST);
       assertThat(ours.line("XPENDING x g")).startsWith("*4\r\n:1\r\n");
       assertThat(ours.number("replication_fenced_epoch")).isEqualTo(7);
@@ -47,10 +47,10 @@ final class ReleasedFilesTest {
   @Test
   void aFirstPromiseBuildsOnTheReleasedRankAndFence() throws Exception {
     try (ManagedGroup group = new ManagedGroup(folder)) {
-      Node empty = group.start();
+      ReplicationTestNode empty = group.start();
       int port = FreePorts.next();
       copy("fba73d48/released", group.directory(port));
-      Node upgraded = group.start(port, ManagedGroup.replicaOf(empty));
+      ReplicationTestNode upgraded = group.start(port, ManagedGroup.replicaOf(empty));
       String rank = upgraded.info("replication_rank");
       assertThat(rank).isEqualTo("3503340513/0.1.231");
       assertThat(upgraded.line("REPLICATION PROMISE 7.1")).startsWith("-STALEEPOCH");

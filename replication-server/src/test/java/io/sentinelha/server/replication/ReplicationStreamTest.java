@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ final class ReplicationStreamTest {
   private static final int BLOCK = 64 << 10;
   private static final int BACKLOG = 1 << 20;
 
-  private final History history = new History("a".repeat(40));
+  private final ReplicationHistory history = new ReplicationHistory("a".repeat(40));
   private final ReplicationStream stream =
       new ReplicationStream(history, new ReplicationSettings());
 
@@ -115,7 +115,7 @@ final class ReplicationStreamTest {
   void aHistoryThatWasSavedGoesOnUnderANewIdUpToWhereItEnded() {
     stream.create();
     append("DEL");
-    history.goOnFrom("b".repeat(40), 1000);
+    history.resumeFrom("b".repeat(40), 1000);
     stream.rebase(1000);
     assertThat(history.offset()).isEqualTo(1003);
     assertThat(stream.firstByte()).isEqualTo(1001);

@@ -21,16 +21,18 @@ final class RolesTest {
 
   @TempDir private Path folder;
 
-  private Node node(boolean ours, String name) throws Exception {
-    return ours ? Node.ours(folder.resolve(name)) : Node.real(folder.resolve(name));
+  private ReplicationTestNode node(boolean ours, String name) throws Exception {
+    return ours
+        ? ReplicationTestNode.bundled(folder.resolve(name))
+        : ReplicationTestNode.real(folder.resolve(name));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void replicasGoOnFromThePromotedOne(boolean ours) throws Exception {
-    try (Node first = node(true, "first");
-        Node second = node(true, "second");
-        Node third = node(ours, "third")) {
+    try (ReplicationTestNode first = node(true, "first");
+        ReplicationTestNode second = node(true, "second");
+        ReplicationTestNode third = node(ours, "third")) {
       first.line("SET k v");
       second.follow(first).caughtUpWith(first);
       third.follow(first).caughtUpWith(first);
@@ -52,9 +54,9 @@ final class RolesTest {
 
   @Test
   void subReplicasStayWhenTheirMasterChangesItsMaster() throws Exception {
-    try (Node first = node(true, "first");
-        Node second = node(true, "second");
-        Node third = node(false, "third")) {
+    try (ReplicationTestNode first = node(true, "first");
+        ReplicationTestNode second = node(true, "second");
+        ReplicationTestNode third = node(false, "third")) {
       first.line("SET k v");
       second.follow(first).caughtUpWith(first);
       third.follow(second).caughtUpWith(second);
@@ -69,7 +71,7 @@ final class RolesTest {
   @Test
   void theConfigurationFileFollowsTheRole() throws Exception {
     Path file = Files.createFile(folder.resolve("server.conf"));
-    try (Node first = node(true, "first")) {
+    try (ReplicationTestNode first = node(true, "first")) {
       first.line("SET k v");
       try (DataServer server =
               DataServer.start(
@@ -91,8 +93,8 @@ final class RolesTest {
 
   @Test
   void theSameMasterAgainIsNothingNew() throws Exception {
-    try (Node first = node(true, "first");
-        Node second = node(true, "second")) {
+    try (ReplicationTestNode first = node(true, "first");
+        ReplicationTestNode second = node(true, "second")) {
       second.follow(first).caughtUpWith(first);
       assertThat(second.line("REPLICAOF 127.0.0.1 " + first.port()))
           .isEqualTo("+OK Already connected to specified master\r\n");
@@ -103,11 +105,11 @@ final class RolesTest {
 
   @Test
   void clientsThatWaitAreSentAwayWhenTheirServerBecomesAReplica() throws Exception {
-    try (Node first = node(true, "first");
-        Node second = node(true, "second");
+    try (ReplicationTestNode first = node(true, "first");
+        ReplicationTestNode second = node(true, "second");
         RawClient client = new RawClient(second.port())) {
       client.send("BLPOP", "list", "0");
-      Node.until(() -> second.number("blocked_clients") == 1);
+      ReplicationTestNode.until(() -> second.number("blocked_clients") == 1);
       second.follow(first);
       assertThat(client.receive()).startsWith("-UNBLOCKED force unblock from blocking operation");
       assertThat(client.isClosed()).isTrue();
@@ -116,10 +118,10 @@ final class RolesTest {
 
   @Test
   void aRestartedReplicaGoesOnWhereItsDumpStands() throws Exception {
-    try (Node first = node(false, "first")) {
+    try (ReplicationTestNode first = node(false, "first")) {
       first.line("SET k v");
       int port;
-      try (Node second = node(true, "second")) {
+      try (ReplicationTestNode second = node(true, "second")) {
         second.follow(first).caughtUpWith(first);
         first.line("SELECT 3");
         first.line("SET n 1");
@@ -128,8 +130,8 @@ final class RolesTest {
         port = second.port();
       }
       first.line("INCR n");
-      try (Node second =
-          Node.ours(
+      try (ReplicationTestNode second =
+          ReplicationTestNode.bundled(
               port, folder.resolve("second"), "--replicaof", "127.0.0.1", "" + first.port())) {
         assertSame(first, second);
         assertThat(first.info("sync_full")).isEqualTo("1");
@@ -140,14 +142,14 @@ final class RolesTest {
 
   @Test
   void formerMasterReplicatesFromItsSuccessor() throws Exception {
-    try (Node first = node(true, "first");
-        Node second = node(true, "second")) {
+    try (ReplicationTestNode first = node(true, "first");
+        ReplicationTestNode second = node(true, "second")) {
       first.line("SET k v");
       second.follow(first).caughtUpWith(first);
-      Node.until(() -> first.info("slave0").contains("state=online"));
+      ReplicationTestNode.until(() -> first.info("slave0").contains("state=online"));
       assertThat(first.line("FAILOVER")).isEqualTo("+OK\r\n");
-      Node.until(() -> second.info("role").equals("master"));
-      Node.until(() -> first.info("master_failover_state").equals("no-failover"));
+      ReplicationTestNode.until(() -> second.info("role").equals("master"));
+      ReplicationTestNode.until(() -> first.info("master_failover_state").equals("no-failover"));
       assertThat(second.line("SET n 1")).isEqualTo("+OK\r\n");
       assertSame(second, first);
       assertThat(second.info("sync_full")).isEqualTo("0");

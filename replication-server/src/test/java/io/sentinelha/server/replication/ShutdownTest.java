@@ -54,7 +54,7 @@ final class ShutdownTest {
 
   @Test
   void thePortIsFreeWhenTheCallersConnectionEnds() throws Exception {
-    try (Node server = Node.ours(folder)) {
+    try (ReplicationTestNode server = ReplicationTestNode.bundled(folder)) {
       assertThatThrownBy(() -> server.line("SHUTDOWN NOSAVE")).isInstanceOf(IOException.class);
 
       assertThatThrownBy(() -> new RawClient(server.port()).close())

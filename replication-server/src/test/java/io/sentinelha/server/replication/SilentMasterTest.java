@@ -24,10 +24,11 @@ final class SilentMasterTest {
     try (ServerSocket silent = new ServerSocket(0, 1, local);
         Socket first = new Socket(local, silent.getLocalPort());
         Socket second = new Socket(local, silent.getLocalPort());
-        Node replica = Node.ours(folder, "--sync-replicas", "1", "--repl-timeout", "600")) {
+        ReplicationTestNode replica =
+            ReplicationTestNode.bundled(folder, "--sync-replicas", "1", "--repl-timeout", "600")) {
       assertThat(List.of(first, second)).allMatch(Socket::isConnected);
       replica.follow(silent.getLocalPort());
-      Node.until(() -> replica.line("ROLE").contains("\r\nconnecting\r\n"));
+      ReplicationTestNode.until(() -> replica.line("ROLE").contains("\r\nconnecting\r\n"));
 
       await()
           .atMost(Duration.ofSeconds(30))

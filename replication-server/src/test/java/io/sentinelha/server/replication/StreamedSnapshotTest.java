@@ -2,9 +2,9 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.server.loop.NoTransport;
-import io.sentinelha.server.replication.master.Payload;
-import io.sentinelha.server.replication.master.StreamedSnapshot;
+import io.sentinelha.resp.server.loop.NullTransport;
+import io.sentinelha.server.replication.master.DisklessSyncSnapshot;
+import io.sentinelha.server.replication.master.SnapshotTransfer;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,8 +20,8 @@ final class StreamedSnapshotTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, CHUNK - 41, CHUNK - 40, CHUNK - 39, CHUNK, 2 * CHUNK - 40})
   void transferIsCompleteWithTheLastByteOfTheMark(int size) throws IOException {
-    StreamedSnapshot snapshot = new StreamedSnapshot(MARK);
-    Payload payload = snapshot.share();
+    DisklessSyncSnapshot snapshot = new DisklessSyncSnapshot(MARK);
+    SnapshotTransfer payload = snapshot.share();
     snapshot.write(new byte[size], 0, size);
     snapshot.prepare();
 
@@ -30,20 +30,20 @@ final class StreamedSnapshotTest {
     while (sent < total) {
       assertThat(payload.isSent()).as("after %d of %d", sent, total).isFalse();
       snapshot.distribute();
-      sent += payload.send(new NoTransport(), CHUNK);
+      sent += payload.send(new NullTransport(), CHUNK);
     }
 
     assertThat(sent).isEqualTo(total);
     assertThat(payload.isSent()).isTrue();
-    assertThat(snapshot.isHandedOver()).isTrue();
+    assertThat(snapshot.isDistributed()).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, CHUNK - 40, 3 * CHUNK})
   void everyReplicaGetsItAll(int size) throws IOException {
-    StreamedSnapshot snapshot = new StreamedSnapshot(MARK);
-    Payload first = snapshot.share();
-    Payload second = snapshot.share();
+    DisklessSyncSnapshot snapshot = new DisklessSyncSnapshot(MARK);
+    SnapshotTransfer first = snapshot.share();
+    SnapshotTransfer second = snapshot.share();
     snapshot.write(new byte[size], 0, size);
     snapshot.prepare();
     snapshot.distribute();
@@ -54,10 +54,10 @@ final class StreamedSnapshotTest {
     assertThat(snapshot.receivers()).isZero();
   }
 
-  private static int all(Payload payload) throws IOException {
+  private static int all(SnapshotTransfer payload) throws IOException {
     int sent = 0;
     while (!payload.isSent()) {
-      sent += payload.send(new NoTransport(), CHUNK);
+      sent += payload.send(new NullTransport(), CHUNK);
     }
     return sent;
   }

@@ -36,9 +36,10 @@ final class TlsLinkTest {
     TestCertificate own = TestCertificate.make(folder);
     int tlsPort = FreePorts.next();
     int otherPort = FreePorts.next();
-    try (Node master = Node.ours(folder.resolve("master"), directives(own, tlsPort));
-        Node replica =
-            Node.ours(
+    try (ReplicationTestNode master =
+            ReplicationTestNode.bundled(folder.resolve("master"), directives(own, tlsPort));
+        ReplicationTestNode replica =
+            ReplicationTestNode.bundled(
                 folder.resolve("replica"),
                 directives(own, otherPort, "--tls-replication", "yes"))) {
       master.line("SET k v");
@@ -55,15 +56,16 @@ final class TlsLinkTest {
     Path elsewhere = java.nio.file.Files.createDirectory(folder.resolve("other"));
     TestCertificate other = TestCertificate.make(elsewhere);
     int tlsPort = FreePorts.next();
-    try (Node master = Node.ours(folder.resolve("master"), directives(own, tlsPort));
-        Node replica =
-            Node.ours(
+    try (ReplicationTestNode master =
+            ReplicationTestNode.bundled(folder.resolve("master"), directives(own, tlsPort));
+        ReplicationTestNode replica =
+            ReplicationTestNode.bundled(
                 folder.resolve("replica"),
                 directives(other, FreePorts.next(), "--tls-replication", "yes"))) {
       replica.line("SET mine 1");
       long before = master.number("total_connections_received");
       replica.follow(tlsPort);
-      Node.until(() -> master.number("total_connections_received") >= before + 2);
+      ReplicationTestNode.until(() -> master.number("total_connections_received") >= before + 2);
       assertThat(replica.info("master_link_status")).isEqualTo("down");
       assertThat(replica.line("GET mine")).isEqualTo("$1\r\n1\r\n");
     }

@@ -2,7 +2,7 @@ package io.sentinelha.server.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +17,7 @@ final class ScriptCacheTest {
       new ScriptCache(
           (sha, source) -> {
             compilations.add(sha);
-            return new Script(sha, arguments -> Values.several(), Set.of(), false);
+            return new CompiledScript(sha, arguments -> LuaValues.results(), Set.of(), false);
           });
 
   private void evaluateOthers(long bytes, Runnable afterEach) {
@@ -32,7 +32,7 @@ final class ScriptCacheTest {
     String sha = cache.evaluate("return 'first'").name();
     evaluateOthers(ScriptCache.COMPILED_BYTES, () -> {});
 
-    assertThat(cache.find(sha).map(Script::name)).contains(sha);
+    assertThat(cache.find(sha).map(CompiledScript::name)).contains(sha);
     assertThat(compilations).filteredOn(sha::equals).hasSize(2);
   }
 

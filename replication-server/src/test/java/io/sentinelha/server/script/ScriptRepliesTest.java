@@ -3,7 +3,7 @@ package io.sentinelha.server.script;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.replication.Node;
+import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NeedsRedis
 final class ScriptRepliesTest {
 
-  private static Node ours;
-  private static Node real;
+  private static ReplicationTestNode ours;
+  private static ReplicationTestNode real;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    ours = Node.ours(folder.resolve("ours"));
-    real = Node.real(folder.resolve("real"));
+    ours = ReplicationTestNode.bundled(folder.resolve("ours"));
+    real = ReplicationTestNode.real(folder.resolve("real"));
   }
 
   @AfterAll

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.store.arena.Pages;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.store.arena.PagePool;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +25,9 @@ final class BucketTableTest {
 
   private final Keyspace table =
       new Keyspace(
-          SipHash.seeded(new SplittableRandom(1)), new Pages(), new Forms(new SplittableRandom(1)));
+          SipHash.seeded(new SplittableRandom(1)),
+          new PagePool(),
+          new EncodingLimits(new SplittableRandom(1)));
 
   private @Nullable Object find(String key) {
     byte[] bytes = key.getBytes(UTF_8);
@@ -176,7 +178,7 @@ final class BucketTableTest {
         }
       }
       taken.read(random.nextInt(3));
-    } while (!table.walk(1));
+    } while (!table.advanceSnapshot(1));
     taken.read(Integer.MAX_VALUE);
     List<String> expected = new ArrayList<>();
     before.forEach((key, value) -> expected.add(key + "=" + value));
@@ -209,7 +211,7 @@ final class BucketTableTest {
       }
       Taken taken = new Taken();
       table.beginSnapshot(taken);
-      assertThat(table.walk(Integer.MAX_VALUE)).isTrue();
+      assertThat(table.advanceSnapshot(Integer.MAX_VALUE)).isTrue();
       taken.read(Integer.MAX_VALUE);
       String value = "=round " + round;
       assertThat(taken.read).hasSize(1_000).allMatch(text -> text.endsWith(value));
@@ -255,7 +257,7 @@ final class BucketTableTest {
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 700, 50_000, Long.MAX_VALUE})
   void presizingWithAnyCountIsSafe(long expected) {
-    table.expect(expected);
+    table.presize(expected);
     Map<String, String> model = new TreeMap<>();
     for (int i = 0; i < 30_000; i++) {
       put("key" + i, "value" + i, Items.NEVER);
@@ -273,7 +275,7 @@ final class BucketTableTest {
   @Test
   void presizingKeepsExistingItems() {
     put("a", "1", Items.NEVER);
-    table.expect(1 << 20);
+    table.presize(1 << 20);
     assertThat(content()).containsExactly(Map.entry("a", "1"));
   }
 }

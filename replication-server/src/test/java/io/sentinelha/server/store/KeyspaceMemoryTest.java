@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.DumpPayload;
-import io.sentinelha.server.store.arena.Pages;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.store.arena.PagePool;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that arena memory tracks the dataset, and that moving or packing preserves values. */
 final class KeyspaceMemoryTest {
   private final SplittableRandom random = new SplittableRandom(1);
-  private final Pages pages = new Pages();
-  private final Forms forms = new Forms(random);
+  private final PagePool pages = new PagePool();
+  private final EncodingLimits forms = new EncodingLimits(random);
   private final Keyspace keys = new Keyspace(SipHash.seeded(random), pages, forms);
 
   private static Slice slice(Object text) {
@@ -47,7 +47,7 @@ final class KeyspaceMemoryTest {
   }
 
   private long held() {
-    return pages.freeOne() ? held() : pages.held();
+    return pages.freeOne() ? held() : pages.allocatedBytes();
   }
 
   @Test
@@ -84,7 +84,7 @@ final class KeyspaceMemoryTest {
     keys.beginSnapshot(taken::add);
     keys.discard();
     assertThat(held()).isPositive();
-    keys.walk(Integer.MAX_VALUE);
+    keys.advanceSnapshot(Integer.MAX_VALUE);
     assertThat(taken).hasSize(5_000);
     assertThat(held()).isZero();
   }
@@ -96,7 +96,7 @@ final class KeyspaceMemoryTest {
     keys.beginSnapshot(taken::add);
     IntStream.range(4_999, 20_000).forEach(key -> set(key, 20));
     assertThat(taken).singleElement().extracting(Items::textLength).isEqualTo(10);
-    keys.walk(Integer.MAX_VALUE);
+    keys.advanceSnapshot(Integer.MAX_VALUE);
     assertThat(taken).hasSize(5_000).allMatch(item -> Items.textLength(item) == 10);
   }
 
@@ -116,12 +116,12 @@ final class KeyspaceMemoryTest {
       zset.put(i / 3.0, slice("m" + i));
     }
     for (Value value : List.of(hash, list, set, numbers, zset)) {
-      Entry before = new Entry(slice(1).toArray(), value, 77);
+      HeapEntry before = new HeapEntry(slice(1).toArray(), value, 77);
       Items.access(before, 0xabcdef);
       find(1);
       keys.put(before);
-      keys.settleAll();
-      Entry after = (Entry) Objects.requireNonNull(find(1));
+      keys.packAll();
+      HeapEntry after = (HeapEntry) Objects.requireNonNull(find(1));
       assertThat(after.value()).isNotSameAs(value);
       assertThat(DumpPayload.of(after, false, bytes -> {}))
           .isEqualTo(DumpPayload.of(before, false, bytes -> {}));

@@ -6,12 +6,12 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.Setting;
-import io.sentinelha.resp.server.Access;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.AccessControl;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.ServerClient;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * The server's access control list: it holds the users, authenticates clients and authorizes
  * commands. Rules are applied to a copy of a user, so an invalid rule changes nothing.
  */
-public final class Acl implements Access {
+public final class Acl implements AccessControl {
 
   /** Persists changes to users. */
-  public interface Keeper {
+  public interface UserStore {
 
     /**
      * Saves the current users.
@@ -38,45 +38,45 @@ public final class Acl implements Access {
      * @param then called once, on any thread: with an empty value on success, otherwise with the
      *     error reply
      */
-    void keep(Consumer<Optional<String>> then);
+    void save(Consumer<Optional<String>> then);
 
     /** The maximum length in bytes of a name or rule that can be saved. */
-    int longestWord();
+    int maxTokenBytes();
   }
 
   private static final String DEFAULT = "default";
-  private static final CommandError WRONG =
+  private static final CommandError WRONG_PASSWORD =
       CommandError.of("WRONGPASS invalid username-password pair or user is disabled.");
 
   private final CommandServer server;
   private final AclSettings settings;
-  private final UserRules rules;
-  private final Function<Client, String> describe;
+  private final UserRuleParser rules;
+  private final Function<ServerClient, String> describe;
   private final AclLog log = new AclLog();
-  private Users users = new Users();
-  private AclUser defaultUser;
-  private @Nullable Keeper keeper;
+  private UserTable users = new UserTable();
+  private ServerUser defaultUser;
+  private @Nullable UserStore store;
 
   /** Whether all users are unrestricted, so that authorization can be skipped. */
-  private boolean everybodyMayAll;
+  private boolean allUnrestricted;
 
   /**
    * Creates an ACL with only the default user, which is unrestricted and has no password.
    *
    * @param describe formats a client for ACL LOG, as CLIENT LIST does
    */
-  public Acl(CommandServer server, AclSettings settings, Function<Client, String> describe) {
+  public Acl(CommandServer server, AclSettings settings, Function<ServerClient, String> describe) {
     this.server = server;
     this.settings = settings;
     this.describe = describe;
-    this.rules = new UserRules(server.commands(), settings::allChannelsByDefault);
+    this.rules = new UserRuleParser(server.commands(), settings::allChannelsByDefault);
     this.defaultUser = freshDefault();
     users.put(DEFAULT, defaultUser);
     usersChanged();
   }
 
-  private AclUser freshDefault() {
-    AclUser user = rules.newUser(DEFAULT);
+  private ServerUser freshDefault() {
+    ServerUser user = rules.newUser(DEFAULT);
     for (String rule : List.of("+@all", "~*", "&*", "on", "nopass")) {
       rules.apply(user, rule);
     }
@@ -91,33 +91,33 @@ public final class Acl implements Access {
   }
 
   /** Stores a user. Rescans the others only if this may have been the last restricted one. */
-  private void put(AclUser user) {
-    Users.Entry before = users.put(user.name(), user);
-    if (before != null && !before.mayEverything() && user.mayEverything()) {
+  private void put(ServerUser user) {
+    UserTable.Entry before = users.put(user.name(), user);
+    if (before != null && !before.isUnrestricted() && user.isUnrestricted()) {
       usersChanged();
     } else {
-      usersChanged(everybodyMayAll && user.mayEverything());
+      usersChanged(allUnrestricted && user.isUnrestricted());
     }
   }
 
   private void usersChanged() {
-    usersChanged(users.mayAllEverything());
+    usersChanged(users.areAllUnrestricted());
   }
 
-  private void usersChanged(boolean haveNoLimits) {
+  private void usersChanged(boolean unrestricted) {
     defaultUser = Objects.requireNonNullElse(users.get(DEFAULT), defaultUser);
-    everybodyMayAll = haveNoLimits;
-    server.restricted(!everybodyMayAll);
+    allUnrestricted = unrestricted;
+    server.restricted(!allUnrestricted);
   }
 
   /** Sets where changes are saved. Without a store, they are lost when the process exits. */
-  public void keptBy(Keeper who) {
-    keeper = who;
+  public void persistTo(UserStore newStore) {
+    store = newStore;
   }
 
-  /** See {@link #keptBy}; null if there is none. */
-  public @Nullable Keeper keeper() {
-    return keeper;
+  /** See {@link #persistTo}; null if there is none. */
+  public @Nullable UserStore store() {
+    return store;
   }
 
   /** The {@code dir} setting, or the working directory if the server has no such setting. */
@@ -143,27 +143,27 @@ public final class Acl implements Access {
   }
 
   @Override
-  public @Nullable CommandError authenticate(Call call, String name, byte[] password) {
-    Client client = call.client();
-    AclUser user = users.get(name);
+  public @Nullable CommandError authenticate(CommandCall call, String name, byte[] password) {
+    ServerClient client = call.client();
+    ServerUser user = users.get(name);
     if (user == null || !user.enabled || !hasPassword(user, password)) {
-      log(client, Denial.Kind.AUTH, call.args().text(0), name); // Log the command as typed.
-      return WRONG;
+      log(client, AclDenial.Kind.AUTH, call.args().text(0), name); // Log the command as typed.
+      return WRONG_PASSWORD;
     }
     client.authenticate(true, name);
     return null;
   }
 
   /** Whether the default user requires a password and accepts this one. */
-  public boolean asksFor(String password) {
+  public boolean requiresPassword(String password) {
     return needsPassword() && hasPassword(defaultUser, ByteText.toBytes(password));
   }
 
-  private static boolean hasPassword(AclUser user, byte[] password) {
+  private static boolean hasPassword(ServerUser user, byte[] password) {
     if (user.noPassword) {
       return true;
     }
-    byte[] given = UserRules.hash(password).getBytes(ISO_8859_1);
+    byte[] given = UserRuleParser.hash(password).getBytes(ISO_8859_1);
     boolean found = false;
     for (String hash : user.hashes) {
       found |= MessageDigest.isEqual(given, hash.getBytes(ISO_8859_1));
@@ -174,44 +174,46 @@ public final class Acl implements Access {
   // --- Authorization ---
 
   @Override
-  public @Nullable CommandError check(Client client, Command command, Args args, boolean inExec) {
-    Denial denial = denial(client, command, args);
+  public @Nullable CommandError check(
+      ServerClient client, Command command, Args args, boolean inExec) {
+    AclDenial denial = denial(client, command, args);
     if (denial == null) {
       return null;
     }
     log(client, denial.kind(), denial.what(), client.user());
-    return CommandError.of("NOPERM " + (inExec ? denial.sentenceInExec() : denial.sentence()));
+    return CommandError.of("NOPERM " + (inExec ? denial.execMessage() : denial.message()));
   }
 
   @Override
   public @Nullable CommandError checkForScript(
-      Client client, Command command, Args args, boolean isAttempt) {
-    Denial denial = denial(client, command, args);
+      ServerClient client, Command command, Args args, boolean isAttempt) {
+    AclDenial denial = denial(client, command, args);
     if (denial == null) {
       return null;
     }
     if (isAttempt) {
       log(client, denial.kind(), denial.what(), client.user(), "lua");
     }
-    return CommandError.of("ERR " + denial.sentenceInScript());
+    return CommandError.of("ERR " + denial.scriptMessage());
   }
 
-  private @Nullable Denial denial(Client client, Command command, Args args) {
-    if (everybodyMayAll || LinkRole.repeats(client)) {
+  private @Nullable AclDenial denial(ServerClient client, Command command, Args args) {
+    if (allUnrestricted || LinkRole.isReplaying(client)) {
       return null;
     }
-    AclUser user = users.get(client.user());
+    ServerUser user = users.get(client.user());
     return user == null
-        ? new Denial(Denial.Kind.COMMAND, command.fullName(), 0)
+        ? new AclDenial(AclDenial.Kind.COMMAND, command.fullName(), 0)
         : user.check(command, args);
   }
 
-  private void log(Client client, Denial.Kind kind, String object, String user) {
+  private void log(ServerClient client, AclDenial.Kind kind, String object, String user) {
     boolean multi = client.isInTransaction() || server.isInTransaction();
     log(client, kind, object, user, multi ? "multi" : "toplevel");
   }
 
-  private void log(Client client, Denial.Kind kind, String object, String user, String context) {
+  private void log(
+      ServerClient client, AclDenial.Kind kind, String object, String user, String context) {
     AclLog.Entry entry = new AclLog.Entry(kind, context, object, user, describe.apply(client));
     log.add(entry, server.now(), settings.logLength());
   }
@@ -221,10 +223,10 @@ public final class Acl implements Access {
    *
    * @return null if it is allowed, otherwise the reason in Latin-1
    */
-  public @Nullable String refusal(String name, Command command, Args args) {
-    AclUser user = users.get(name);
-    Denial denial = user == null ? null : user.check(command, args);
-    return denial == null ? null : denial.exactSentence();
+  public @Nullable String dryRun(String name, Command command, Args args) {
+    ServerUser user = users.get(name);
+    AclDenial denial = user == null ? null : user.check(command, args);
+    return denial == null ? null : denial.detailedMessage();
   }
 
   // --- Users ---
@@ -255,14 +257,14 @@ public final class Acl implements Access {
     return ByteText.of(latin.getBytes(ISO_8859_1));
   }
 
-  private String line(AclUser user) {
-    return "user " + RuleReader.latin(user.name()) + " " + user.rules(rules.selectors());
+  private String line(ServerUser user) {
+    return "user " + AclValidator.latin(user.name()) + " " + user.rules(rules.selectors());
   }
 
   /** The reply data for ACL GETUSER, or null if there is no such user. */
-  public @Nullable Description describe(String name) {
-    AclUser user = users.get(name);
-    return user == null ? null : Description.of(user, rules.selectors());
+  public @Nullable UserDescription describe(String name) {
+    ServerUser user = users.get(name);
+    return user == null ? null : UserDescription.of(user, rules.selectors());
   }
 
   /**
@@ -275,9 +277,9 @@ public final class Acl implements Access {
     if (name.chars().anyMatch(c -> c == 0 || c == ' ' || (c >= '\t' && c <= '\r'))) {
       throw new IllegalArgumentException("Usernames can't contain spaces or null characters");
     }
-    AclUser before = users.get(name);
-    AclUser user = before == null ? rules.newUser(name) : before.copy();
-    for (String rule : UserRules.merge(words)) {
+    ServerUser before = users.get(name);
+    ServerUser user = before == null ? rules.newUser(name) : before.copy();
+    for (String rule : UserRuleParser.merge(words)) {
       try {
         rules.apply(user, rule);
       } catch (IllegalArgumentException e) {
@@ -286,14 +288,14 @@ public final class Acl implements Access {
       }
     }
     put(user);
-    endForbiddenSubscriptions(user);
+    disconnectForbiddenSubscribers(user);
   }
 
   /** Applies {@code requirepass} to the default user. An empty string removes the password. */
   void password(String text) {
-    AclUser user = defaultUser.copy();
+    ServerUser user = defaultUser.copy();
     rules.apply(user, "resetpass");
-    rules.apply(user, text.isEmpty() ? "nopass" : ">" + RuleReader.latin(text));
+    rules.apply(user, text.isEmpty() ? "nopass" : ">" + AclValidator.latin(text));
     put(user);
   }
 
@@ -303,22 +305,22 @@ public final class Acl implements Access {
     for (String name : names) {
       if (users.remove(name)) {
         count++;
-        endConnections(name);
+        disconnectUser(name);
       }
     }
     usersChanged();
     return count;
   }
 
-  private void endConnections(String user) {
-    for (Client client : server.clients().all()) {
+  private void disconnectUser(String user) {
+    for (ServerClient client : server.clients().all()) {
       if (client.user().equals(user)) {
-        end(client);
+        disconnect(client);
       }
     }
   }
 
-  private static void end(Client client) {
+  private static void disconnect(ServerClient client) {
     if (client.running() != null) {
       client.closeAfterReply();
     } else {
@@ -326,13 +328,14 @@ public final class Acl implements Access {
     }
   }
 
-  private void endForbiddenSubscriptions(AclUser user) {
-    for (Client client : server.clients().all()) {
+  private void disconnectForbiddenSubscribers(ServerUser user) {
+    for (ServerClient client : server.clients().all()) {
       if (client.subscriptions() > 0
           && client.user().equals(user.name())
-          && (client.listensTo().stream().anyMatch(c -> !user.allowsChannel(c, false))
-              || client.listensToPatterns().stream().anyMatch(c -> !user.allowsChannel(c, true)))) {
-        end(client);
+          && (client.subscribedChannels().stream().anyMatch(c -> !user.allowsChannel(c, false))
+              || client.subscribedPatterns().stream()
+                  .anyMatch(c -> !user.allowsChannel(c, true)))) {
+        disconnect(client);
       }
     }
   }
@@ -348,15 +351,15 @@ public final class Acl implements Access {
    * @throws IllegalArgumentException listing every error; the users are then unchanged
    */
   void load(List<String> lines, String origin) {
-    users = UserFileReader.read(rules, lines, origin);
+    users = AclFileParser.read(rules, lines, origin);
     if (!users.has(DEFAULT)) {
       users.put(DEFAULT, freshDefault());
     }
     usersChanged();
     server.clients().all().stream()
         .filter(client -> !client.user().equals(DEFAULT))
-        .forEach(Acl::end);
-    endForbiddenSubscriptions(defaultUser);
+        .forEach(Acl::disconnect);
+    disconnectForbiddenSubscribers(defaultUser);
   }
 
   /** Creates or replaces a user from a {@code user} directive. */

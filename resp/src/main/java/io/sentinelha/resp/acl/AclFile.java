@@ -3,7 +3,7 @@ package io.sentinelha.resp.acl;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.file.AtomicFile;
-import io.sentinelha.resp.lines.Lines;
+import io.sentinelha.resp.lines.ConfigLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ final class AclFile {
    */
   static List<String> read(Path file) {
     try {
-      return Lines.of(Files.readAllBytes(file));
+      return ConfigLines.of(Files.readAllBytes(file));
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "Error loading ACLs, opening file '" + file + "': " + reason(e), e);

@@ -12,11 +12,11 @@ import java.util.Locale;
  */
 public final class AclLog {
 
-  private static final long SAME_MILLIS = 60_000;
+  private static final long GROUPING_MILLIS = 60_000;
 
   /** A denial and the number of times it occurred. */
   public static final class Entry {
-    private final Denial.Kind kind;
+    private final AclDenial.Kind kind;
     private final String context;
     private final String object;
     private final String user;
@@ -24,7 +24,7 @@ public final class AclLog {
     private long millis;
     private long count = 1;
 
-    Entry(Denial.Kind kind, String context, String object, String user, String client) {
+    Entry(AclDenial.Kind kind, String context, String object, String user, String client) {
       this.kind = kind;
       this.context = context;
       this.object = object;
@@ -32,10 +32,10 @@ public final class AclLog {
       this.client = client;
     }
 
-    private boolean isLike(Entry other) {
+    private boolean isRepeatOf(Entry other) {
       return kind == other.kind
           && context.equals(other.context)
-          && other.millis - millis <= SAME_MILLIS
+          && other.millis - millis <= GROUPING_MILLIS
           && object.equals(other.object)
           && user.equals(other.user);
     }
@@ -77,11 +77,11 @@ public final class AclLog {
 
   AclLog() {}
 
-  void add(Entry entry, long nowMillis, long most) {
+  void add(Entry entry, long nowMillis, long maxEntries) {
     entry.millis = nowMillis;
     for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
       Entry before = all.next();
-      if (before.isLike(entry)) {
+      if (before.isRepeatOf(entry)) {
         all.remove();
         before.count++;
         before.millis = nowMillis;
@@ -91,7 +91,7 @@ public final class AclLog {
       }
     }
     entries.addFirst(entry);
-    while (entries.size() > most) {
+    while (entries.size() > maxEntries) {
       entries.removeLast();
     }
   }

@@ -2,7 +2,7 @@ package io.sentinelha.resp.acl;
 
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.CommandRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class AclSettings {
   private final TextSetting channels =
       TextSetting.oneOf("acl-pubsub-default", "resetchannels", "allchannels", "resetchannels");
   private final LongSetting logLength = LongSetting.of("acllog-max-len", 128, 0, Long.MAX_VALUE);
-  private final UserLines users = new UserLines(this::hasFile);
+  private final AclUserSetting users = new AclUserSetting(this::hasFile);
   private String appliedPassword = "";
 
   public AclSettings() {}
@@ -42,7 +42,7 @@ public final class AclSettings {
   }
 
   /** Registers the directives and applies their values to {@code acl}. */
-  public void register(Registry registry, Acl acl) {
+  public void register(CommandRegistry registry, Acl acl) {
     registry.setting(password.secret()).onChange(() -> passwordSet(acl));
     registry.setting(file.fixed());
     registry.setting(channels);
@@ -71,7 +71,7 @@ public final class AclSettings {
         .forEach(
             words -> {
               try {
-                acl.define(words.get(0), words.stream().skip(1).map(RuleReader::latin).toList());
+                acl.define(words.get(0), words.stream().skip(1).map(AclValidator::latin).toList());
               } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
                     "user " + words.get(0) + ": " + e.getMessage(), e);
@@ -85,7 +85,7 @@ public final class AclSettings {
    */
   private void ignoreDirectives() {
     List<String> names = users.defined().stream().map(words -> words.get(0)).toList();
-    requireLeftovers(names);
+    rejectUserDirectives(names);
     if (!names.isEmpty()) {
       log.warn(
           "users are loaded from aclfile {}; ignoring the user directives for {}, which the next"
@@ -96,7 +96,7 @@ public final class AclSettings {
   }
 
   /** Rejects {@code user} directives next to {@code aclfile}, unless CONFIG REWRITE wrote them. */
-  static void requireLeftovers(Collection<String> names) {
+  static void rejectUserDirectives(Collection<String> names) {
     if (!names.isEmpty() && !names.contains("default")) {
       throw new IllegalArgumentException(
           "users must come from user directives or from aclfile, not from both: remove one");

@@ -21,16 +21,16 @@ record KeyPattern(String text, boolean read, boolean write, Glob glob) {
     return new KeyPattern(text, read || other.read, write || other.write, glob);
   }
 
-  boolean allows(Bytes key, KeyUse use) {
+  boolean allows(Bytes key, KeyAccess use) {
     return allows(use) && glob.matches(key);
   }
 
   /** Whether it permits this kind of access to every key. */
-  boolean allowsAll(KeyUse use) {
+  boolean allowsAll(KeyAccess use) {
     return allows(use) && text.equals("*");
   }
 
-  private boolean allows(KeyUse use) {
+  private boolean allows(KeyAccess use) {
     return (!use.reads() || read) && (!use.writes() || write);
   }
 

@@ -4,16 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.acl.AclLog;
 import io.sentinelha.resp.acl.AclSettings;
-import io.sentinelha.resp.acl.Description;
-import io.sentinelha.resp.server.Call;
+import io.sentinelha.resp.acl.UserDescription;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.Deferred;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.DeferredReply;
 import io.sentinelha.resp.server.spec.AclCategory;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,17 +22,17 @@ import java.util.function.Consumer;
 /** Implements the ACL subcommands. */
 public final class AclCommands {
 
-  private static final int MOST_BITS = 4096;
-  private static final int USUAL_BITS = 256;
-  private static final int LOG_TOLD = 10;
+  private static final int MAX_GENPASS_BITS = 4096;
+  private static final int DEFAULT_GENPASS_BITS = 256;
+  private static final int DEFAULT_LOG_COUNT = 10;
 
   private AclCommands() {}
 
   /** Registers the subcommands and the ACL directives. */
-  public static Acl register(Registry registry) {
+  public static Acl register(CommandRegistry registry) {
     CommandServer server = registry.server();
     AclSettings settings = new AclSettings();
-    Acl acl = new Acl(server, settings, client -> ClientLine.of(server, client));
+    Acl acl = new Acl(server, settings, client -> ClientInfoFormatter.of(server, client));
     server.access(acl);
     settings.register(registry, acl);
     registry
@@ -48,38 +48,38 @@ public final class AclCommands {
         .on("acl|log", call -> log(call, acl.log()))
         .on("acl|load", call -> file(call, () -> settings.load(acl)))
         .on("acl|save", call -> file(call, () -> settings.save(acl)))
-        .on("acl|help", call -> Help.write(call, "ACL"));
+        .on("acl|help", call -> SubcommandHelp.write(call, "ACL"));
     return acl;
   }
 
   /** Replies once a change to the users has been saved. */
-  private static void changed(Call call, Acl acl, Consumer<Reply> answer) {
-    Acl.Keeper keeper = acl.keeper();
-    if (keeper == null) {
+  private static void replyWhenSaved(CommandCall call, Acl acl, Consumer<ReplyBuffer> answer) {
+    Acl.UserStore store = acl.store();
+    if (store == null) {
       answer.accept(call.reply());
       return;
     }
-    Deferred later = call.defer();
-    keeper.keep(
+    DeferredReply later = call.defer();
+    store.save(
         failure ->
             later.complete(
                 reply -> failure.ifPresentOrElse(reply::error, () -> answer.accept(reply))));
   }
 
-  private static void texts(Call call, List<String> all) {
+  private static void texts(CommandCall call, List<String> all) {
     call.reply().array(all.size());
     all.forEach(call.reply()::bulk);
   }
 
   /** Writes an array of Latin-1 strings. */
-  private static void latin(Reply reply, List<String> all) {
+  private static void latin(ReplyBuffer reply, List<String> all) {
     reply.array(all.size());
     all.forEach(text -> reply.bulk(text.getBytes(ISO_8859_1)));
   }
 
-  private static void getUser(Call call, Acl acl) {
-    Description user = acl.describe(call.args().text(2));
-    Reply reply = call.reply();
+  private static void getUser(CommandCall call, Acl acl) {
+    UserDescription user = acl.describe(call.args().text(2));
+    ReplyBuffer reply = call.reply();
     if (user == null) {
       reply.nil();
       return;
@@ -89,7 +89,8 @@ public final class AclCommands {
     user.flags().forEach(reply::bulk);
     latin(reply.bulk("passwords"), user.passwords());
     part(reply, user.selectors().get(0));
-    List<Description.Part> others = user.selectors().subList(1, user.selectors().size());
+    List<UserDescription.SelectorDescription> others =
+        user.selectors().subList(1, user.selectors().size());
     reply.bulk("selectors").array(others.size());
     others.forEach(
         other -> {
@@ -98,23 +99,23 @@ public final class AclCommands {
         });
   }
 
-  private static void part(Reply reply, Description.Part part) {
+  private static void part(ReplyBuffer reply, UserDescription.SelectorDescription part) {
     reply.bulk("commands").bulk(part.commands().getBytes(ISO_8859_1));
     reply.bulk("keys").bulk(part.keys().getBytes(ISO_8859_1));
     reply.bulk("channels").bulk(part.channels().getBytes(ISO_8859_1));
   }
 
-  private static void setUser(Call call, Acl acl) {
+  private static void setUser(CommandCall call, Acl acl) {
     Args args = call.args();
     List<String> rules = new ArrayList<>();
     for (int i = 3; i < args.count(); i++) {
       rules.add(args.latin(i));
     }
-    Acl.Keeper keeper = acl.keeper();
-    for (int i = 2; keeper != null && i < args.count(); i++) {
-      if (args.length(i) > keeper.longestWord()) {
+    Acl.UserStore store = acl.store();
+    for (int i = 2; store != null && i < args.count(); i++) {
+      if (args.length(i) > store.maxTokenBytes()) {
         throw CommandError.of(
-            "ERR A user name or rule can have " + keeper.longestWord() + " bytes at most");
+            "ERR A user name or rule can have " + store.maxTokenBytes() + " bytes at most");
       }
     }
     try {
@@ -122,10 +123,10 @@ public final class AclCommands {
     } catch (IllegalArgumentException e) {
       throw CommandError.latin("ERR " + e.getMessage());
     }
-    changed(call, acl, Reply::ok);
+    replyWhenSaved(call, acl, ReplyBuffer::ok);
   }
 
-  private static void deleteUsers(Call call, Acl acl) {
+  private static void deleteUsers(CommandCall call, Acl acl) {
     List<String> names = new ArrayList<>();
     for (int i = 2; i < call.args().count(); i++) {
       names.add(call.args().text(i));
@@ -134,13 +135,13 @@ public final class AclCommands {
       throw CommandError.of("ERR The 'default' user cannot be removed");
     }
     int count = acl.delete(names);
-    changed(call, acl, reply -> reply.integer(count));
+    replyWhenSaved(call, acl, reply -> reply.integer(count));
   }
 
-  private static void categories(Call call) {
+  private static void categories(CommandCall call) {
     Args args = call.args();
     if (args.count() > 3) {
-      throw Help.wrongSubcommand(args, "ACL");
+      throw SubcommandHelp.wrongSubcommand(args, "ACL");
     }
     List<String> names = new ArrayList<>();
     if (args.count() == 2) {
@@ -151,7 +152,8 @@ public final class AclCommands {
       AclCategory category =
           AclCategory.named(args.text(2))
               .orElseThrow(
-                  () -> CommandError.latin("ERR Unknown category '" + args.printed(2) + "'"));
+                  () ->
+                      CommandError.latin("ERR Unknown category '" + args.forErrorMessage(2) + "'"));
       for (Command command : call.server().commands().withSubcommands()) {
         if (command.categories().contains(category)) {
           names.add(command.fullName());
@@ -161,17 +163,17 @@ public final class AclCommands {
     texts(call, names);
   }
 
-  private static void password(Call call) {
+  private static void password(CommandCall call) {
     Args args = call.args();
     if (args.count() > 3) {
-      throw Help.wrongSubcommand(args, "ACL");
+      throw SubcommandHelp.wrongSubcommand(args, "ACL");
     }
-    long bits = args.count() == 3 ? args.number(2) : USUAL_BITS;
-    if (bits < 1 || bits > MOST_BITS) {
+    long bits = args.count() == 3 ? args.number(2) : DEFAULT_GENPASS_BITS;
+    if (bits < 1 || bits > MAX_GENPASS_BITS) {
       throw CommandError.of(
           "ERR ACL GENPASS argument must be the number of bits for the output password, a positive"
               + " number up to "
-              + MOST_BITS);
+              + MAX_GENPASS_BITS);
     }
     StringBuilder digits = new StringBuilder();
     while (digits.length() < (bits + 3) / 4) {
@@ -180,7 +182,7 @@ public final class AclCommands {
     call.reply().bulk(digits.toString());
   }
 
-  private static void dryRun(Call call, Acl acl) {
+  private static void dryRun(CommandCall call, Acl acl) {
     Args args = call.args();
     String user = args.text(2);
     if (!acl.exists(user)) {
@@ -189,22 +191,22 @@ public final class AclCommands {
     Args request = args.from(3);
     Command command = call.server().commands().of(request);
     if (command == null) {
-      throw CommandError.latin("ERR Command '" + args.printed(3) + "' not found");
+      throw CommandError.latin("ERR Command '" + args.forErrorMessage(3) + "' not found");
     }
-    if (!command.takes(request.count())) {
+    if (!command.acceptsArgumentCount(request.count())) {
       throw command.wrongArity();
     }
-    String refusal = acl.refusal(user, command, request);
-    if (refusal == null) {
+    String denial = acl.dryRun(user, command, request);
+    if (denial == null) {
       call.reply().ok();
     } else {
-      call.reply().bulk(refusal.getBytes(ISO_8859_1));
+      call.reply().bulk(denial.getBytes(ISO_8859_1));
     }
   }
 
-  private static void log(Call call, AclLog log) {
+  private static void log(CommandCall call, AclLog log) {
     Args args = call.args();
-    long count = LOG_TOLD;
+    long count = DEFAULT_LOG_COUNT;
     if (args.count() == 3) {
       if (args.is(2, "RESET")) {
         log.clear();
@@ -213,10 +215,10 @@ public final class AclCommands {
       }
       count = Math.max(0, args.number(2));
     } else if (args.count() > 3) {
-      throw Help.wrongSubcommand(args, "ACL");
+      throw SubcommandHelp.wrongSubcommand(args, "ACL");
     }
     List<AclLog.Entry> entries = log.newest(count);
-    Reply reply = call.reply().array(entries.size());
+    ReplyBuffer reply = call.reply().array(entries.size());
     for (AclLog.Entry entry : entries) {
       reply.map(7);
       reply.bulk("count").integer(entry.count());
@@ -229,7 +231,7 @@ public final class AclCommands {
     }
   }
 
-  private static void file(Call call, Runnable work) {
+  private static void file(CommandCall call, Runnable work) {
     try {
       work.run();
     } catch (IllegalArgumentException e) {

@@ -2,9 +2,9 @@ package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
+import io.sentinelha.resp.server.ServerClient;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +18,7 @@ final class ClientCommands {
 
   private ClientCommands() {}
 
-  static void register(Registry registry) {
+  static void register(CommandRegistry registry) {
     registry
         .offer("client|id", call -> call.reply().integer(call.client().id()))
         .offer("client|info", call -> verbatim(call, List.of(call.client())))
@@ -31,37 +31,37 @@ final class ClientCommands {
         .offer("client|unpause", ClientCommands::unpause)
         .offer("client|unblock", ClientCommands::unblock)
         .offer("client|no-evict", ClientCommands::noEvict)
-        .offer("client|help", call -> Help.write(call, "CLIENT"))
+        .offer("client|help", call -> SubcommandHelp.write(call, "CLIENT"))
         .offer("client|kill", ClientKill::kill);
   }
 
-  private static void list(Call call) {
+  private static void list(CommandCall call) {
     Args args = call.args();
-    List<Client> told = new ArrayList<>(call.server().clients().all());
+    List<ServerClient> listed = new ArrayList<>(call.server().clients().all());
     if (args.count() >= 4 && args.is(2, "ID")) {
       Set<Long> wanted = new LinkedHashSet<>();
       for (int i = 3; i < args.count(); i++) {
         wanted.add(args.number(i, CommandError.of("ERR Invalid client ID")));
       }
-      told.removeIf(client -> !wanted.contains(client.id()));
+      listed.removeIf(client -> !wanted.contains(client.id()));
     } else if (args.count() == 4 && args.is(2, "TYPE")) {
       ClientType type = ClientType.named(args.text(3));
-      told.removeIf(client -> !type.includes(client));
+      listed.removeIf(client -> !type.includes(client));
     } else if (args.count() != 2) {
       throw CommandError.SYNTAX;
     }
-    verbatim(call, told);
+    verbatim(call, listed);
   }
 
-  private static void verbatim(Call call, List<Client> clients) {
+  private static void verbatim(CommandCall call, List<ServerClient> clients) {
     StringBuilder text = new StringBuilder();
-    for (Client client : clients) {
-      text.append(ClientLine.of(call.server(), client)).append('\n');
+    for (ServerClient client : clients) {
+      text.append(ClientInfoFormatter.of(call.server(), client)).append('\n');
     }
     call.reply().verbatim("txt", text.toString());
   }
 
-  private static void getName(Call call) {
+  private static void getName(CommandCall call) {
     String name = call.client().name();
     if (name.isEmpty()) {
       call.reply().nil();
@@ -70,7 +70,7 @@ final class ClientCommands {
     }
   }
 
-  private static void setName(Call call) {
+  private static void setName(CommandCall call) {
     call.client().name(checkedName(call.args(), 2));
     call.reply().ok();
   }
@@ -86,7 +86,7 @@ final class ClientCommands {
     return args.text(index);
   }
 
-  private static void setInfo(Call call) {
+  private static void setInfo(CommandCall call) {
     Args args = call.args();
     String option = args.text(2);
     boolean name = args.is(2, "LIB-NAME");
@@ -99,34 +99,34 @@ final class ClientCommands {
             "ERR " + option + " cannot contain spaces, newlines or special characters.");
       }
     }
-    Library before = Library.of(call.client());
+    ClientLibrary before = ClientLibrary.of(call.client());
     call.client()
         .attach(
-            Library.class,
+            ClientLibrary.class,
             name
-                ? new Library(args.text(3), before.version())
-                : new Library(before.name(), args.text(3)));
+                ? new ClientLibrary(args.text(3), before.version())
+                : new ClientLibrary(before.name(), args.text(3)));
     call.reply().ok();
   }
 
-  private static void replyMode(Call call) {
-    Client client = call.client();
+  private static void replyMode(CommandCall call) {
+    ServerClient client = call.client();
     Args args = call.args();
     if (args.is(2, "ON")) {
-      client.replyMode(Client.ReplyMode.ON);
+      client.replyMode(ServerClient.ReplyMode.ON);
       call.reply().ok();
     } else if (args.is(2, "OFF")) {
-      client.replyMode(Client.ReplyMode.OFF);
+      client.replyMode(ServerClient.ReplyMode.OFF);
     } else if (args.is(2, "SKIP")) {
-      if (client.replyMode() != Client.ReplyMode.OFF) {
-        client.replyMode(Client.ReplyMode.SKIP_NEXT);
+      if (client.replyMode() != ServerClient.ReplyMode.OFF) {
+        client.replyMode(ServerClient.ReplyMode.SKIP_NEXT);
       }
     } else {
       throw CommandError.SYNTAX;
     }
   }
 
-  private static void pause(Call call) {
+  private static void pause(CommandCall call) {
     Args args = call.args();
     boolean everything = true;
     if (args.count() == 4) {
@@ -135,7 +135,7 @@ final class ClientCommands {
         throw CommandError.of("ERR CLIENT PAUSE mode must be WRITE or ALL");
       }
     } else if (args.count() > 4) {
-      throw Help.wrongSubcommand(args, "CLIENT");
+      throw SubcommandHelp.wrongSubcommand(args, "CLIENT");
     }
     long millis = args.number(2, CommandError.of("ERR timeout is not an integer or out of range"));
     if (millis < 0) {
@@ -149,12 +149,12 @@ final class ClientCommands {
     call.reply().ok();
   }
 
-  private static void unpause(Call call) {
+  private static void unpause(CommandCall call) {
     call.server().pause().end();
     call.reply().ok();
   }
 
-  private static void unblock(Call call) {
+  private static void unblock(CommandCall call) {
     Args args = call.args();
     boolean error = false;
     if (args.count() == 4) {
@@ -163,14 +163,14 @@ final class ClientCommands {
         throw CommandError.of("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
       }
     } else if (args.count() > 4) {
-      throw Help.wrongSubcommand(args, "CLIENT");
+      throw SubcommandHelp.wrongSubcommand(args, "CLIENT");
     }
-    Client target = call.server().clients().find(args.number(2));
+    ServerClient target = call.server().clients().find(args.number(2));
     boolean done = target != null && call.server().unblock(target, error ? UNBLOCKED : null);
     call.reply().integer(done ? 1 : 0);
   }
 
-  private static void noEvict(Call call) {
+  private static void noEvict(CommandCall call) {
     String word = call.args().text(2).toLowerCase(Locale.ROOT);
     if (!word.equals("on") && !word.equals("off")) {
       throw CommandError.SYNTAX;

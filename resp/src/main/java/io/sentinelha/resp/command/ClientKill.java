@@ -2,8 +2,8 @@ package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.ServerClient;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -12,20 +12,21 @@ final class ClientKill {
 
   private ClientKill() {}
 
-  static void kill(Call call) {
+  static void kill(CommandCall call) {
     Args args = call.args();
     if (args.count() == 3) {
       String address = args.text(2);
-      List<Client> found = find(call, client -> client.transport().remote().equals(address), false);
+      List<ServerClient> found =
+          find(call, client -> client.transport().remote().equals(address), false);
       if (found.isEmpty()) {
         throw CommandError.of("ERR No such client");
       }
-      end(call, found.subList(0, 1));
+      disconnect(call, found.subList(0, 1));
       call.reply().ok();
       return;
     }
     boolean skipMe = true;
-    Predicate<Client> filter = client -> true;
+    Predicate<ServerClient> filter = client -> true;
     for (int i = 2; i < args.count(); i += 2) {
       if (i + 1 >= args.count()) {
         throw CommandError.SYNTAX;
@@ -36,8 +37,8 @@ final class ClientKill {
         filter = filter.and(filter(call, i));
       }
     }
-    List<Client> found = find(call, filter, skipMe);
-    end(call, found);
+    List<ServerClient> found = find(call, filter, skipMe);
+    disconnect(call, found);
     call.reply().integer(found.size());
   }
 
@@ -48,14 +49,14 @@ final class ClientKill {
     return args.is(index, "yes");
   }
 
-  private static Predicate<Client> filter(Call call, int at) {
+  private static Predicate<ServerClient> filter(CommandCall call, int at) {
     Args args = call.args();
     String text = args.text(at + 1);
     if (args.is(at, "ID")) {
-      CommandError refusal = CommandError.of("ERR client-id should be greater than 0");
-      long id = args.number(at + 1, refusal);
+      CommandError invalidId = CommandError.of("ERR client-id should be greater than 0");
+      long id = args.number(at + 1, invalidId);
       if (id < 1) {
-        throw refusal;
+        throw invalidId;
       }
       return client -> client.id() == id;
     }
@@ -78,7 +79,8 @@ final class ClientKill {
     throw CommandError.SYNTAX;
   }
 
-  private static List<Client> find(Call call, Predicate<Client> filter, boolean skipMe) {
+  private static List<ServerClient> find(
+      CommandCall call, Predicate<ServerClient> filter, boolean skipMe) {
     return call.server().clients().all().stream()
         .filter(client -> !skipMe || client != call.client())
         .filter(filter)
@@ -86,8 +88,8 @@ final class ClientKill {
   }
 
   /** Disconnects the clients. The calling client receives its reply first. */
-  private static void end(Call call, List<Client> which) {
-    for (Client client : which) {
+  private static void disconnect(CommandCall call, List<ServerClient> which) {
+    for (ServerClient client : which) {
       if (client == call.client()) {
         client.closeAfterReply();
       } else {

@@ -3,14 +3,14 @@ package io.sentinelha.resp.command;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.command.Tracking.Caching;
-import io.sentinelha.resp.command.Tracking.Choice;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.command.TrackingOptions.Caching;
+import io.sentinelha.resp.command.TrackingOptions.Choice;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.ServerClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +28,7 @@ public final class ClientTracking {
       " before disabling tracking for this client, and then re-enabling it with a different mode.";
   private static final String NO_OVERLAP = " Prefixes for a single client must not overlap.";
 
-  private final Call call;
+  private final CommandCall call;
   private final Args request;
   private final List<String> prefixes = new ArrayList<>();
   private long redirect;
@@ -37,13 +37,13 @@ public final class ClientTracking {
   private boolean optOut;
   private boolean noLoop;
 
-  private ClientTracking(Call call) {
+  private ClientTracking(CommandCall call) {
     this.call = call;
     this.request = call.args();
   }
 
   /** Registers the subcommands. The listener is called after each CLIENT TRACKING. */
-  public static void register(Registry registry, Consumer<Client> listener) {
+  public static void register(CommandRegistry registry, Consumer<ServerClient> listener) {
     registry
         .on(
             "client|tracking",
@@ -57,50 +57,50 @@ public final class ClientTracking {
   }
 
   /** Resets CLIENT CACHING after the next command that is not a CLIENT subcommand. */
-  public static void ended(Client client, @Nullable Command command) {
-    Tracking tracking = client.attachment(Tracking.class);
+  public static void ended(ServerClient client, @Nullable Command command) {
+    TrackingOptions tracking = client.attachment(TrackingOptions.class);
     if (tracking != null
-        && tracking.caching() != Caching.UNSAID
+        && tracking.caching() != Caching.UNSET
         && (command == null || !command.fullName().startsWith("client|"))) {
-      client.attach(Tracking.class, tracking.withCaching(Caching.UNSAID));
+      client.attach(TrackingOptions.class, tracking.withCaching(Caching.UNSET));
     }
   }
 
-  private static void caching(Call call) {
-    Tracking tracking = Tracking.of(call.client());
+  private static void caching(CommandCall call) {
+    TrackingOptions tracking = TrackingOptions.of(call.client());
     if (!tracking.on()) {
       throw CommandError.of(
           "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
               + " OPTOUT mode enabled");
     }
     if (call.args().is(2, "YES")) {
-      said(call, Caching.YES, Choice.OPTIN);
+      setCaching(call, Caching.YES, Choice.OPTIN);
     } else if (call.args().is(2, "NO")) {
-      said(call, Caching.NO, Choice.OPTOUT);
+      setCaching(call, Caching.NO, Choice.OPTOUT);
     } else {
       throw CommandError.SYNTAX;
     }
   }
 
-  private static void said(Call call, Caching caching, Choice needed) {
-    Tracking tracking = Tracking.of(call.client());
+  private static void setCaching(CommandCall call, Caching caching, Choice needed) {
+    TrackingOptions tracking = TrackingOptions.of(call.client());
     if (tracking.choice() != needed) {
       throw CommandError.of(
           "ERR CLIENT CACHING %s is only valid when tracking is enabled in %s mode."
               .formatted(caching, needed));
     }
-    call.client().attach(Tracking.class, tracking.withCaching(caching));
+    call.client().attach(TrackingOptions.class, tracking.withCaching(caching));
     call.reply().ok();
   }
 
-  private static void redirection(Call call) {
-    Tracking tracking = Tracking.of(call.client());
+  private static void redirection(CommandCall call) {
+    TrackingOptions tracking = TrackingOptions.of(call.client());
     call.reply().integer(tracking.on() ? tracking.redirect() : -1);
   }
 
-  private static void info(Call call) {
-    Tracking tracking = Tracking.of(call.client());
-    Reply reply = call.reply();
+  private static void info(CommandCall call) {
+    TrackingOptions tracking = TrackingOptions.of(call.client());
+    ReplyBuffer reply = call.reply();
     List<String> flags = flags(call.server(), tracking);
     reply.map(3);
     reply.bulk("flags").set(flags.size());
@@ -110,7 +110,7 @@ public final class ClientTracking {
     tracking.prefixes().forEach(prefix -> reply.bulk(ByteText.toBytes(prefix)));
   }
 
-  private static List<String> flags(CommandServer server, Tracking tracking) {
+  private static List<String> flags(CommandServer server, TrackingOptions tracking) {
     if (!tracking.on()) {
       return List.of("off");
     }
@@ -126,7 +126,7 @@ public final class ClientTracking {
     switch (tracking.caching()) {
       case YES -> flags.add("caching-yes");
       case NO -> flags.add("caching-no");
-      case UNSAID -> {}
+      case UNSET -> {}
     }
     if (tracking.noLoop()) {
       flags.add("noloop");
@@ -140,15 +140,16 @@ public final class ClientTracking {
 
   private void track() {
     readOptions();
-    Client client = call.client();
+    ServerClient client = call.client();
     if (request.is(2, "OFF")) {
-      client.detach(Tracking.class);
+      client.detach(TrackingOptions.class);
     } else if (request.is(2, "ON")) {
       checkConflicts();
       Choice choice = optIn ? Choice.OPTIN : optOut ? Choice.OPTOUT : Choice.ALL;
       client.attach(
-          Tracking.class,
-          new Tracking(true, choice, broadcast, noLoop, redirect, allPrefixes(), Caching.UNSAID));
+          TrackingOptions.class,
+          new TrackingOptions(
+              true, choice, broadcast, noLoop, redirect, allPrefixes(), Caching.UNSET));
     } else {
       throw CommandError.SYNTAX;
     }
@@ -188,7 +189,7 @@ public final class ClientTracking {
 
   /** Rejects options that conflict with each other or with the client's current mode. */
   private void checkConflicts() {
-    Tracking before = Tracking.of(call.client());
+    TrackingOptions before = TrackingOptions.of(call.client());
     if (!broadcast && !prefixes.isEmpty()) {
       throw CommandError.of("ERR PREFIX option requires BCAST mode to be enabled");
     }
@@ -242,7 +243,7 @@ public final class ClientTracking {
     if (!broadcast) {
       return List.of();
     }
-    Set<String> all = new TreeSet<>(Tracking.of(call.client()).prefixes());
+    Set<String> all = new TreeSet<>(TrackingOptions.of(call.client()).prefixes());
     all.addAll(prefixes.isEmpty() ? List.of("") : prefixes);
     return List.copyOf(all);
   }

@@ -1,8 +1,8 @@
 package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.ServerClient;
 import java.util.Locale;
 
 /** The client types that CLIENT LIST and CLIENT KILL filter by. */
@@ -22,7 +22,7 @@ enum ClientType {
     };
   }
 
-  static ClientType of(Client client) {
+  static ClientType of(ServerClient client) {
     LinkRole role = client.attachment(LinkRole.class);
     if (role == LinkRole.REPLICA || role == LinkRole.MASTER) {
       return role == LinkRole.REPLICA ? REPLICA : MASTER;
@@ -30,7 +30,7 @@ enum ClientType {
     return client.subscriptions() > 0 ? PUBSUB : NORMAL;
   }
 
-  boolean includes(Client client) {
+  boolean includes(ServerClient client) {
     return of(client) == this;
   }
 }

@@ -4,10 +4,10 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.server.Call;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.spec.AclCategory;
 import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class CommandCommands {
   private CommandCommands() {}
 
   /** Registers handlers for those subcommands that the server's table declares. */
-  public static void register(Registry registry) {
+  public static void register(CommandRegistry registry) {
     registry
         .on("command", call -> infoOfAll(call))
         .offer("command|count", call -> call.reply().integer(all(call).size()))
@@ -31,20 +31,20 @@ public final class CommandCommands {
         .offer("command|list", CommandCommands::list)
         .offer("command|getkeys", call -> keys(call, false))
         .offer("command|getkeysandflags", call -> keys(call, true))
-        .offer("command|help", call -> Help.write(call, "COMMAND"));
+        .offer("command|help", call -> SubcommandHelp.write(call, "COMMAND"));
   }
 
-  private static List<Command> all(Call call) {
+  private static List<Command> all(CommandCall call) {
     return call.server().commands().callable();
   }
 
-  private static void infoOfAll(Call call) {
+  private static void infoOfAll(CommandCall call) {
     List<Command> all = all(call);
     call.reply().array(all.size());
     all.forEach(command -> CommandDescription.info(command, call.reply()));
   }
 
-  private static void info(Call call) {
+  private static void info(CommandCall call) {
     Args args = call.args();
     if (args.count() == 2) {
       infoOfAll(call);
@@ -61,19 +61,19 @@ public final class CommandCommands {
     }
   }
 
-  private static void docs(Call call) {
+  private static void docs(CommandCall call) {
     Args args = call.args();
-    List<Command> told = new ArrayList<>();
+    List<Command> requested = new ArrayList<>();
     for (int i = 2; i < args.count(); i++) {
       Command command = call.server().commands().called(args.text(i));
       if (command != null) {
-        told.add(command);
+        requested.add(command);
       }
     }
-    CommandDescription.docs(args.count() == 2 ? all(call) : told, call.reply());
+    CommandDescription.docs(args.count() == 2 ? all(call) : requested, call.reply());
   }
 
-  private static void list(Call call) {
+  private static void list(CommandCall call) {
     Args args = call.args();
     Predicate<Command> filter = command -> true;
     if (args.count() == 5 && args.is(2, "FILTERBY")) {
@@ -107,7 +107,7 @@ public final class CommandCommands {
     throw CommandError.SYNTAX;
   }
 
-  private static void keys(Call call, boolean withFlags) {
+  private static void keys(CommandCall call, boolean withFlags) {
     Args inner = call.args().from(2);
     Command command = find(call, inner);
     if (command == null) {
@@ -116,10 +116,10 @@ public final class CommandCommands {
     if (command.keys().stream().noneMatch(KeySpec::isKey)) {
       throw CommandError.of("ERR The command has no key arguments");
     }
-    if (!command.takes(inner.count())) {
+    if (!command.acceptsArgumentCount(inner.count())) {
       throw CommandError.of("ERR Invalid number of arguments specified for command");
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     List<Runnable> lines = new ArrayList<>();
     for (KeySpec spec : command.keys()) {
       if (!spec.isKey() || spec.isPatterns()) {
@@ -145,7 +145,7 @@ public final class CommandCommands {
     lines.forEach(Runnable::run);
   }
 
-  private static @Nullable Command find(Call call, Args inner) {
+  private static @Nullable Command find(CommandCall call, Args inner) {
     Command command = call.server().commands().called(inner.text(0));
     if (command != null && command.isContainer() && inner.count() > 1) {
       return call.server().commands().called(inner.text(0) + "|" + inner.text(1));

@@ -1,9 +1,9 @@
 package io.sentinelha.resp.command;
 
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.docs.Argument;
-import io.sentinelha.resp.server.docs.Docs;
+import io.sentinelha.resp.server.docs.ArgumentDocs;
+import io.sentinelha.resp.server.docs.CommandDocs;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ final class CommandDescription {
   private CommandDescription() {}
 
   /** The ten fields of COMMAND INFO. */
-  static void info(Command command, Reply reply) {
+  static void info(Command command, ReplyBuffer reply) {
     reply.array(10);
     reply.bulk(command.fullName()).integer(command.arity());
     List<CommandFlag> flags = command.flags().stream().filter(CommandFlag::isShown).toList();
@@ -37,12 +37,12 @@ final class CommandDescription {
     }
   }
 
-  static void flags(List<String> flags, Reply reply) {
+  static void flags(List<String> flags, ReplyBuffer reply) {
     reply.set(flags.size());
     flags.forEach(reply::simple);
   }
 
-  private static void write(KeySpec spec, Reply reply) {
+  private static void write(KeySpec spec, ReplyBuffer reply) {
     reply.map(3);
     reply.bulk("flags");
     flags(spec.flags(), reply);
@@ -64,7 +64,7 @@ final class CommandDescription {
     }
   }
 
-  private static void numbers(KeySpec spec, Reply reply, String type, String... names) {
+  private static void numbers(KeySpec spec, ReplyBuffer reply, String type, String... names) {
     reply.bulk(type).bulk("spec").map(names.length);
     for (int i = 0; i < names.length; i++) {
       reply.bulk(names[i]).integer(spec.numbers().get(i));
@@ -72,7 +72,7 @@ final class CommandDescription {
   }
 
   /** The map of COMMAND DOCS. */
-  static void docs(List<Command> commands, Reply reply) {
+  static void docs(List<Command> commands, ReplyBuffer reply) {
     reply.map(commands.size());
     for (Command command : commands) {
       reply.bulk(command.fullName());
@@ -80,8 +80,8 @@ final class CommandDescription {
     }
   }
 
-  private static void docs(Command command, Reply reply) {
-    Docs docs = command.docs();
+  private static void docs(Command command, ReplyBuffer reply) {
+    CommandDocs docs = command.docs();
     boolean deprecated = !docs.deprecatedSince().isEmpty();
     List<Command> subcommands = command.subcommands();
     reply.map(
@@ -115,12 +115,12 @@ final class CommandDescription {
     return yes ? 1 : 0;
   }
 
-  private static void arguments(List<Argument> arguments, Reply reply) {
+  private static void arguments(List<ArgumentDocs> arguments, ReplyBuffer reply) {
     reply.array(arguments.size());
     arguments.forEach(argument -> write(argument, reply));
   }
 
-  private static void write(Argument argument, Reply reply) {
+  private static void write(ArgumentDocs argument, ReplyBuffer reply) {
     List<String> marks = new ArrayList<>();
     if (argument.isOptional()) {
       marks.add("optional");

@@ -2,11 +2,11 @@ package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.Identity;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.ServerIdentity;
 
 /** Implements PING, AUTH, HELLO, QUIT, ECHO and the connection part of RESET. */
 public final class ConnectionCommands {
@@ -23,7 +23,7 @@ public final class ConnectionCommands {
   /**
    * Registers handlers for these commands and CLIENT, as far as the server's table declares them.
    */
-  public static void register(Registry registry) {
+  public static void register(CommandRegistry registry) {
     registry
         .offer("ping", ConnectionCommands::ping)
         .on("auth", ConnectionCommands::auth)
@@ -33,12 +33,12 @@ public final class ConnectionCommands {
     ClientCommands.register(registry);
   }
 
-  private static void ping(Call call) {
+  private static void ping(CommandCall call) {
     Args args = call.args();
     if (args.count() > 2) {
       throw call.command().wrongArity();
     }
-    Client client = call.client();
+    ServerClient client = call.client();
     if (client.protocol() == 2 && client.subscriptions() > 0) {
       call.reply().array(2).bulk("pong");
       if (args.count() == 2) {
@@ -53,7 +53,7 @@ public final class ConnectionCommands {
     }
   }
 
-  private static void auth(Call call) {
+  private static void auth(CommandCall call) {
     Args args = call.args();
     if (args.count() > 3) {
       throw CommandError.SYNTAX;
@@ -62,17 +62,17 @@ public final class ConnectionCommands {
       throw NO_PASSWORD;
     }
     String user = args.count() == 3 ? args.text(1) : "default";
-    CommandError refusal =
+    CommandError error =
         call.server().access().authenticate(call, user, args.bytes(args.count() - 1));
-    if (refusal != null) {
-      throw refusal;
+    if (error != null) {
+      throw error;
     }
     call.reply().ok();
   }
 
-  private static void hello(Call call) {
+  private static void hello(CommandCall call) {
     Args args = call.args();
-    Client client = call.client();
+    ServerClient client = call.client();
     int version = client.protocol();
     int next = 1;
     if (args.count() > 1) {
@@ -94,10 +94,11 @@ public final class ConnectionCommands {
       } else if (args.is(i, "SETNAME") && left >= 1) {
         name = ++i;
       } else {
-        throw CommandError.latin("ERR Syntax error in HELLO option '" + args.printed(i) + "'");
+        throw CommandError.latin(
+            "ERR Syntax error in HELLO option '" + args.forErrorMessage(i) + "'");
       }
     }
-    enter(call, user);
+    requireAuthentication(call, user);
     if (name > 0) {
       client.name(ClientCommands.checkedName(args, name));
     }
@@ -105,14 +106,14 @@ public final class ConnectionCommands {
     describe(call);
   }
 
-  private static void enter(Call call, int user) {
+  private static void requireAuthentication(CommandCall call, int user) {
     if (user > 0) {
-      CommandError refusal =
+      CommandError error =
           call.server()
               .access()
               .authenticate(call, call.args().text(user), call.args().bytes(user + 1));
-      if (refusal != null) {
-        throw refusal;
+      if (error != null) {
+        throw error;
       }
     }
     if (!call.client().isAuthenticated()) {
@@ -123,8 +124,8 @@ public final class ConnectionCommands {
     }
   }
 
-  private static void describe(Call call) {
-    Identity identity = call.server().identity();
+  private static void describe(CommandCall call) {
+    ServerIdentity identity = call.server().identity();
     call.reply().map(identity.role().isPresent() ? 7 : 6);
     call.reply().bulk("server").bulk("redis");
     call.reply().bulk("version").bulk(identity.version());
@@ -135,21 +136,21 @@ public final class ConnectionCommands {
     call.reply().bulk("modules").array(0);
   }
 
-  private static void quit(Call call) {
+  private static void quit(CommandCall call) {
     call.reply().ok();
     call.client().closeAfterReply();
   }
 
   /** Restores the state of a new connection, for RESET. The caller writes the reply. */
-  public static void reset(Call call) {
-    Client client = call.client();
+  public static void reset(CommandCall call) {
+    ServerClient client = call.client();
     CommandServer server = call.server();
-    server.pubSub().forget(client);
+    server.pubSub().removeSubscription(client);
     client.noEvict(false);
-    client.detach(Tracking.class);
+    client.detach(TrackingOptions.class);
     client.name("");
     client.protocol(2);
-    client.replyMode(Client.ReplyMode.ON);
+    client.replyMode(ServerClient.ReplyMode.ON);
     client.authenticate(server.access().isOpen(), "default");
   }
 }

@@ -2,9 +2,9 @@ package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.server.Call;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.PubSub.Kind;
-import io.sentinelha.resp.server.Registry;
 import java.util.List;
 import java.util.Set;
 
@@ -16,7 +16,7 @@ public final class PubSubCommands {
   private PubSubCommands() {}
 
   /** Registers handlers for those commands that the server's table declares. */
-  public static void register(Registry registry) {
+  public static void register(CommandRegistry registry) {
     registry
         .on("subscribe", call -> subscribe(call, Kind.CHANNEL))
         .on("psubscribe", call -> subscribe(call, Kind.PATTERN))
@@ -30,16 +30,16 @@ public final class PubSubCommands {
         .offer("pubsub|numsub", call -> counts(call, Kind.CHANNEL))
         .offer("pubsub|shardnumsub", call -> counts(call, Kind.SHARD))
         .offer("pubsub|numpat", call -> call.reply().integer(call.server().pubSub().patterns()))
-        .offer("pubsub|help", call -> Help.write(call, "PUBSUB"));
+        .offer("pubsub|help", call -> SubcommandHelp.write(call, "PUBSUB"));
   }
 
-  private static void subscribe(Call call, Kind kind) {
+  private static void subscribe(CommandCall call, Kind kind) {
     for (int i = 1; i < call.args().count(); i++) {
       call.server().pubSub().subscribe(call.client(), kind, call.args().value(i));
     }
   }
 
-  private static void unsubscribe(Call call, Kind kind) {
+  private static void unsubscribe(CommandCall call, Kind kind) {
     if (call.args().count() == 1) {
       call.server().pubSub().unsubscribeAll(call.client(), kind);
     }
@@ -48,20 +48,20 @@ public final class PubSubCommands {
     }
   }
 
-  private static void channels(Call call, Set<Bytes> all) {
+  private static void channels(CommandCall call, Set<Bytes> all) {
     if (call.args().count() > 3) {
-      throw Help.wrongSubcommand(call.args(), "PUBSUB");
+      throw SubcommandHelp.wrongSubcommand(call.args(), "PUBSUB");
     }
-    List<Bytes> told = List.copyOf(all);
+    List<Bytes> matching = List.copyOf(all);
     if (call.args().count() == 3) {
       Glob glob = Glob.of(call.args().value(2));
-      told = all.stream().filter(glob::matches).toList();
+      matching = all.stream().filter(glob::matches).toList();
     }
-    call.reply().array(told.size());
-    told.forEach(name -> call.reply().bulk(name));
+    call.reply().array(matching.size());
+    matching.forEach(name -> call.reply().bulk(name));
   }
 
-  private static void counts(Call call, Kind kind) {
+  private static void counts(CommandCall call, Kind kind) {
     int count = call.args().count();
     call.reply().array(2L * (count - 2));
     for (int i = 2; i < count; i++) {

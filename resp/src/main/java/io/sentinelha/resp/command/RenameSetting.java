@@ -1,6 +1,6 @@
 package io.sentinelha.resp.command;
 
-import io.sentinelha.resp.QuotedWords;
+import io.sentinelha.resp.QuotedTokens;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.lines.NewerCommands;
 import io.sentinelha.resp.server.CommandTable;
@@ -45,7 +45,7 @@ public final class RenameSetting extends Setting {
 
   @Override
   protected void setWords(List<String> words) {
-    String line = name() + " " + words.get(0) + " " + QuotedWords.quoted(words.get(1));
+    String line = name() + " " + words.get(0) + " " + QuotedTokens.quoted(words.get(1));
     // CONFIG REWRITE copies directives from included files and the command line to the main file.
     if (lines.contains(line)) {
       return;

@@ -5,27 +5,27 @@ import java.util.Locale;
 /** An integer setting with a range, optionally accepting memory units. */
 public final class LongSetting extends Setting {
 
-  private final long least;
-  private final long most;
+  private final long min;
+  private final long max;
   private final boolean memory;
   private long value;
 
-  private LongSetting(String name, long value, long least, long most, boolean memory) {
+  private LongSetting(String name, long value, long min, long max, boolean memory) {
     super(name);
     this.value = value;
-    this.least = least;
-    this.most = most;
+    this.min = min;
+    this.max = max;
     this.memory = memory;
   }
 
-  /** An integer from {@code least} to {@code most}, inclusive. */
-  public static LongSetting of(String name, long value, long least, long most) {
-    return new LongSetting(name, value, least, most, false);
+  /** An integer from {@code min} to {@code max}, inclusive. */
+  public static LongSetting of(String name, long value, long min, long max) {
+    return new LongSetting(name, value, min, max, false);
   }
 
   /** A size in bytes: {@code 1k} is 1000, {@code 1kb} is 1024, and so on. */
-  public static LongSetting memory(String name, long value, long least, long most) {
-    return new LongSetting(name, value, least, most, true);
+  public static LongSetting memory(String name, long value, long min, long max) {
+    return new LongSetting(name, value, min, max, true);
   }
 
   public long value() {
@@ -52,9 +52,9 @@ public final class LongSetting extends Setting {
     if (memory && parsed < 0) {
       throw new IllegalArgumentException("argument must be a memory value");
     }
-    if (parsed < least || parsed > most) {
+    if (parsed < min || parsed > max) {
       throw new IllegalArgumentException(
-          "argument must be between " + least + " and " + most + " inclusive");
+          "argument must be between " + min + " and " + max + " inclusive");
     }
     value = parsed;
   }

@@ -1,6 +1,6 @@
 package io.sentinelha.resp.config;
 
-import io.sentinelha.resp.QuotedWords;
+import io.sentinelha.resp.QuotedTokens;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -97,7 +97,7 @@ public abstract class Setting {
   }
 
   /** Records the current value as the default. */
-  void declared() {
+  void recordDefault() {
     defaultLines = lines();
   }
 
@@ -122,7 +122,7 @@ public abstract class Setting {
 
   /** The current value as configuration file lines. */
   public List<String> lines() {
-    return List.of(name + " " + QuotedWords.quoted(get()));
+    return List.of(name + " " + QuotedTokens.quoted(get()));
   }
 
   /** The current value in the syntax of CONFIG GET and CONFIG SET. */
@@ -138,10 +138,10 @@ public abstract class Setting {
   /** Changes the value and notifies the listeners. */
   final void set(String text) {
     parse(text);
-    tellListeners();
+    notifyListeners();
   }
 
-  final void tellListeners() {
+  final void notifyListeners() {
     listeners.forEach(Runnable::run);
   }
 

@@ -48,7 +48,7 @@ public final class Settings {
         throw new IllegalStateException("two settings are called " + name);
       }
     }
-    setting.declared();
+    setting.recordDefault();
     all.add(setting);
     return setting;
   }
@@ -107,18 +107,18 @@ public final class Settings {
     }
     for (Map.Entry<String, Setting> entry : changed.entrySet()) {
       try {
-        entry.getValue().tellListeners();
+        entry.getValue().notifyListeners();
       } catch (IllegalArgumentException e) {
         before.forEach(Setting::parse);
-        before.keySet().forEach(Settings::goBack);
+        before.keySet().forEach(Settings::notifyRollback);
         throw new RefusedException(entry.getKey(), String.valueOf(e.getMessage()));
       }
     }
   }
 
-  private static void goBack(Setting setting) {
+  private static void notifyRollback(Setting setting) {
     try {
-      setting.tellListeners();
+      setting.notifyListeners();
     } catch (IllegalArgumentException e) {
       // The old value is unusable too (its file may be gone). The listener keeps its state,
       // and the caller reports why the new value was rejected.

@@ -16,7 +16,7 @@ public final class TextSetting extends Setting {
   /** Values that can be written without quotes. */
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"'\\\\]]+( [!-~&&[^\"'\\\\]]+)*");
 
-  private final UnaryOperator<String> normal;
+  private final UnaryOperator<String> normalizer;
   private final Form form;
   private String value;
 
@@ -30,10 +30,10 @@ public final class TextSetting extends Setting {
     WORDS
   }
 
-  private TextSetting(String name, String value, UnaryOperator<String> normal, Form form) {
+  private TextSetting(String name, String value, UnaryOperator<String> normalizer, Form form) {
     super(name);
     this.value = value;
-    this.normal = normal;
+    this.normalizer = normalizer;
     this.form = form;
   }
 
@@ -65,19 +65,19 @@ public final class TextSetting extends Setting {
   /**
    * A single value that may contain spaces, with or without quotes.
    *
-   * @param normal normalizes the value or throws {@link IllegalArgumentException}
+   * @param normalizer normalizes the value or throws {@link IllegalArgumentException}
    */
-  public static TextSetting phrase(String name, String value, UnaryOperator<String> normal) {
-    return new TextSetting(name, value, normal, Form.PHRASE);
+  public static TextSetting phrase(String name, String value, UnaryOperator<String> normalizer) {
+    return new TextSetting(name, value, normalizer, Form.PHRASE);
   }
 
   /**
    * A space-separated list that is written as separate arguments.
    *
-   * @param normal normalizes the value or throws {@link IllegalArgumentException}
+   * @param normalizer normalizes the value or throws {@link IllegalArgumentException}
    */
-  public static TextSetting words(String name, String value, UnaryOperator<String> normal) {
-    return new TextSetting(name, value, normal, Form.WORDS);
+  public static TextSetting words(String name, String value, UnaryOperator<String> normalizer) {
+    return new TextSetting(name, value, normalizer, Form.WORDS);
   }
 
   public String value() {
@@ -103,6 +103,6 @@ public final class TextSetting extends Setting {
 
   @Override
   protected void parse(String text) {
-    value = normal.apply(text);
+    value = normalizer.apply(text);
   }
 }

@@ -29,7 +29,7 @@ public final class AtomicFile {
     MODE("setting the temporary file's mode"),
     SYNC("syncing the temporary file"),
     RENAME("renaming the temporary file"),
-    SYNC_FOLDER("syncing the directory"),
+    SYNC_DIRECTORY("syncing the directory"),
     DELETE("deleting the file");
 
     public final String description;
@@ -171,7 +171,7 @@ public final class AtomicFile {
   }
 
   private void syncDirectory() throws StepFailed {
-    run(Step.SYNC_FOLDER, () -> files.syncDirectory(file.resolveSibling("")));
+    run(Step.SYNC_DIRECTORY, () -> files.syncDirectory(file.resolveSibling("")));
   }
 
   private void run(Step step, Action action) throws StepFailed {

@@ -23,7 +23,7 @@ public class FileOps {
 
   public static final FileOps DISK = new FileOps();
 
-  private static final int MOST_LINKS = 40;
+  private static final int MAX_LINKS = 40;
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final int MOUNT_POINT_FIELD = 4;
   private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -61,7 +61,7 @@ public class FileOps {
   public Path followLinks(Path path) throws IOException {
     Path at = path;
     for (int links = 0; Files.isSymbolicLink(at); links++) {
-      if (links == MOST_LINKS) {
+      if (links == MAX_LINKS) {
         throw new FileSystemLoopException(path.toString());
       }
       at = at.resolveSibling(Files.readSymbolicLink(at));

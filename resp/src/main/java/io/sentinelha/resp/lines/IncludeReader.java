@@ -19,7 +19,7 @@ public final class IncludeReader {
 
   /** Supplies the lines of a file. */
   public interface Loader {
-    List<String> load() throws BadValue;
+    List<String> load() throws InvalidValueException;
   }
 
   /** Receives each line that is not blank or a comment, with its 1-based number. */
@@ -45,7 +45,7 @@ public final class IncludeReader {
   public void read(Path file, List<String> lines, LineHandler handler) {
     open.push(file.toAbsolutePath().normalize());
     for (int i = 0; i < lines.size(); i++) {
-      if (!Lines.isSilent(lines.get(i))) {
+      if (!ConfigLines.isBlankOrComment(lines.get(i))) {
         handler.accept(i + 1, lines.get(i));
       }
     }
@@ -53,22 +53,23 @@ public final class IncludeReader {
   }
 
   /** Reads an included file, which the {@code include} line refers to as {@code name}. */
-  public void include(Path file, String name, Loader loader, LineHandler handler) throws BadValue {
+  public void include(Path file, String name, Loader loader, LineHandler handler)
+      throws InvalidValueException {
     if (isFull()) {
       return; // Reported already.
     }
     if (open.contains(file.toAbsolutePath().normalize())) {
-      throw new BadValue("must not lead back to a file that is being read", name);
+      throw new InvalidValueException("must not lead back to a file that is being read", name);
     }
     if (open.size() >= MAX_DEPTH) {
-      throw new BadValue("is nested more than " + MAX_DEPTH + " deep", name);
+      throw new InvalidValueException("is nested more than " + MAX_DEPTH + " deep", name);
     }
     List<String> lines = loader.load();
     includedLines += 1 + lines.size();
     includedBytes += lines.stream().mapToLong(String::length).sum();
     if (isFull()) {
       String size = maxBytes == Long.MAX_VALUE ? "" : " and " + (maxBytes >> 20) + " MiB";
-      throw new BadValue(
+      throw new InvalidValueException(
           "must not make included files longer than " + MAX_LINES + " lines" + size + " in all",
           name);
     }

@@ -9,11 +9,11 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.util.concurrent.Future;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ListenException;
-import io.sentinelha.resp.server.loop.Scheduler;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.TaskScheduler;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,24 +36,24 @@ public final class NetServer {
   private static final Logger log = LoggerFactory.getLogger(NetServer.class);
 
   /** The size of the shared read buffer: one read plus the remainder of the previous one. */
-  static final int INBOX = 64 << 10;
+  static final int READ_BUFFER_BYTES = 64 << 10;
 
   private static final int CRON_MILLIS = 100;
 
   private final IoEventLoopGroup group;
   private final EventLoop loop;
   private final CommandServer server;
-  private final ServerSettings settings;
+  private final NetworkSettings settings;
   private final List<Channel> listeners = new ArrayList<>();
   private final List<Channel> tlsListeners = new ArrayList<>();
   private final List<UnixListener> unixListeners = new ArrayList<>();
-  private final Map<Client, Connection> connections = new LinkedHashMap<>();
-  private final ArrayDeque<Connection> awake = new ArrayDeque<>();
-  private final ArrayDeque<Connection> resumed = new ArrayDeque<>();
-  private final LookAhead lookAhead;
-  private byte[] inbox = new byte[INBOX];
-  private boolean turnEnds;
-  private final Interlude interlude = new Interlude();
+  private final Map<ServerClient, ClientConnection> connections = new LinkedHashMap<>();
+  private final ArrayDeque<ClientConnection> toFlush = new ArrayDeque<>();
+  private final ArrayDeque<ClientConnection> resumed = new ArrayDeque<>();
+  private final RequestPrefetcher prefetcher;
+  private byte[] readBuffer = new byte[READ_BUFFER_BYTES];
+  private boolean endOfIterationScheduled;
+  private final BusyScriptPump busyScriptPump = new BusyScriptPump();
   private volatile boolean isClosing;
 
   /**
@@ -62,8 +62,11 @@ public final class NetServer {
    * @param group a group of one thread, which becomes the server's thread
    */
   public NetServer(
-      IoEventLoopGroup group, CommandServer server, ServerSettings settings, LookAhead lookAhead) {
-    this.lookAhead = lookAhead;
+      IoEventLoopGroup group,
+      CommandServer server,
+      NetworkSettings settings,
+      RequestPrefetcher prefetcher) {
+    this.prefetcher = prefetcher;
     this.group = group;
     this.loop = group.next();
     this.server = server;
@@ -71,7 +74,7 @@ public final class NetServer {
   }
 
   /** Runs tasks on the loop of a group of one thread. */
-  public static Scheduler scheduler(IoEventLoopGroup group) {
+  public static TaskScheduler scheduler(IoEventLoopGroup group) {
     return (millis, task) -> {
       Future<?> future = group.next().schedule(task, millis, TimeUnit.MILLISECONDS);
       return () -> future.cancel(false);
@@ -114,7 +117,7 @@ public final class NetServer {
         bootstrap(tls)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true);
-    return Listeners.open(group, bootstrap, bind, port);
+    return TcpListeners.open(group, bootstrap, bind, port);
   }
 
   /** The plain TCP port, or 0 if there is none. */
@@ -128,10 +131,10 @@ public final class NetServer {
   public List<String> addresses() {
     List<String> all = new ArrayList<>();
     for (Channel channel : listeners) {
-      all.add(Names.of(channel.localAddress(), channel.localAddress()));
+      all.add(SocketAddresses.of(channel.localAddress(), channel.localAddress()));
     }
     for (Channel channel : tlsListeners) {
-      all.add(Names.of(channel.localAddress(), channel.localAddress()) + " (TLS)");
+      all.add(SocketAddresses.of(channel.localAddress(), channel.localAddress()) + " (TLS)");
     }
     if (!settings.unixSocket.value().isEmpty()) {
       all.add(settings.unixSocket.value());
@@ -146,7 +149,7 @@ public final class NetServer {
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(
             ChannelOption.WRITE_BUFFER_WATER_MARK,
-            new WriteBufferWaterMark(settings.mostUnread() / 16, settings.mostUnread() / 4))
+            new WriteBufferWaterMark(settings.maxUnreadBytes() / 16, settings.maxUnreadBytes() / 4))
         .childHandler(
             new ChannelInitializer<>() {
               @Override
@@ -155,7 +158,7 @@ public final class NetServer {
                 if (tls) {
                   channel.pipeline().addLast(settings.tls.context().newHandler(channel.alloc()));
                 }
-                channel.pipeline().addLast(new Connection(NetServer.this, channel));
+                channel.pipeline().addLast(new ClientConnection(NetServer.this, channel));
               }
             });
   }
@@ -163,7 +166,7 @@ public final class NetServer {
   /** Applies {@code tcp-keepalive}, so that dead peers are detected. */
   public void keepAlive(Channel channel) {
     int seconds = (int) Math.min(settings.keepAlive.value(), Short.MAX_VALUE);
-    if (seconds == 0 || Names.isUnix(channel.localAddress())) {
+    if (seconds == 0 || SocketAddresses.isUnix(channel.localAddress())) {
       return;
     }
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
@@ -181,29 +184,31 @@ public final class NetServer {
     return server;
   }
 
-  public ServerSettings settings() {
+  public NetworkSettings settings() {
     return settings;
   }
 
-  LookAhead lookAhead() {
-    return lookAhead;
+  RequestPrefetcher prefetcher() {
+    return prefetcher;
   }
 
   /** The event loop's shared read buffer, grown to at least {@code length} bytes. */
-  public byte[] inbox(int length) {
-    if (inbox.length < length) {
-      inbox = new byte[length];
+  public byte[] readBuffer(int length) {
+    if (readBuffer.length < length) {
+      readBuffer = new byte[length];
     }
-    return inbox;
+    return readBuffer;
   }
 
   /** The error reply that rejects a new connection, or null if it is accepted. */
-  @Nullable String refusal(Channel channel) {
+  @Nullable String rejection(Channel channel) {
     if (server.clients().count() >= settings.maxClients.value()) {
       server.rejected("max_clients");
       return "-ERR max number of clients reached\r\n";
     }
-    if (settings.protectedMode.value() && server.access().isOpen() && !Names.isLocal(channel)) {
+    if (settings.protectedMode.value()
+        && server.access().isOpen()
+        && !SocketAddresses.isLocal(channel)) {
       server.rejected("protected_mode");
       return "-DENIED protected mode is on and no password is set: only local clients"
           + " are accepted. Set requirepass, or protected-mode no if the network is trusted.\r\n";
@@ -211,69 +216,69 @@ public final class NetServer {
     return null;
   }
 
-  void opened(Client client, Connection connection) {
+  void opened(ServerClient client, ClientConnection connection) {
     connections.put(client, connection);
   }
 
-  void closed(Client client) {
+  void closed(ServerClient client) {
     connections.remove(client);
   }
 
-  void wake(Connection connection) {
-    awake.add(connection);
-    endTurnSoon();
+  void scheduleFlush(ClientConnection connection) {
+    toFlush.add(connection);
+    scheduleEndOfIteration();
   }
 
-  void resume(Connection connection) {
+  void resume(ClientConnection connection) {
     resumed.add(connection);
-    endTurnSoon();
+    scheduleEndOfIteration();
   }
 
   /** As {@link #resume}, but after the other sockets have been polled. */
   @SuppressWarnings("FutureReturnValueIgnored") // The task ends with the loop.
-  void resumeLater(Connection connection) {
+  void resumeLater(ClientConnection connection) {
     loop.schedule(connection::resume, 0, TimeUnit.NANOSECONDS);
   }
 
   /** Closes a connection in a later task, because it may be executing a command. */
-  void end(Connection connection) {
+  void closeLater(ClientConnection connection) {
     loop.execute(connection::close);
   }
 
   /** Schedules the end-of-iteration hooks and the flush of replies. */
-  public void endTurnSoon() {
-    if (!turnEnds) {
-      turnEnds = true;
-      loop.execute(this::endTurn);
+  public void scheduleEndOfIteration() {
+    if (!endOfIterationScheduled) {
+      endOfIterationScheduled = true;
+      loop.execute(this::endIteration);
     }
   }
 
-  private void endTurn() {
-    turnEnds = false;
-    for (Connection next = resumed.poll(); next != null; next = resumed.poll()) {
+  private void endIteration() {
+    endOfIterationScheduled = false;
+    for (ClientConnection next = resumed.poll(); next != null; next = resumed.poll()) {
       next.resumed();
     }
-    server.endTurn();
-    for (Connection next = awake.poll(); next != null; next = awake.poll()) {
+    server.endIteration();
+    for (ClientConnection next = toFlush.poll(); next != null; next = toFlush.poll()) {
       next.flush();
     }
   }
 
-  public Interlude interlude() {
-    return interlude;
+  public BusyScriptPump busyScriptPump() {
+    return busyScriptPump;
   }
 
   /**
    * Runs one iteration without tasks and timers. The busy client's replies are held back, because
    * they may depend on its unfinished command.
    */
-  boolean serveOthersThan(Connection busy) {
-    interlude.poll(loop);
-    server.endTurn();
-    for (int waiting = awake.size(); waiting > 0; waiting--) {
-      Connection next = awake.remove();
+  boolean serveOthersThan(ClientConnection busy) {
+    busyScriptPump.poll(loop);
+    server.endIteration();
+    for (int waiting = toFlush.size(); waiting > 0; waiting--) {
+      ClientConnection next = toFlush.remove();
       if (next == busy) {
-        awake.add(next);
+        toFlush.add(next);
       } else {
         next.flush();
       }
@@ -285,7 +290,7 @@ public final class NetServer {
     try {
       server.cron();
       long idle = 1000 * settings.timeout.value();
-      for (Connection connection : List.copyOf(connections.values())) {
+      for (ClientConnection connection : List.copyOf(connections.values())) {
         connection.checkLimit();
       }
       if (idle > 0) {
@@ -296,14 +301,14 @@ public final class NetServer {
     }
   }
 
-  private void closeIfIdle(Client client, Connection connection, long idle) {
+  private void closeIfIdle(ServerClient client, ClientConnection connection, long idle) {
     if (server.now() - client.lastMillis() > idle
         && !client.isBlocked()
         && !client.isPaused()
         && client.subscriptions() == 0
         && !client.isMonitor()
         && client.attachment(LinkRole.class) == null) {
-      end(connection);
+      closeLater(connection);
     }
   }
 
@@ -322,8 +327,8 @@ public final class NetServer {
     unixListeners.forEach(listener -> listener.close(1000));
     loop.submit(
             () -> {
-              endTurn();
-              List.copyOf(connections.values()).forEach(Connection::close);
+              endIteration();
+              List.copyOf(connections.values()).forEach(ClientConnection::close);
             })
         .awaitUninterruptibly();
   }

@@ -2,7 +2,7 @@ package io.sentinelha.resp.net;
 
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
-import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.ServerClient;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,8 +18,8 @@ final class OutputLimits extends Setting {
     SLAVE,
     PUBSUB;
 
-    static Kind of(Client client) {
-      if (client.feed() != null) {
+    static Kind of(ServerClient client) {
+      if (client.replicaFeed() != null) {
         return SLAVE;
       }
       return client.subscriptions() > 0 ? PUBSUB : NORMAL;

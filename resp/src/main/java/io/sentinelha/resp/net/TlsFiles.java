@@ -33,7 +33,7 @@ public final class TlsFiles {
 
   static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
 
-  private static final Duration SOON = Duration.ofDays(30);
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
   private final Map<String, String> values;
 
@@ -63,7 +63,7 @@ public final class TlsFiles {
     }
     requireReadable();
     try {
-      OwnCertificate own = own("tls-");
+      CertificateAndKey own = own("tls-");
       SslContextBuilder builder =
           SslContextBuilder.forServer(own.key(), own.certificates())
               .sslProvider(SslProvider.JDK)
@@ -87,8 +87,8 @@ public final class TlsFiles {
    *
    * @param kind the prefix of the directives: {@code tls-} or {@code tls-client-}
    */
-  private OwnCertificate own(String kind) throws IOException, GeneralSecurityException {
-    return OwnCertificate.read(
+  private CertificateAndKey own(String kind) throws IOException, GeneralSecurityException {
+    return CertificateAndKey.read(
         new File(value(kind + "cert-file")),
         new File(value(kind + "key-file")),
         password(value(kind + "key-file-pass")));
@@ -118,12 +118,12 @@ public final class TlsFiles {
       builder
           .sslProvider(SslProvider.JDK)
           .endpointIdentificationAlgorithm(null)
-          .trustManager(Pem.certificates(new ByteArrayInputStream(authorities())))
+          .trustManager(PemReader.certificates(new ByteArrayInputStream(authorities())))
           .protocols(protocols());
       ciphers().ifPresent(builder::ciphers);
       String kind = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
       if (!value(kind + "cert-file").isEmpty()) {
-        OwnCertificate own = own(kind);
+        CertificateAndKey own = own(kind);
         builder.keyManager(own.key(), own.certificates());
       }
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -141,22 +141,22 @@ public final class TlsFiles {
   }
 
   private Optional<List<String>> ciphers() {
-    return Ciphers.of(value("tls-ciphers"), value("tls-ciphersuites"));
+    return CipherSuites.of(value("tls-ciphers"), value("tls-ciphersuites"));
   }
 
   /** The enabled protocols. Older versions may be listed as well but are ignored. */
   private List<String> protocols() {
     String wanted = value("tls-protocols").trim();
     List<String> words = wanted.isEmpty() ? PROTOCOLS : List.of(wanted.split(" +"));
-    List<String> spoken =
+    List<String> supported =
         PROTOCOLS.stream().filter(name -> words.stream().anyMatch(name::equalsIgnoreCase)).toList();
     for (String word : words) {
-      if (spoken.isEmpty() || !word.matches("(?i)TLSv1([.][123])?")) {
+      if (supported.isEmpty() || !word.matches("(?i)TLSv1([.][123])?")) {
         throw new IllegalArgumentException(
             "tls-protocols supports " + String.join(" and ", PROTOCOLS) + ", not " + word);
       }
     }
-    return spoken;
+    return supported;
   }
 
   private boolean hasAuthorities() {
@@ -258,7 +258,7 @@ public final class TlsFiles {
       into.add(subject + " has expired at " + end + ": connections with it fail, replace it");
     } else if (begin.isAfter(now)) {
       into.add(subject + " is not valid before " + begin + ": connections with it fail until then");
-    } else if (end.isBefore(now.plus(SOON))) {
+    } else if (end.isBefore(now.plus(EXPIRY_WARNING))) {
       into.add(subject + " expires at " + end + ": replace it before then; no restart is needed");
     }
   }

@@ -4,7 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.CommandRegistry;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +22,9 @@ public final class TlsSettings {
   private static final Logger log = LoggerFactory.getLogger(TlsSettings.class);
 
   /** Intervals in ticks of 100 ms: files are checked every 10 s, and expiry dates daily. */
-  private static final int LOOK = 100;
+  private static final int RELOAD_TICKS = 100;
 
-  private static final int WARN = 864_000;
+  private static final int EXPIRY_WARNING_TICKS = 864_000;
 
   final LongSetting port = LongSetting.of("tls-port", 0, 0, 65535);
   private final List<Setting> settings =
@@ -52,7 +52,7 @@ public final class TlsSettings {
 
   TlsSettings() {}
 
-  void register(Registry registry) {
+  void register(CommandRegistry registry) {
     registry.setting(port.fixed());
     settings.forEach(setting -> registry.setting(setting).onChange(this::changed));
     registry.beforeStart(
@@ -63,7 +63,7 @@ public final class TlsSettings {
           }
           warn();
         });
-    registry.cron(this::look);
+    registry.cron(this::reloadIfChanged);
   }
 
   /** A snapshot of the directives. */
@@ -83,12 +83,12 @@ public final class TlsSettings {
   }
 
   /** Reloads changed certificates for new connections, and repeats expiry warnings. */
-  private void look() {
+  private void reloadIfChanged() {
     ticks++;
-    if (ticks % WARN == 0) {
+    if (ticks % EXPIRY_WARNING_TICKS == 0) {
       warn();
     }
-    if (context == null || ticks % LOOK != 0) {
+    if (context == null || ticks % RELOAD_TICKS != 0) {
       return;
     }
     List<Long> before = state;

@@ -26,7 +26,7 @@ public final class UnixListener {
   private static final Logger log = LoggerFactory.getLogger(UnixListener.class);
 
   /** The capacity of {@code sockaddr_un}, including the terminating NUL. */
-  private static final int MOST_BYTES = 108;
+  private static final int MAX_PATH_BYTES = 108;
 
   private final Channel channel;
   private final Path file;
@@ -45,9 +45,9 @@ public final class UnixListener {
       IoEventLoopGroup group, ServerBootstrap bootstrap, Path file, int mode)
       throws ListenException {
     int bytes = file.toString().getBytes(UTF_8).length;
-    if (bytes >= MOST_BYTES) {
+    if (bytes >= MAX_PATH_BYTES) {
       throw new ListenException(
-          file, "path too long (" + bytes + " bytes), must be under " + MOST_BYTES, null);
+          file, "path too long (" + bytes + " bytes), must be under " + MAX_PATH_BYTES, null);
     }
     removeStale(file);
     ChannelFuture attempt =
@@ -57,7 +57,7 @@ public final class UnixListener {
             .bind(address(group, file))
             .awaitUninterruptibly();
     if (!attempt.isSuccess()) {
-      throw new ListenException(file, Listeners.reason(attempt.cause()), attempt.cause());
+      throw new ListenException(file, TcpListeners.reason(attempt.cause()), attempt.cause());
     }
     UnixListener listener = new UnixListener(attempt.channel(), file);
     try {

@@ -2,7 +2,7 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.docs.Docs;
+import io.sentinelha.resp.server.docs.CommandDocs;
 import io.sentinelha.resp.server.spec.AclCategory;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.resp.server.spec.KeySpec;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Command {
 
-  private static final int LEAST_COLUMNS = 11;
-  private static final int MOST_COLUMNS = 13;
+  private static final int MIN_COLUMNS = 11;
+  private static final int MAX_COLUMNS = 13;
 
   private final String name;
   private final String fullName;
@@ -37,10 +37,10 @@ public final class Command {
   private final List<KeySpec> keys;
   private final Set<AclCategory> categories;
   private final List<String> tips;
-  private final Docs docs;
+  private final CommandDocs docs;
   private final Map<String, Command> subcommands = new LinkedHashMap<>();
   private Command[] inOrder = {};
-  private @Nullable Handler handler;
+  private @Nullable CommandHandler handler;
 
   /** Assigned by {@link CommandTable}. */
   int number;
@@ -72,20 +72,20 @@ public final class Command {
     all.addAll(implied(all.contains(AclCategory.SCRIPTING)));
     categories = Collections.unmodifiableSet(all);
     tips = columns[6].isEmpty() ? List.of() : List.of(columns[6].split(" "));
-    docs = Docs.of(Arrays.asList(columns).subList(7, columns.length));
+    docs = CommandDocs.of(Arrays.asList(columns).subList(7, columns.length));
   }
 
   /**
    * Parses a line of a command table. The columns, separated by {@code |}, are: name ({@code
    * container name} for a subcommand), arity, flags, legacy first key, last key and step, key
-   * specifications, ACL categories not implied by flags, tips, and those of {@link Docs#of}. Key
-   * specifications are separated by {@code ;}, and other lists by spaces.
+   * specifications, ACL categories not implied by flags, tips, and those of {@link CommandDocs#of}.
+   * Key specifications are separated by {@code ;}, and other lists by spaces.
    */
   static Command parse(String line) {
     String[] columns = line.split("\\|", -1);
-    if (columns.length < LEAST_COLUMNS || columns.length > MOST_COLUMNS) {
+    if (columns.length < MIN_COLUMNS || columns.length > MAX_COLUMNS) {
       throw new IllegalArgumentException(
-          "expected " + LEAST_COLUMNS + " to " + MOST_COLUMNS + " columns: " + line);
+          "expected " + MIN_COLUMNS + " to " + MAX_COLUMNS + " columns: " + line);
     }
     return new Command(columns);
   }
@@ -144,7 +144,7 @@ public final class Command {
     return arity;
   }
 
-  public boolean takes(int count) {
+  public boolean acceptsArgumentCount(int count) {
     return arity < 0 ? count >= -arity : count == arity;
   }
 
@@ -177,7 +177,7 @@ public final class Command {
     return tips;
   }
 
-  public Docs docs() {
+  public CommandDocs docs() {
     return docs;
   }
 
@@ -213,7 +213,7 @@ public final class Command {
     return subcommands.get(lowerCaseName);
   }
 
-  void handler(Handler code) {
+  void handler(CommandHandler code) {
     if (handler != null) {
       throw new IllegalStateException(fullName() + " has two handlers");
     }
@@ -224,7 +224,7 @@ public final class Command {
     return handler != null;
   }
 
-  Handler handler() {
+  CommandHandler handler() {
     if (handler == null) {
       throw new IllegalStateException(fullName() + " has no handler");
     }

@@ -6,11 +6,11 @@ import io.sentinelha.resp.Args;
 public interface CommandObserver {
 
   /** Called before the handler runs. */
-  default void begins(Client client, Command command, Args args) {}
+  default void begins(ServerClient client, Command command, Args args) {}
 
   /** Called when the reply is written, which is after {@link #ended} for a deferred reply. */
   default void answered(Command command, long nanos, boolean failed) {}
 
   /** Called after the handler returns. */
-  default void ended(Client client, Command command, Args args, long nanos) {}
+  default void ended(ServerClient client, Command command, Args args, long nanos) {}
 }

@@ -4,9 +4,9 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Settings;
-import io.sentinelha.resp.server.loop.Clock;
-import io.sentinelha.resp.server.loop.Scheduler;
-import io.sentinelha.resp.server.stats.Stats;
+import io.sentinelha.resp.server.loop.ServerClock;
+import io.sentinelha.resp.server.loop.TaskScheduler;
+import io.sentinelha.resp.server.stats.CommandServerStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -20,39 +20,43 @@ public abstract class CommandServer {
 
   private static final int HEX_ID = 40;
 
-  private final Clock clock;
+  private final ServerClock clock;
   private final RandomGenerator random;
-  private final Scheduler scheduler;
-  private final Stats stats;
+  private final TaskScheduler scheduler;
+  private final CommandServerStats stats;
   private final String runId;
   private final Settings settings = new Settings();
   private final CommandTable commands = new CommandTable();
   private final PubSub pubSub = new PubSub();
 
-  private final Pause pause;
-  private final Clients clients;
-  private final Guards guards;
+  private final ClientPause pause;
+  private final ClientRegistry clients;
+  private final GuardChain guards;
   private final long startedMillis;
 
   // Hooks of the command modules, run in registration order.
   final List<Runnable> startHooks = new ArrayList<>();
   final List<Runnable> cronHooks = new ArrayList<>();
-  final List<Runnable> endOfTurnHooks = new ArrayList<>();
+  final List<Runnable> endOfIterationHooks = new ArrayList<>();
 
-  private Access access = Access.OPEN;
+  private AccessControl access = AccessControl.OPEN;
   private ConfigStore configFile = ConfigStore.NONE;
   private int port;
   private long now;
   private long nowNanos;
-  private long heldAtNanos;
-  private boolean isTimeHeld;
+  private long frozenAtNanos;
+  private boolean isTimeFrozen;
 
   /**
    * A server without commands.
    *
    * @param scheduler runs tasks on the thread that calls the server
    */
-  protected CommandServer(Clock clock, RandomGenerator random, Scheduler scheduler, Stats stats) {
+  protected CommandServer(
+      ServerClock clock,
+      RandomGenerator random,
+      TaskScheduler scheduler,
+      CommandServerStats stats) {
     this.clock = clock;
     this.random = random;
     this.scheduler = scheduler;
@@ -61,14 +65,14 @@ public abstract class CommandServer {
     this.now = clock.millis();
     this.startedMillis = now;
     this.nowNanos = clock.nanos();
-    this.pause = new Pause(this);
-    this.clients = new Clients(this);
-    this.guards = new Guards(this);
+    this.pause = new ClientPause(this);
+    this.clients = new ClientRegistry(this);
+    this.guards = new GuardChain(this);
   }
 
   /** The registry through which command modules add commands, settings and hooks. */
-  protected final Registry registry() {
-    return new Registry(this);
+  protected final CommandRegistry registry() {
+    return new CommandRegistry(this);
   }
 
   /** Verifies that every command has a handler. Call after all modules have registered. */
@@ -91,13 +95,13 @@ public abstract class CommandServer {
   // --- Extension points ---
 
   /** The server properties that HELLO reports. */
-  public abstract Identity identity();
+  public abstract ServerIdentity identity();
 
   public abstract Dispatcher dispatcher();
 
   /** Creates the server-specific state of a new client. */
-  protected Session newSession() {
-    return Session.NONE;
+  protected ClientSession newSession() {
+    return ClientSession.NONE;
   }
 
   /** Whether EXEC is running. */
@@ -111,7 +115,7 @@ public abstract class CommandServer {
    * @param error the error reply, or null to reply as on a timeout
    * @return whether it was blocked
    */
-  public boolean unblock(Client client, @Nullable String error) {
+  public boolean unblock(ServerClient client, @Nullable String error) {
     return false;
   }
 
@@ -131,7 +135,7 @@ public abstract class CommandServer {
 
   // --- Components ---
 
-  public final Clock clock() {
+  public final ServerClock clock() {
     return clock;
   }
 
@@ -139,7 +143,7 @@ public abstract class CommandServer {
     return random;
   }
 
-  public final Scheduler scheduler() {
+  public final TaskScheduler scheduler() {
     return scheduler;
   }
 
@@ -156,7 +160,7 @@ public abstract class CommandServer {
     return commands;
   }
 
-  public Stats stats() {
+  public CommandServerStats stats() {
     return stats;
   }
 
@@ -170,15 +174,15 @@ public abstract class CommandServer {
     return pubSub;
   }
 
-  public final Pause pause() {
+  public final ClientPause pause() {
     return pause;
   }
 
-  public final Clients clients() {
+  public final ClientRegistry clients() {
     return clients;
   }
 
-  final Guards guards() {
+  final GuardChain guards() {
     return guards;
   }
 
@@ -190,11 +194,11 @@ public abstract class CommandServer {
     configFile = other;
   }
 
-  public final Access access() {
+  public final AccessControl access() {
     return access;
   }
 
-  public final void access(Access other) {
+  public final void access(AccessControl other) {
     access = other;
   }
 
@@ -239,7 +243,7 @@ public abstract class CommandServer {
 
   /** Refreshes the cached times. */
   public final void updateTime() {
-    if (!isTimeHeld) {
+    if (!isTimeFrozen) {
       now = clock.millis();
     }
     nowNanos = clock.nanos();
@@ -248,18 +252,18 @@ public abstract class CommandServer {
   /**
    * Freezes wall-clock time while a command runs nested commands, whose durations count as its own.
    */
-  public final void holdTime(boolean on) {
-    isTimeHeld = on;
+  public final void freezeTime(boolean on) {
+    isTimeFrozen = on;
     if (on) {
-      heldAtNanos = nowNanos;
+      frozenAtNanos = nowNanos;
     } else {
-      nowNanos = heldAtNanos;
+      nowNanos = frozenAtNanos;
     }
   }
 
   /** Runs the guards of one stage. Returns the first error, or null. */
-  public final @Nullable CommandError refusal(
-      Guard.Place place, Client client, Command command, Args args) {
+  public final @Nullable CommandError checkGuards(
+      CommandGuard.GuardStage place, ServerClient client, Command command, Args args) {
     return guards().check(place, client, command, args);
   }
 
@@ -268,7 +272,7 @@ public abstract class CommandServer {
     long nanos = clock.nanos();
     long took = nanos - nowNanos;
     nowNanos = nanos;
-    if (took > 200_000 && !isTimeHeld && !isInTransaction()) {
+    if (took > 200_000 && !isTimeFrozen && !isInTransaction()) {
       now = clock.millis();
     }
     return took;
@@ -288,14 +292,14 @@ public abstract class CommandServer {
   }
 
   /** Called after the commands of an event loop iteration, before their replies are sent. */
-  public final void endTurn() {
-    for (int i = 0; i < endOfTurnHooks.size(); i++) { // Hot path: avoid an iterator.
-      endOfTurnHooks.get(i).run();
+  public final void endIteration() {
+    for (int i = 0; i < endOfIterationHooks.size(); i++) { // Hot path: avoid an iterator.
+      endOfIterationHooks.get(i).run();
     }
   }
 
   final void resumePaused() {
-    for (Client client : clients.all()) {
+    for (ServerClient client : clients.all()) {
       if (client.paused) {
         client.paused = false;
         client.transport().resume();

@@ -183,7 +183,7 @@ public final class CommandTable {
    * As {@link #find}, for a replicated or logged request. It also accepts the original name of a
    * renamed command, because a server generates some requests itself.
    */
-  public @Nullable Command findWritten(Args args) {
+  public @Nullable Command findReplicated(Args args) {
     Command command = find(args);
     return command != null ? command : byName.get(args.text(0).toLowerCase(Locale.ROOT));
   }

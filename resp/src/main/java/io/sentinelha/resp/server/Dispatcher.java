@@ -2,7 +2,7 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +27,7 @@ public class Dispatcher {
   /** Copied on write, because an observer may be added or removed during iteration. */
   private CommandObserver[] observers = {};
 
-  private final List<SlowObserver> slowObservers = new ArrayList<>();
+  private final List<SlowCommandObserver> slowObservers = new ArrayList<>();
 
   /** The lowest threshold of the slow-command observers. */
   private long slowNanos = Long.MAX_VALUE;
@@ -45,11 +45,11 @@ public class Dispatcher {
     observers[observers.length - 1] = observer;
   }
 
-  public final void ignore(CommandObserver observer) {
+  public final void removeObserver(CommandObserver observer) {
     observers = Arrays.stream(observers).filter(o -> o != observer).toArray(CommandObserver[]::new);
   }
 
-  public final void add(SlowObserver observer) {
+  public final void add(SlowCommandObserver observer) {
     slowObservers.add(observer);
     thresholdsChanged();
   }
@@ -57,7 +57,10 @@ public class Dispatcher {
   /** Call when an observer's threshold has changed. */
   public final void thresholdsChanged() {
     slowNanos =
-        slowObservers.stream().mapToLong(SlowObserver::thresholdNanos).min().orElse(Long.MAX_VALUE);
+        slowObservers.stream()
+            .mapToLong(SlowCommandObserver::thresholdNanos)
+            .min()
+            .orElse(Long.MAX_VALUE);
   }
 
   /** Enables the per-command latency histograms. */
@@ -65,8 +68,8 @@ public class Dispatcher {
     tracksLatency = yes;
   }
 
-  private void slow(Client client, Command command, Args args, long nanos) {
-    for (SlowObserver observer : slowObservers) {
+  private void slow(ServerClient client, Command command, Args args, long nanos) {
+    for (SlowCommandObserver observer : slowObservers) {
       if (nanos >= observer.thresholdNanos()) {
         observer.slow(client, command, args, nanos);
       }
@@ -78,21 +81,21 @@ public class Dispatcher {
    *
    * @return false if the request must be retried later, for example after a pause
    */
-  public final boolean execute(Client client, Args args) {
-    boolean looked = process(client, args);
-    if (looked && !client.isBlocked()) {
+  public final boolean execute(ServerClient client, Args args) {
+    boolean handled = process(client, args);
+    if (handled && !client.isBlocked()) {
       client.nextReply();
     }
-    return looked;
+    return handled;
   }
 
-  private boolean process(Client client, Args args) {
+  private boolean process(ServerClient client, Args args) {
     Command command = server.commands().find(args);
     if (command == null) {
       if (args.is(0, "POST") || args.is(0, "Host:")) {
-        endHttp(client);
+        closeHttpClient(client);
       } else {
-        refuse(client, null, unknown(args));
+        reject(client, null, unknown(args));
       }
       return true;
     }
@@ -101,18 +104,18 @@ public class Dispatcher {
       if (sub != null) {
         command = sub;
       } else if (args.count() > 1 || !command.hasHandler()) {
-        refuse(
+        reject(
             client, command, args.count() > 1 ? unknownSub(command, args) : command.wrongArity());
         return true;
       }
     }
-    if (!command.takes(args.count())) {
-      refuse(client, command, command.wrongArity());
+    if (!command.acceptsArgumentCount(args.count())) {
+      reject(client, command, command.wrongArity());
       return true;
     }
-    CommandError refusal = server.guards().check(client, command, args);
-    if (refusal != null) {
-      refuse(client, command, refusal);
+    CommandError error = server.guards().check(client, command, args);
+    if (error != null) {
+      reject(client, command, error);
       return true;
     }
     if (server.pause().isActive()
@@ -128,12 +131,12 @@ public class Dispatcher {
   }
 
   /** Whether the command may run so long that other clients must be served meanwhile. */
-  protected boolean mayTakeLong(Client client, Command command) {
+  protected boolean mayTakeLong(ServerClient client, Command command) {
     return false;
   }
 
   /** Closes a connection that sends HTTP, to stop cross-protocol attacks through a browser. */
-  private void endHttp(Client client) {
+  private void closeHttpClient(ServerClient client) {
     long now = server.clock().nanos();
     // Rate-limited as in Redis, or it could fill the disk.
     if (now - lastHttpNanos >= HTTP_WARNING_NANOS) {
@@ -146,17 +149,17 @@ public class Dispatcher {
   }
 
   /** Whether a request may be replicated, and so must wait while writes are paused. */
-  protected boolean mayWrite(Client client, Command command, Args args) {
+  protected boolean mayWrite(ServerClient client, Command command, Args args) {
     return command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
   }
 
   /** Runs a request that has passed all checks. Subclasses may queue it instead. */
-  protected void accept(Client client, Command command, Args args) {
-    run(new Call(server, client, command, args), client, command, args);
+  protected void accept(ServerClient client, Command command, Args args) {
+    run(new CommandCall(server, client, command, args), client, command, args);
   }
 
-  protected void run(Call running, Client client, Command command, Args args) {
-    Reply reply = client.reply();
+  protected void run(CommandCall running, ServerClient client, Command command, Args args) {
+    ReplyBuffer reply = client.reply();
     long errors = reply.errors();
     long counted = server.stats().errors;
     running.begin(client, command, args);
@@ -166,16 +169,16 @@ public class Dispatcher {
     }
     try {
       command.handler().run(running);
-    } catch (CommandError refusal) {
-      reply.error(refusal.bytes());
+    } catch (CommandError error) {
+      reply.error(error.bytes());
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      log.error("command {} failed", command, new Redacted(e));
+      log.error("command {} failed", command, new RedactedException(e));
       reply.error("ERR internal error");
       server.stats().unexpectedErrors++;
-      client.promisedReply(false); // The deferred reply may never be completed.
+      client.replyPending(false); // The deferred reply may never be completed.
       client.closeAfterReply();
     }
-    hasRun(running, args);
+    afterCommand(running, args);
     long nanos = server.elapsed();
     boolean failed = reply.errors() != errors;
     boolean isOwnError = server.stats().errors == counted; // A nested command counts its own.
@@ -189,17 +192,17 @@ public class Dispatcher {
     }
     for (CommandObserver observer : observers) {
       observer.ended(client, command, args, nanos);
-      if (!client.isBlocked() && !running.isLeftOpen()) {
+      if (!client.isBlocked() && !running.isPipelined()) {
         observer.answered(command, nanos, failed);
       }
     }
   }
 
-  private void count(Call call, long nanos, boolean failed) {
-    if (call.hasWaited()) {
-      call.command().stats().ranOn(nanos, failed);
+  private void count(CommandCall call, long nanos, boolean failed) {
+    if (call.isResumed()) {
+      call.command().stats().recordResumed(nanos, failed);
     } else {
-      call.command().stats().ran(nanos, failed, tracksLatency);
+      call.command().stats().recordCall(nanos, failed, tracksLatency);
       server.stats().commands++;
     }
   }
@@ -209,7 +212,7 @@ public class Dispatcher {
    *
    * @param errors the reply's error count before it was written
    */
-  final void answered(Command command, long begunNanos, Reply reply, long errors) {
+  final void answered(Command command, long begunNanos, ReplyBuffer reply, long errors) {
     boolean failed = reply.errors() != errors;
     if (failed) {
       server.stats().error(reply.lastError());
@@ -221,28 +224,29 @@ public class Dispatcher {
   }
 
   /** Called after the handler, for follow-up work that counts toward the command's duration. */
-  protected void hasRun(Call call, Args args) {}
+  protected void afterCommand(CommandCall call, Args args) {}
 
-  protected final void refuse(Client client, @Nullable Command command, CommandError refusal) {
-    client.refused(command, server.now());
+  protected final void reject(ServerClient client, @Nullable Command command, CommandError error) {
+    client.rejected(command, server.now());
     if (command != null) {
       command.stats().reject();
     }
-    CommandError told = refused(client, command, refusal);
-    client.reply().error(told.bytes());
-    server.stats().error(told.bytes());
+    CommandError sent = onRejected(client, command, error);
+    client.reply().error(sent.bytes());
+    server.stats().error(sent.bytes());
   }
 
   /** Called when a request is rejected. Returns the error to send. */
-  protected CommandError refused(Client client, @Nullable Command command, CommandError refusal) {
-    return refusal;
+  protected CommandError onRejected(
+      ServerClient client, @Nullable Command command, CommandError error) {
+    return error;
   }
 
   private static CommandError unknownSub(Command command, Args args) {
-    String name = args.printed(1);
+    String name = args.forErrorMessage(1);
     return CommandError.latin(
         "ERR unknown subcommand '"
-            + cut(name)
+            + truncate(name)
             + "'. Try "
             + command.name().toUpperCase(Locale.ROOT)
             + " HELP.");
@@ -251,18 +255,18 @@ public class Dispatcher {
   private CommandError unknown(Args args) {
     StringBuilder beginning = new StringBuilder();
     for (int i = 1; i < args.count() && beginning.length() < 128; i++) {
-      String text = args.printed(i);
-      int room = 128 - beginning.length();
-      beginning.append('\'').append(text, 0, Math.min(room, text.length())).append("' ");
+      String text = args.forErrorMessage(i);
+      int remaining = 128 - beginning.length();
+      beginning.append('\'').append(text, 0, Math.min(remaining, text.length())).append("' ");
     }
     return CommandError.latin(
         "ERR unknown command '"
-            + cut(args.printed(0))
+            + truncate(args.forErrorMessage(0))
             + "', with args beginning with: "
             + beginning);
   }
 
-  private static String cut(String text) {
+  private static String truncate(String text) {
     return text.length() <= 128 ? text : text.substring(0, 128);
   }
 }

@@ -13,7 +13,7 @@ public enum LinkRole {
    * Whether the client replays commands that were already accepted once, so that limits and ACL
    * rules are not checked again.
    */
-  public static boolean repeats(Client client) {
+  public static boolean isReplaying(ServerClient client) {
     LinkRole role = client.attachment(LinkRole.class);
     return role == MASTER || role == FILE;
   }

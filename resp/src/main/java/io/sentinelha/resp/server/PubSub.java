@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,7 +30,7 @@ public final class PubSub {
       this.unsubscribed = unsubscribed;
     }
 
-    Set<Bytes> of(Client client) {
+    Set<Bytes> of(ServerClient client) {
       return switch (this) {
         case CHANNEL -> client.channels;
         case PATTERN -> client.patterns;
@@ -39,36 +39,36 @@ public final class PubSub {
     }
 
     /** The subscription count reported in a confirmation. */
-    int count(Client client) {
+    int count(ServerClient client) {
       return this == SHARD
           ? client.shardChannels.size()
           : client.channels.size() + client.patterns.size();
     }
   }
 
-  private record Pattern(Glob glob, Set<Client> clients) {}
+  private record Pattern(Glob glob, Set<ServerClient> clients) {}
 
   private static final byte[] MESSAGE = "message".getBytes(ISO_8859_1);
   private static final byte[] PMESSAGE = "pmessage".getBytes(ISO_8859_1);
   private static final byte[] SMESSAGE = "smessage".getBytes(ISO_8859_1);
 
-  private final Map<Bytes, Set<Client>> channels = new LinkedHashMap<>();
-  private final Map<Bytes, Set<Client>> shards = new LinkedHashMap<>();
+  private final Map<Bytes, Set<ServerClient>> channels = new LinkedHashMap<>();
+  private final Map<Bytes, Set<ServerClient>> shards = new LinkedHashMap<>();
   private final Map<Bytes, Pattern> patterns = new LinkedHashMap<>();
-  private final Map<Bytes, Consumer<byte[]>> ownEars = new HashMap<>();
+  private final Map<Bytes, Consumer<byte[]>> internalListeners = new HashMap<>();
 
   PubSub() {}
 
   /** Subscribes a client and sends the confirmation. */
-  public void subscribe(Client client, Kind kind, Bytes name) {
+  public void subscribe(ServerClient client, Kind kind, Bytes name) {
     if (kind.of(client).add(name)) {
       clients(kind, name).add(client);
-      client.remembered(name.length());
+      client.addNameMemory(name.length());
     }
     confirm(client, kind.subscribed, kind, name.toArray());
   }
 
-  private Set<Client> clients(Kind kind, Bytes name) {
+  private Set<ServerClient> clients(Kind kind, Bytes name) {
     return switch (kind) {
       case CHANNEL -> channels.computeIfAbsent(name, n -> new LinkedHashSet<>());
       case SHARD -> shards.computeIfAbsent(name, n -> new LinkedHashSet<>());
@@ -80,13 +80,13 @@ public final class PubSub {
   }
 
   /** Removes a subscription, if it exists, and always sends a confirmation. */
-  public void unsubscribe(Client client, Kind kind, Bytes name) {
-    forget(client, kind, name);
+  public void unsubscribe(ServerClient client, Kind kind, Bytes name) {
+    removeSubscription(client, kind, name);
     confirm(client, kind.unsubscribed, kind, name.toArray());
   }
 
   /** Removes all subscriptions of a kind and sends at least one confirmation. */
-  public void unsubscribeAll(Client client, Kind kind) {
+  public void unsubscribeAll(ServerClient client, Kind kind) {
     List<Bytes> all = List.copyOf(kind.of(client));
     all.forEach(name -> unsubscribe(client, kind, name));
     if (all.isEmpty()) {
@@ -95,18 +95,18 @@ public final class PubSub {
   }
 
   /** Removes all subscriptions without confirmations. */
-  public void forget(Client client) {
+  public void removeSubscription(ServerClient client) {
     for (Kind kind : Kind.values()) {
-      List.copyOf(kind.of(client)).forEach(name -> forget(client, kind, name));
+      List.copyOf(kind.of(client)).forEach(name -> removeSubscription(client, kind, name));
     }
   }
 
-  private void forget(Client client, Kind kind, Bytes name) {
+  private void removeSubscription(ServerClient client, Kind kind, Bytes name) {
     if (!kind.of(client).remove(name)) {
       return;
     }
-    client.forgotten(name.length());
-    Set<Client> clients = clients(kind, name);
+    client.releaseNameMemory(name.length());
+    Set<ServerClient> clients = clients(kind, name);
     clients.remove(client);
     if (clients.isEmpty()) {
       switch (kind) {
@@ -117,32 +117,32 @@ public final class PubSub {
     }
   }
 
-  private static void confirm(Client client, String word, Kind kind, byte[] name) {
+  private static void confirm(ServerClient client, String word, Kind kind, byte[] name) {
     push(client, to -> to.push(3).bulk(word).bulk(name).integer(kind.count(client)));
   }
 
   /** Writes a push message, even under CLIENT REPLY OFF. */
-  private static void push(Client client, Consumer<Reply> message) {
-    Reply reply = client.reply();
+  private static void push(ServerClient client, Consumer<ReplyBuffer> message) {
+    ReplyBuffer reply = client.reply();
     boolean muted = reply.mute(false);
     message.accept(reply);
     reply.mute(muted);
   }
 
   /** Sets an internal listener for a channel. It does not count as a subscriber. */
-  public void overhear(Bytes channel, Consumer<byte[]> listener) {
-    ownEars.put(channel, listener);
+  public void listenInternally(Bytes channel, Consumer<byte[]> listener) {
+    internalListeners.put(channel, listener);
   }
 
   /** Delivers a message and returns the number of deliveries. */
   public int publish(Bytes channel, byte[] message) {
-    Consumer<byte[]> own = ownEars.get(channel);
+    Consumer<byte[]> own = internalListeners.get(channel);
     if (own != null) {
       own.accept(message);
     }
     byte[] name = channel.toArray();
     int receivers = 0;
-    Set<Client> direct = channels.get(channel);
+    Set<ServerClient> direct = channels.get(channel);
     if (direct != null) {
       direct.forEach(client -> deliver(client, MESSAGE, name, message));
       receivers += direct.size();
@@ -151,9 +151,9 @@ public final class PubSub {
       Pattern pattern = entry.getValue();
       if (pattern.glob().matches(channel)) {
         byte[] text = entry.getKey().toArray();
-        for (Client client : pattern.clients()) {
+        for (ServerClient client : pattern.clients()) {
           push(client, to -> to.push(4).bulk(PMESSAGE).bulk(text).bulk(name).bulk(message));
-          client.transport().wake();
+          client.transport().scheduleFlush();
         }
         receivers += pattern.clients().size();
       }
@@ -164,14 +164,14 @@ public final class PubSub {
   /** Delivers a message on a shard channel. */
   public int publishShard(Bytes channel, byte[] message) {
     byte[] name = channel.toArray();
-    Set<Client> clients = shards.getOrDefault(channel, Set.of());
+    Set<ServerClient> clients = shards.getOrDefault(channel, Set.of());
     clients.forEach(client -> deliver(client, SMESSAGE, name, message));
     return clients.size();
   }
 
-  private static void deliver(Client client, byte[] word, byte[] name, byte[] message) {
+  private static void deliver(ServerClient client, byte[] word, byte[] name, byte[] message) {
     push(client, to -> to.push(3).bulk(word).bulk(name).bulk(message));
-    client.transport().wake();
+    client.transport().scheduleFlush();
   }
 
   /** Channels with subscribers. */

@@ -3,20 +3,20 @@ package io.sentinelha.resp.standin;
 import io.netty.channel.IoEventLoopGroup;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.acl.AclSettings;
-import io.sentinelha.resp.command.ClientLine;
+import io.sentinelha.resp.command.ClientInfoFormatter;
 import io.sentinelha.resp.command.ConnectionCommands;
 import io.sentinelha.resp.command.PubSubCommands;
 import io.sentinelha.resp.config.Settings;
-import io.sentinelha.resp.net.LookAhead;
 import io.sentinelha.resp.net.NetServer;
-import io.sentinelha.resp.net.ServerSettings;
+import io.sentinelha.resp.net.NetworkSettings;
+import io.sentinelha.resp.net.RequestPrefetcher;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Dispatcher;
-import io.sentinelha.resp.server.Identity;
 import io.sentinelha.resp.server.ListenException;
-import io.sentinelha.resp.server.Registry;
-import io.sentinelha.resp.server.loop.Clock;
-import io.sentinelha.resp.server.stats.Stats;
+import io.sentinelha.resp.server.ServerIdentity;
+import io.sentinelha.resp.server.loop.ServerClock;
+import io.sentinelha.resp.server.stats.CommandServerStats;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +31,20 @@ public final class StandIn implements AutoCloseable {
 
   private static final class Server extends CommandServer {
     private final Dispatcher dispatcher = new Dispatcher(this);
-    private final Identity identity;
+    private final ServerIdentity identity;
 
-    Server(Identity identity, IoEventLoopGroup group, List<Consumer<Registry>> families) {
-      super(Clock.SYSTEM, new SecureRandom(), NetServer.scheduler(group), new Stats());
+    Server(
+        ServerIdentity identity, IoEventLoopGroup group, List<Consumer<CommandRegistry>> families) {
+      super(
+          ServerClock.SYSTEM,
+          new SecureRandom(),
+          NetServer.scheduler(group),
+          new CommandServerStats());
       this.identity = identity;
-      Registry registry = registry();
+      CommandRegistry registry = registry();
       registry.table(StandIn.class, "commands.txt");
       AclSettings users = new AclSettings();
-      Acl acl = new Acl(this, users, client -> ClientLine.of(this, client));
+      Acl acl = new Acl(this, users, client -> ClientInfoFormatter.of(this, client));
       access(acl);
       users.register(registry, acl);
       families.forEach(family -> family.accept(registry));
@@ -49,7 +54,7 @@ public final class StandIn implements AutoCloseable {
     }
 
     @Override
-    public Identity identity() {
+    public ServerIdentity identity() {
       return identity;
     }
 
@@ -77,20 +82,20 @@ public final class StandIn implements AutoCloseable {
    */
   public static StandIn start(
       IoEventLoopGroup group,
-      Identity identity,
+      ServerIdentity identity,
       int port,
       Map<String, String> settings,
-      List<Consumer<Registry>> families)
+      List<Consumer<CommandRegistry>> families)
       throws ListenException {
-    ServerSettings sockets = new ServerSettings();
-    List<Consumer<Registry>> all = new ArrayList<>(families);
+    NetworkSettings sockets = new NetworkSettings();
+    List<Consumer<CommandRegistry>> all = new ArrayList<>(families);
     all.add(sockets::register);
     Server server = new Server(identity, group, all);
     set(server, "port", "0");
     set(server, "bind", "127.0.0.1");
     settings.forEach((name, value) -> set(server, name, value));
     server.open();
-    NetServer net = new NetServer(group, server, sockets, LookAhead.NONE);
+    NetServer net = new NetServer(group, server, sockets, RequestPrefetcher.NONE);
     net.listen();
     net.listen(port);
     return new StandIn(server, net);

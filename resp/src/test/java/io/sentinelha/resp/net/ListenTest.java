@@ -33,14 +33,14 @@ final class ListenTest {
       })
   void unavailableAddressIsAnError(String bind, String message) {
     assertThatExceptionOfType(ListenException.class)
-        .isThrownBy(() -> new TestServer(Map.of("bind", bind)))
+        .isThrownBy(() -> new SocketTestServer(Map.of("bind", bind)))
         .withMessage(message);
   }
 
   @Test
   void unavailableOptionalAddressIsSkipped() throws Exception {
-    try (TestServer server = new TestServer(Map.of("bind", "-192.0.2.77 127.0.0.1"));
-        TestClient client = server.client()) {
+    try (SocketTestServer server = new SocketTestServer(Map.of("bind", "-192.0.2.77 127.0.0.1"));
+        SocketTestClient client = server.client()) {
       client.expect("+PONG\r\n", "ping");
     }
   }
@@ -49,8 +49,8 @@ final class ListenTest {
   void aUnixSocketIsServedWithItsModeAndRemovedAtTheEnd(@TempDir Path folder) throws Exception {
     Path socket = folder.resolve("s.sock");
     leaveBehind(socket);
-    try (TestServer server =
-            new TestServer(Map.of("unixsocket", socket.toString(), "unixsocketperm", "640"));
+    try (SocketTestServer server =
+            new SocketTestServer(Map.of("unixsocket", socket.toString(), "unixsocketperm", "640"));
         SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       assertThat(Files.getPosixFilePermissions(socket))
           .isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
@@ -58,7 +58,7 @@ final class ListenTest {
       ByteBuffer reply = ByteBuffer.allocate(64);
       assertThat(client.read(reply)).isPositive();
       assertThat(US_ASCII.decode(reply.flip()).toString()).isEqualTo("+PONG\r\n");
-      try (TestClient other = server.client()) {
+      try (SocketTestClient other = server.client()) {
         assertThat(other.ask("client", "list").toString())
             .contains(" addr=" + socket + ":0 laddr=" + socket + ":0 ", " flags=U ");
       }
@@ -86,7 +86,7 @@ final class ListenTest {
 
   private static void assertRefused(Path socket, String end) {
     assertThatExceptionOfType(ListenException.class)
-        .isThrownBy(() -> new TestServer(Map.of("unixsocket", socket.toString())))
+        .isThrownBy(() -> new SocketTestServer(Map.of("unixsocket", socket.toString())))
         .withMessageEndingWith(end);
   }
 
@@ -100,6 +100,7 @@ final class ListenTest {
     "1:2:3:4:5:6:0:0, 1:2:3:4:5:6::"
   })
   void ipv6AddressesAreCompressed(String full, String compressed) {
-    assertThat(Names.of(new InetSocketAddress(full, 1), null)).isEqualTo("[" + compressed + "]:1");
+    assertThat(SocketAddresses.of(new InetSocketAddress(full, 1), null))
+        .isEqualTo("[" + compressed + "]:1");
   }
 }

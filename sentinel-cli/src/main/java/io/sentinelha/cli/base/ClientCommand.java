@@ -1,6 +1,6 @@
 package io.sentinelha.cli.base;
 
-import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,18 +38,18 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   @Spec protected CommandSpec spec;
-  @Mixin protected Target target = new Target();
+  @Mixin protected ConnectionOptions target = new ConnectionOptions();
 
   protected final PrintWriter out() {
     return spec.commandLine().getOut();
   }
 
   /** Prints the line or, with --json, a document of the given kind. */
-  protected final void tell(String line, String kind, Map<String, ?> fields) {
+  protected final void printResult(String line, String kind, Map<String, ?> fields) {
     if (target.wantsJson()) {
-      Output.json(out(), kind, fields);
+      ResultPrinter.json(out(), kind, fields);
     } else {
-      out().println(TextRule.visible(line));
+      out().println(TextValidator.visible(line));
     }
   }
 
@@ -59,7 +59,7 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /** Flushes the output, and returns true if the reader of the pipe has closed it. */
-  protected final boolean isUnread() {
+  protected final boolean isOutputClosed() {
     return out().checkError() || System.out.checkError();
   }
 }

@@ -14,11 +14,14 @@ public record PrecheckItem(
     String code, String master, String node, boolean blocks, String text, String remedy) {
 
   /** Fetches a group's items. If the supervisor rejects the command, one item says so. */
-  public static List<PrecheckItem> ask(Session session, String name) {
+  public static List<PrecheckItem> fetch(SupervisorConnection session, String name) {
     try {
-      return session.ask(List.of("PRECHECK", name)).maps().stream().map(PrecheckItem::of).toList();
-    } catch (Refusal e) {
-      if (e.status() != Refusal.FAILED && e.status() != Refusal.NOT_LET_IN) {
+      return session.request(List.of("PRECHECK", name)).maps().stream()
+          .map(PrecheckItem::of)
+          .toList();
+    } catch (CommandFailedException e) {
+      if (e.status() != CommandFailedException.FAILED
+          && e.status() != CommandFailedException.ACCESS_DENIED) {
         throw e;
       }
       return List.of(

@@ -16,10 +16,10 @@ final class TlsOptions {
   private static final int HANDSHAKE_MILLIS = 5_000;
 
   @Option(names = "--tls", description = "Encrypt the connection; needs --cacert.")
-  private boolean isWanted;
+  private boolean isEnabled;
 
   @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificate to trust.")
-  private String authority = "";
+  private String caCertificate = "";
 
   @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate.")
   private String certificate = "";
@@ -30,8 +30,8 @@ final class TlsOptions {
       description = "Private key of the client certificate.")
   private String key = "";
 
-  Socket around(Socket plain, String host) throws IOException {
-    if (!isWanted && authority.isEmpty() && certificate.isEmpty()) {
+  Socket wrap(Socket plain, String host) throws IOException {
+    if (!isEnabled && caCertificate.isEmpty() && certificate.isEmpty()) {
       return plain;
     }
     try {
@@ -39,28 +39,33 @@ final class TlsOptions {
       socket.setSoTimeout(HANDSHAKE_MILLIS);
       socket.startHandshake();
       return socket;
-    } catch (IOException | Refusal e) {
+    } catch (IOException | CommandFailedException e) {
       plain.close();
       throw e;
     }
   }
 
   private SSLSocketFactory factory() throws IOException {
-    if (authority.isEmpty() || certificate.isEmpty() != key.isEmpty()) {
-      throw new Refusal(
-          Refusal.WRONG_USAGE,
+    if (caCertificate.isEmpty() || certificate.isEmpty() != key.isEmpty()) {
+      throw new CommandFailedException(
+          CommandFailedException.USAGE_ERROR,
           "--tls needs --cacert FILE, and --cert and --key must be given together");
     }
     try {
       SslContextBuilder builder = SslContextBuilder.forClient();
       new TlsFiles(
               Map.of(
-                  "tls-ca-cert-file", authority, "tls-cert-file", certificate, "tls-key-file", key))
+                  "tls-ca-cert-file",
+                  caCertificate,
+                  "tls-cert-file",
+                  certificate,
+                  "tls-key-file",
+                  key))
           .toClient(builder);
       return ((JdkSslContext) builder.build()).context().getSocketFactory();
     } catch (IllegalArgumentException e) {
-      throw new Refusal(
-          Refusal.FAILED,
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
           String.valueOf(e.getMessage())
               .replace("tls-ca-cert-file", "--cacert")
               .replaceAll("tls-(cert|key)-file", "--$1"));

@@ -1,11 +1,11 @@
 package io.sentinelha.cli.demo;
 
-import io.sentinelha.cli.base.Refusal;
-import io.sentinelha.cli.base.ThisProgram;
-import io.sentinelha.cli.demo.DemoTimeline.Moment;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.SelfCommandLine;
+import io.sentinelha.cli.demo.DemoTimeline.ReceivedEvent;
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
-import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -70,10 +70,10 @@ public final class DemoCommand implements Callable<Integer> {
               + " this (default: ${DEFAULT-VALUE}).")
   private int refusedDownAfter;
 
-  @ArgGroup private final Choice choice = new Choice();
+  @ArgGroup private final ServerChoice choice = new ServerChoice();
 
   /** The mutually exclusive options that select the data server. */
-  private static final class Choice {
+  private static final class ServerChoice {
 
     @Option(
         names = "--servers",
@@ -105,9 +105,9 @@ public final class DemoCommand implements Callable<Integer> {
     DemoServer server = choice.server();
     out.println("starting 1 master, 2 replicas (" + server.name() + ") and 3 supervisors ...");
     out.flush();
-    Scratch scratch = Scratch.create();
+    ScratchDirectory scratch = ScratchDirectory.create();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(scratch)));
-    try (ProcessGroup group = ProcessGroup.start(setup(server), scratch.folder())) {
+    try (ProcessGroup group = ProcessGroup.start(setup(server), scratch.directory())) {
       for (ServerProcess node : group.servers()) {
         String role = node.equals(group.primary()) ? "master" : "replica";
         out.printf("  %-10s %s:%s%n", role, node.host(), node.port);
@@ -116,14 +116,15 @@ public final class DemoCommand implements Callable<Integer> {
       boolean worked = failOver(group, out);
       out.println(worked ? "\nit worked" : "\nIT DID NOT WORK");
       out.flush();
-      return worked ? 0 : Refusal.FAILED;
+      return worked ? 0 : CommandFailedException.FAILED;
     } catch (IllegalStateException e) {
-      throw new Refusal(Refusal.FAILED, String.valueOf(e.getMessage()));
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, String.valueOf(e.getMessage()));
     }
   }
 
   /** Also runs on Ctrl-C. Kills the processes first, because they write to the directory. */
-  private static void cleanUp(Scratch scratch) {
+  private static void cleanUp(ScratchDirectory scratch) {
     for (ProcessHandle child : ProcessHandle.current().children().toList()) {
       child.destroyForcibly();
       child.onExit().join();
@@ -133,7 +134,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   private ProcessGroup.Setup setup(DemoServer server) {
     return new ProcessGroup.Setup(
-        each(ThisProgram.command()),
+        each(SelfCommandLine.command()),
         each(server.command()),
         downAfter,
         GroupSettings.DEFAULT.failoverTimeoutMillis(),
@@ -161,13 +162,15 @@ public final class DemoCommand implements Callable<Integer> {
       group.primary().killNow();
       DemoWriter.Write first = writer.awaitFirstElsewhere(old, killed);
       group.awaitSwitch(AGREEMENT_MILLIS);
-      List<Moment> moments = timeline.after(killed);
+      List<ReceivedEvent> moments = timeline.after(killed);
       print(out, "SIGKILL of the master on port " + old, 0);
-      tell(out, moments, killed, "+sdown master", "detected: one supervisor marks it as down");
-      tell(out, moments, killed, "+odown", "agreed: the quorum marks it as down");
-      tell(out, moments, killed, "+elected-leader", "elected: one supervisor leads the failover");
-      tell(out, moments, killed, "+promoted-slave", "promoted: a replica is the master");
-      tell(out, moments, killed, "+switch-master", "clients are notified");
+      printFirstEvent(
+          out, moments, killed, "+sdown master", "detected: one supervisor marks it as down");
+      printFirstEvent(out, moments, killed, "+odown", "agreed: the quorum marks it as down");
+      printFirstEvent(
+          out, moments, killed, "+elected-leader", "elected: one supervisor leads the failover");
+      printFirstEvent(out, moments, killed, "+promoted-slave", "promoted: a replica is the master");
+      printFirstEvent(out, moments, killed, "+switch-master", "clients are notified");
       print(out, "first write acknowledged by port " + first.port(), first.nanos() - killed);
       long lost = writer.missingOn(first.port());
       out.printf(
@@ -177,15 +180,15 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  private static void tell(
-      PrintWriter out, List<Moment> moments, long from, String event, String words) {
+  private static void printFirstEvent(
+      PrintWriter out, List<ReceivedEvent> moments, long from, String event, String text) {
     moments.stream()
         .filter(m -> m.text().startsWith(event))
-        .min(Comparator.comparingLong(Moment::nanos))
-        .ifPresent(m -> print(out, words, m.nanos() - from));
+        .min(Comparator.comparingLong(ReceivedEvent::nanos))
+        .ifPresent(m -> print(out, text, m.nanos() - from));
   }
 
-  private static void print(PrintWriter out, String words, long nanos) {
-    out.printf("  %7.1f ms  %s%n", nanos / 1e6, words);
+  private static void print(PrintWriter out, String text, long nanos) {
+    out.printf("  %7.1f ms  %s%n", nanos / 1e6, text);
   }
 }

@@ -1,7 +1,7 @@
 package io.sentinelha.cli.demo;
 
-import io.sentinelha.cli.base.Refusal;
-import io.sentinelha.cli.base.ThisProgram;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.SelfCommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ record DemoServer(String name, List<String> command) {
   }
 
   static DemoServer bundled() {
-    List<String> command = new ArrayList<>(ThisProgram.command());
+    List<String> command = new ArrayList<>(SelfCommandLine.command());
     command.add("server");
     return new DemoServer("bundled server", List.copyOf(command));
   }
@@ -31,8 +31,8 @@ record DemoServer(String name, List<String> command) {
             : Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
                 .anyMatch(dir -> Files.isExecutable(Path.of(dir, program)));
     if (!found) {
-      throw new Refusal(
-          Refusal.FAILED,
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
           "this demo needs "
               + program
               + ", which is not installed (Debian: apt-get install redis-server);"

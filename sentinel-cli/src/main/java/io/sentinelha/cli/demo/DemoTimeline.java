@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 final class DemoTimeline implements AutoCloseable {
 
   /** An event; the text is its name, a space and its details. */
-  record Moment(long nanos, String text) {}
+  record ReceivedEvent(long nanos, String text) {}
 
-  private final Queue<Moment> moments = new ConcurrentLinkedQueue<>();
+  private final Queue<ReceivedEvent> moments = new ConcurrentLinkedQueue<>();
   private final List<RedisClient> clients = new ArrayList<>();
 
   DemoTimeline(List<Integer> supervisorPorts) {
@@ -28,20 +28,20 @@ final class DemoTimeline implements AutoCloseable {
           new RedisPubSubAdapter<>() {
             @Override
             public void message(String pattern, String channel, String message) {
-              moments.add(new Moment(System.nanoTime(), channel + " " + message));
+              moments.add(new ReceivedEvent(System.nanoTime(), channel + " " + message));
             }
           });
       connection.sync().psubscribe("*");
     }
   }
 
-  List<Moment> after(long nanos) {
+  List<ReceivedEvent> after(long nanos) {
     return moments.stream().filter(m -> m.nanos() >= nanos).toList();
   }
 
   /** Returns true if every major failover event arrived after the given time. */
   boolean isComplete(long nanos) {
-    List<String> texts = after(nanos).stream().map(Moment::text).toList();
+    List<String> texts = after(nanos).stream().map(ReceivedEvent::text).toList();
     return List.of("+odown", "+elected-leader", "+promoted-slave", "+switch-master").stream()
         .allMatch(event -> texts.stream().anyMatch(text -> text.startsWith(event)));
   }

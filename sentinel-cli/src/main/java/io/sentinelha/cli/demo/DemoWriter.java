@@ -6,7 +6,7 @@ import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.group.LocalGroup;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +22,7 @@ final class DemoWriter implements AutoCloseable {
   /** An acknowledged write. */
   record Write(int key, long nanos, int port) {}
 
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(60).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();
   private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
 
@@ -52,10 +52,10 @@ final class DemoWriter implements AutoCloseable {
     int key = 0;
     while (!stopped) {
       try (StatefulRedisConnection<String, String> connection = client.connect(sentinels)) {
-        RedisCommands<String, String> primary = connection.sync();
-        int port = port(primary);
+        RedisCommands<String, String> master = connection.sync();
+        int port = port(master);
         while (!stopped) {
-          primary.set("demo:" + ++key, Integer.toString(key));
+          master.set("demo:" + ++key, Integer.toString(key));
           writes.add(new Write(key, System.nanoTime(), port));
           LockSupport.parkNanos(PAUSE_NANOS);
         }
@@ -84,7 +84,7 @@ final class DemoWriter implements AutoCloseable {
   }
 
   private static <T> T await(Supplier<Optional<T>> poll) {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     while (System.nanoTime() < end) {
       Optional<T> found = poll.get();
       if (found.isPresent()) {
@@ -92,7 +92,8 @@ final class DemoWriter implements AutoCloseable {
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    throw new Refusal(Refusal.FAILED, "no write was acknowledged within a minute");
+    throw new CommandFailedException(
+        CommandFailedException.FAILED, "no write was acknowledged within a minute");
   }
 
   /** Returns the time of the last acknowledgement before the given time. */

@@ -17,8 +17,8 @@ public final class CheckQuorumCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    String answer = target.ask("CKQUORUM", name).text();
-    tell(answer, "QuorumCheck", Map.of("name", name, "answer", answer));
+    String answer = target.request("CKQUORUM", name).text();
+    printResult(answer, "QuorumCheck", Map.of("name", name, "answer", answer));
     return 0;
   }
 }

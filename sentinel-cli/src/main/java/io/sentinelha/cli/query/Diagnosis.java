@@ -1,8 +1,8 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sentinelha.cli.base.Refusal;
-import io.sentinelha.cli.query.Survey.Sight;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.query.GroupStatusReplies.SupervisorMasterView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,96 +17,101 @@ final class Diagnosis {
   private static final int CRITICAL_STATUS = 5;
   private static final int WARNING_STATUS = 6;
 
-  private final List<Problem> found = new ArrayList<>();
+  private final List<DiagnosticFinding> found = new ArrayList<>();
 
   private Diagnosis() {}
 
   /** Returns all findings, the most severe first. */
-  static List<Problem> of(Survey survey) {
+  static List<DiagnosticFinding> of(GroupStatusReplies survey) {
     Diagnosis diagnosis = new Diagnosis();
-    for (Map.Entry<String, List<Sight>> master : survey.sights().entrySet()) {
+    for (Map.Entry<String, List<SupervisorMasterView>> master : survey.views().entrySet()) {
       diagnosis.merge(master.getKey(), master.getValue());
       diagnosis.compare(master.getKey(), master.getValue());
     }
     survey.reports().forEach(diagnosis::supervisor);
     survey.silent().forEach(diagnosis::notChecked);
-    return diagnosis.found.stream().sorted(Problem.WORST_FIRST).toList();
+    return diagnosis.found.stream().sorted(DiagnosticFinding.WORST_FIRST).toList();
   }
 
-  static int exitStatus(List<Problem> problems) {
+  static int exitStatus(List<DiagnosticFinding> problems) {
     if (problems.isEmpty()) {
       return 0;
     }
-    return problems.get(0).severity().equals(Problem.CRITICAL) ? CRITICAL_STATUS : WARNING_STATUS;
+    return problems.get(0).severity().equals(DiagnosticFinding.CRITICAL)
+        ? CRITICAL_STATUS
+        : WARNING_STATUS;
   }
 
   private void add(String severity, String code, String master, String text, String remedy) {
-    found.add(new Problem(severity, code, master, text, null, remedy));
+    found.add(new DiagnosticFinding(severity, code, master, text, null, remedy));
   }
 
-  private void notChecked(String address, Refusal why) {
+  private void notChecked(String address, CommandFailedException why) {
     String text = "supervisor " + address + " was not checked: " + why.text();
     String remedy =
-        why.status() == Refusal.FAILED
+        why.status() == CommandFailedException.FAILED
             ? "none if it is a Redis Sentinel; otherwise upgrade it"
             : "check it from its own machine";
-    add(Problem.ADVICE, "not-asked", "", text, remedy);
+    add(DiagnosticFinding.ADVICE, "not-asked", "", text, remedy);
   }
 
-  private void merge(String name, List<Sight> sights) {
-    Map<String, Map<String, JsonNode>> alike = new LinkedHashMap<>();
-    for (Sight sight : sights) {
-      for (JsonNode finding : sight.master().path("findings")) {
+  private void merge(String name, List<SupervisorMasterView> views) {
+    Map<String, Map<String, JsonNode>> byKey = new LinkedHashMap<>();
+    for (SupervisorMasterView view : views) {
+      for (JsonNode finding : view.master().path("findings")) {
         String key = finding.path("code").asText() + " " + finding.path("subject").asText();
-        alike.computeIfAbsent(key, k -> new LinkedHashMap<>()).put(sight.supervisor(), finding);
+        byKey.computeIfAbsent(key, k -> new LinkedHashMap<>()).put(view.supervisor(), finding);
       }
     }
-    for (Map<String, JsonNode> told : alike.values()) {
-      Problem problem = Problem.of(name, told.values().iterator().next());
+    for (Map<String, JsonNode> bySupervisor : byKey.values()) {
+      DiagnosticFinding problem =
+          DiagnosticFinding.of(name, bySupervisor.values().iterator().next());
       found.add(
-          told.size() == sights.size()
+          bySupervisor.size() == views.size()
               ? problem
-              : problem.behind("as seen by " + String.join(" and ", told.keySet()) + " only: "));
+              : problem.withPrefix(
+                  "as seen by " + String.join(" and ", bySupervisor.keySet()) + " only: "));
     }
   }
 
-  private void compare(String name, List<Sight> sights) {
-    Optional<String> addresses = difference(sights, "/address");
+  private void compare(String name, List<SupervisorMasterView> views) {
+    Optional<String> addresses = difference(views, "/address");
     if (addresses.isPresent()) {
       String text = "the supervisors report different masters: " + addresses.get();
       String remedy = "if this lasts, check the network between the supervisors";
-      add(Problem.CRITICAL, "disagreement", name, text, remedy);
+      add(DiagnosticFinding.CRITICAL, "disagreement", name, text, remedy);
     }
     for (Map.Entry<String, JsonNode> setting :
-        sights.get(0).master().path("settings").properties()) {
+        views.get(0).master().path("settings").properties()) {
       String key = setting.getKey();
       String remedy = "sentinel set --all " + name + " " + key + " VALUE";
-      difference(sights, "/settings/" + key)
+      difference(views, "/settings/" + key)
           .map(values -> key + " differs: " + values)
-          .ifPresent(text -> add(Problem.ADVICE, "settings-differ", name, text, remedy));
+          .ifPresent(text -> add(DiagnosticFinding.ADVICE, "settings-differ", name, text, remedy));
     }
   }
 
-  private static Optional<String> difference(List<Sight> sights, String field) {
-    return sights.stream().map(s -> s.master().at(field)).distinct().count() == 1
+  private static Optional<String> difference(List<SupervisorMasterView> views, String field) {
+    return views.stream().map(s -> s.master().at(field)).distinct().count() == 1
         ? Optional.empty()
         : Optional.of(
-            sights.stream()
+            views.stream()
                 .map(s -> s.supervisor() + " has " + s.master().at(field).asText())
                 .collect(Collectors.joining(", ")));
   }
 
-  private void supervisor(Report report) {
+  private void supervisor(SupervisorStatusReply report) {
     String who = "supervisor " + report.address() + " ";
     report
         .status()
         .path("findings")
-        .forEach(finding -> found.add(Problem.of("", finding).behind(who)));
+        .forEach(finding -> found.add(DiagnosticFinding.of("", finding).withPrefix(who)));
     long ahead = report.clockAheadMillis();
     if (Math.abs(ahead) > CLOCK_TOLERANCE_MILLIS) {
-      String gap = Problem.duration(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
+      String gap =
+          DiagnosticFinding.duration(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
       String text = who + "has a clock " + gap + " this machine's, which distorts timelines";
-      add(Problem.ADVICE, "clock", "", text, "run NTP on both");
+      add(DiagnosticFinding.ADVICE, "clock", "", text, "run NTP on both");
     }
   }
 }

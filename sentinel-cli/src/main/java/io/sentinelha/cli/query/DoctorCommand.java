@@ -2,9 +2,9 @@ package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.PrecheckItem;
-import io.sentinelha.cli.base.Session;
+import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.cli.base.SupervisorConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,32 +39,34 @@ public final class DoctorCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    Survey survey = Survey.of(target, master);
-    List<Problem> problems =
+    GroupStatusReplies survey = GroupStatusReplies.of(target, master);
+    List<DiagnosticFinding> problems =
         Stream.concat(Diagnosis.of(survey).stream(), precheck(survey).stream())
-            .sorted(Problem.WORST_FIRST)
+            .sorted(DiagnosticFinding.WORST_FIRST)
             .toList();
     if (target.wantsJson()) {
-      Output.json(out(), "FindingList", problems);
+      ResultPrinter.json(out(), "FindingList", problems);
     } else {
-      new StatusText(out(), hasColours())
+      new StatusFormatter(out(), hasColours())
           .problems(problems, "nothing found; supervisors checked: " + survey.reports().size());
     }
     return Diagnosis.exitStatus(problems);
   }
 
   /** Returns one finding per node and cause; a warning if it concerns the current master. */
-  private List<Problem> precheck(Survey survey) {
-    List<Problem> found = new ArrayList<>();
-    try (Session session = target.open()) {
+  private List<DiagnosticFinding> precheck(GroupStatusReplies survey) {
+    List<DiagnosticFinding> found = new ArrayList<>();
+    try (SupervisorConnection session = target.open()) {
       for (JsonNode group : survey.reports().get(0).masters()) {
         String name = group.path("name").asText();
         Set<String> seen = new HashSet<>();
-        for (PrecheckItem item : PrecheckItem.ask(session, name)) {
+        for (PrecheckItem item : PrecheckItem.fetch(session, name)) {
           boolean isNow = item.blocks() && item.master().equals(group.path("address").asText());
           if (seen.add(item.code() + item.node() + item.remedy())) {
-            String severity = isNow ? Problem.WARNING : Problem.ADVICE;
-            found.add(new Problem(severity, item.code(), name, item.text(), null, item.remedy()));
+            String severity = isNow ? DiagnosticFinding.WARNING : DiagnosticFinding.ADVICE;
+            found.add(
+                new DiagnosticFinding(
+                    severity, item.code(), name, item.text(), null, item.remedy()));
           }
         }
       }

@@ -2,9 +2,9 @@ package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.Refusal;
-import io.sentinelha.cli.base.Session;
-import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.SupervisorConnection;
+import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,41 +47,41 @@ public final class EventsCommand extends ClientCommand {
     master.ifPresent(target::addressOf);
     PrintWriter err = spec.commandLine().getErr();
     boolean wasConnected = false;
-    boolean isLossTold = false;
+    boolean isDisconnectReported = false;
     while (true) {
-      try (Session session = target.open()) {
+      try (SupervisorConnection session = target.open()) {
         session.subscribe();
         err.println("waiting for events from " + target.address());
         wasConnected = true;
-        isLossTold = false;
+        isDisconnectReported = false;
         relay(session);
         return 0;
-      } catch (Refusal e) {
-        if (!follow || !wasConnected || e.status() != Refusal.UNREACHABLE) {
+      } catch (CommandFailedException e) {
+        if (!follow || !wasConnected || e.status() != CommandFailedException.UNREACHABLE) {
           throw e;
         }
-        if (!isLossTold) {
+        if (!isDisconnectReported) {
           err.println("lost " + target.address() + "; events are missed until it is back");
         }
-        isLossTold = true;
+        isDisconnectReported = true;
         LockSupport.parkNanos(RETRY.toNanos());
       }
     }
   }
 
-  private void relay(Session session) {
+  private void relay(SupervisorConnection session) {
     while (true) {
-      Session.Event event = session.nextEvent();
+      SupervisorConnection.Event event = session.nextEvent();
       if (master.map(event::concerns).orElse(true)) {
         out().println(line(event));
-        if (!follow || isUnread()) {
+        if (!follow || isOutputClosed()) {
           return;
         }
       }
     }
   }
 
-  private String line(Session.Event event) {
+  private String line(SupervisorConnection.Event event) {
     String time = TIME.format(Instant.now());
     return target.wantsJson()
         ? JsonNodeFactory.instance
@@ -90,6 +90,6 @@ public final class EventsCommand extends ClientCommand {
             .put("event", event.name())
             .put("details", event.details())
             .toString()
-        : TextRule.visible(time + " " + event.name() + " " + event.details());
+        : TextValidator.visible(time + " " + event.name() + " " + event.details());
   }
 }

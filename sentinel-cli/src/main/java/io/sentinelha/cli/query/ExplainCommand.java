@@ -1,12 +1,12 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.Json;
-import io.sentinelha.cli.base.Output;
-import io.sentinelha.cli.base.Refusal;
-import io.sentinelha.cli.base.Target;
-import io.sentinelha.cli.base.VisibleWriter;
-import io.sentinelha.cli.query.Explanation.Witness;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.EscapingWriter;
+import io.sentinelha.cli.base.JsonReplies;
+import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -53,51 +53,52 @@ public final class ExplainCommand extends ClientCommand {
       description = "Print the full report instead of a one-screen summary.")
   private boolean details;
 
-  private final List<Witness> witnesses = new ArrayList<>();
+  private final List<SupervisorRecord> records = new ArrayList<>();
   private final Map<String, String> silent = new LinkedHashMap<>();
 
   @Override
   public Integer call() {
-    Outages outages = Outages.at(target, master);
+    CurrentOutages outages = CurrentOutages.at(target, master);
     String name =
         master
-            .or(() -> outages.problems().stream().map(Problem::master).findFirst())
+            .or(() -> outages.problems().stream().map(DiagnosticFinding::master).findFirst())
             .orElseGet(() -> onlyOne(target.masters()));
-    hear(target, name, failover);
-    List<Target> others = target.peers(name);
-    Optional<String> id = failover.or(() -> witnesses.stream().findFirst().map(Witness::id));
-    others.forEach(other -> hearPatiently(other, name, id));
+    fetchRecord(target, name, failover);
+    List<ConnectionOptions> others = target.peers(name);
+    Optional<String> id = failover.or(() -> records.stream().findFirst().map(SupervisorRecord::id));
+    others.forEach(other -> tryFetchRecord(other, name, id));
     if (!target.wantsJson()) {
       outages.print(out(), hasColours());
-      outages.printTimelines(new VisibleWriter(out()));
+      outages.printTimelines(new EscapingWriter(out()));
     }
-    if (witnesses.isEmpty() && failover.isEmpty() && !outages.masters().isEmpty()) {
-      tell(
+    if (records.isEmpty() && failover.isEmpty() && !outages.masters().isEmpty()) {
+      printResult(
           "No failover has been attempted.",
           "FailoverExplanation",
           Map.of("accounts", List.of(), "outages", outages.masters()));
       return 0;
     }
-    Explanation explanation = explain(name);
+    MergedFailoverRecords explanation = explain(name);
     if (target.wantsJson()) {
       Map<String, Object> document = new LinkedHashMap<>();
       document.put("apiVersion", "v1");
       document.put("kind", "FailoverExplanation");
       document.put("id", explanation.id());
-      document.put("accounts", explanation.witnesses().stream().map(Witness::account).toList());
+      document.put(
+          "accounts", explanation.records().stream().map(SupervisorRecord::account).toList());
       document.put("silent", silent);
       document.put("outages", outages.masters());
-      Output.json(out(), document);
+      ResultPrinter.json(out(), document);
     } else {
-      ExplanationText.print(new VisibleWriter(out()), explanation, details);
+      ExplanationFormatter.print(new EscapingWriter(out()), explanation, details);
     }
     return 0;
   }
 
   private static String onlyOne(List<String> names) {
     if (names.size() != 1) {
-      throw new Refusal(
-          Refusal.FAILED,
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
           names.isEmpty()
               ? "the supervisor monitors no master"
               : "several masters are monitored; choose one with --master: "
@@ -106,29 +107,32 @@ public final class ExplainCommand extends ClientCommand {
     return names.get(0);
   }
 
-  private void hear(Target whom, String name, Optional<String> id) {
-    String address = whom.address();
+  private void fetchRecord(ConnectionOptions supervisor, String name, Optional<String> id) {
+    String address = supervisor.address();
     String account =
-        (id.isPresent() ? whom.ask("EXPLAIN", name, id.get()) : whom.ask("EXPLAIN", name)).text();
+        (id.isPresent()
+                ? supervisor.request("EXPLAIN", name, id.get())
+                : supervisor.request("EXPLAIN", name))
+            .text();
     if (account.isEmpty()) {
       silent.put(address, "it does not know this failover");
       return;
     }
-    witnesses.add(new Witness(address, Json.tree(account, address)));
+    records.add(new SupervisorRecord(address, JsonReplies.tree(account, address)));
   }
 
-  private void hearPatiently(Target whom, String name, Optional<String> id) {
+  private void tryFetchRecord(ConnectionOptions supervisor, String name, Optional<String> id) {
     try {
-      hear(whom, name, id);
-    } catch (Refusal e) {
-      silent.put(whom.address(), e.text());
+      fetchRecord(supervisor, name, id);
+    } catch (CommandFailedException e) {
+      silent.put(supervisor.address(), e.text());
     }
   }
 
-  private Explanation explain(String name) {
-    if (witnesses.isEmpty()) {
-      throw new Refusal(
-          Refusal.FAILED,
+  private MergedFailoverRecords explain(String name) {
+    if (records.isEmpty()) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
           "no failover of "
               + name
               + failover.map(id -> " with the id " + id).orElse("")
@@ -136,14 +140,14 @@ public final class ExplainCommand extends ClientCommand {
     }
     // If the first supervisor had no record, each peer sent its newest, and those may differ.
     String id =
-        witnesses.stream()
+        records.stream()
             .max(Comparator.comparingLong(w -> w.account().path("epoch").asLong()))
             .orElseThrow()
             .id();
-    List<Witness> same = witnesses.stream().filter(w -> w.id().equals(id)).toList();
-    witnesses.stream()
+    List<SupervisorRecord> same = records.stream().filter(w -> w.id().equals(id)).toList();
+    records.stream()
         .filter(w -> !same.contains(w))
         .forEach(w -> silent.put(w.address(), "it does not know this failover"));
-    return new Explanation(id, same, silent);
+    return new MergedFailoverRecords(id, same, silent);
   }
 }

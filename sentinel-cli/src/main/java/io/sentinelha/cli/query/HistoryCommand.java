@@ -1,7 +1,7 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.Session;
+import io.sentinelha.cli.base.SupervisorConnection;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -59,16 +59,18 @@ public final class HistoryCommand extends ClientCommand {
   public Integer call() {
     List<String> names = master.map(List::of).orElseGet(target::masters);
     List<List<Map<String, String>>> told = new ArrayList<>();
-    try (Session session = target.open()) {
+    try (SupervisorConnection session = target.open()) {
       names.forEach(
           name ->
               told.add(
-                  session.ask(List.of("HISTORY", name, "COUNT", Integer.toString(count))).maps()));
+                  session
+                      .request(List.of("HISTORY", name, "COUNT", Integer.toString(count)))
+                      .maps()));
     }
     List<Map<String, String>> all = newestFirst(told);
     PrintWriter out = out();
     if (!target.wantsJson()) {
-      Outages.at(target, master).print(out, hasColours());
+      CurrentOutages.at(target, master).print(out, hasColours());
     }
     if (all.isEmpty() && !target.wantsJson()) {
       out.println("no failovers on record");

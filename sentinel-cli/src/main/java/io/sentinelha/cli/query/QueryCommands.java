@@ -1,7 +1,7 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,8 @@ public final class QueryCommands {
     @Override
     public Integer call() {
       String columns = "name ip port flags num-slaves num-other-sentinels quorum config-epoch";
-      target.print(out(), "MasterList", target.ask("MASTERS").maps(), List.of(columns.split(" ")));
+      target.print(
+          out(), "MasterList", target.request("MASTERS").maps(), List.of(columns.split(" ")));
       return 0;
     }
   }
@@ -52,7 +53,7 @@ public final class QueryCommands {
     public Integer call() {
       String columns =
           "name flags master-link-status slave-priority slave-repl-offset master-host master-port";
-      List<Map<String, String>> replicas = target.ask("REPLICAS", name).maps();
+      List<Map<String, String>> replicas = target.request("REPLICAS", name).maps();
       target.print(out(), "ReplicaList", replicas, List.of(columns.split(" ")));
       return 0;
     }
@@ -74,7 +75,7 @@ public final class QueryCommands {
     @Override
     public Integer call() {
       List<String> columns = List.of("ip", "port", "flags", "last-hello-message", "runid");
-      target.print(out(), "SentinelList", target.ask("SENTINELS", name).maps(), columns);
+      target.print(out(), "SentinelList", target.request("SENTINELS", name).maps(), columns);
       return 0;
     }
   }
@@ -99,7 +100,7 @@ public final class QueryCommands {
       if (target.wantsJson()) {
         target.print(out, "MasterAddress", List.of(item), List.of());
       } else {
-        out.println(TextRule.printable(address.get(0)) + " " + address.get(1));
+        out.println(TextValidator.printable(address.get(0)) + " " + address.get(1));
       }
       return 0;
     }

@@ -1,8 +1,8 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.Output;
-import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -47,12 +47,12 @@ public final class StatusCommand extends ClientCommand {
   @Override
   public Integer call() {
     int status = show(out());
-    while (watch && !isUnread()) {
+    while (watch && !isOutputClosed()) {
       LockSupport.parkNanos(REFRESH.toNanos());
       StringWriter screen = new StringWriter();
       try {
         status = show(new PrintWriter(screen));
-      } catch (Refusal e) {
+      } catch (CommandFailedException e) {
         screen.write(target.wantsJson() ? "" : e.text() + "\n");
       }
       out().print((hasColours() && !target.wantsJson() ? CLEAR_SCREEN : "\n") + screen);
@@ -61,18 +61,20 @@ public final class StatusCommand extends ClientCommand {
   }
 
   private int show(PrintWriter out) {
-    Survey survey = Survey.of(target, master);
-    List<Problem> problems =
-        Diagnosis.of(survey).stream().filter(p -> !p.severity().equals(Problem.ADVICE)).toList();
+    GroupStatusReplies survey = GroupStatusReplies.of(target, master);
+    List<DiagnosticFinding> problems =
+        Diagnosis.of(survey).stream()
+            .filter(p -> !p.severity().equals(DiagnosticFinding.ADVICE))
+            .toList();
     if (target.wantsJson()) {
       Map<String, String> silent = new TreeMap<>();
       survey.silent().forEach((address, why) -> silent.put(address, why.text()));
-      Output.json(
+      ResultPrinter.json(
           out,
           "GroupStatus",
           Map.of("findings", problems, "supervisors", survey.reports(), "silent", silent));
     } else {
-      StatusText text = new StatusText(out, hasColours());
+      StatusFormatter text = new StatusFormatter(out, hasColours());
       text.problems(
           problems,
           survey.reports().get(0).masters().isEmpty()

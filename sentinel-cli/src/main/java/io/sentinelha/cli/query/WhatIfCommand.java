@@ -1,11 +1,11 @@
 package io.sentinelha.cli.query;
 
-import io.sentinelha.cli.base.Answer;
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.Output;
+import io.sentinelha.cli.base.EscapingWriter;
 import io.sentinelha.cli.base.PrecheckItem;
-import io.sentinelha.cli.base.Session;
-import io.sentinelha.cli.base.VisibleWriter;
+import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.cli.base.SupervisorConnection;
+import io.sentinelha.cli.base.SupervisorReply;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
     })
 public final class WhatIfCommand extends ClientCommand {
 
-  private static final int WOULD_NOT = 5;
+  private static final int NO_FAILOVER_STATUS = 5;
   private static final List<String> GOOD = List.of("failover", "under-way", "master-stays");
 
   @Option(
@@ -58,20 +58,20 @@ public final class WhatIfCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    Outages outages = Outages.at(target, name);
+    CurrentOutages outages = CurrentOutages.at(target, name);
     PrintWriter text =
-        new VisibleWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
+        new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
     if (!target.wantsJson()) {
       outages.print(out(), hasColours());
     }
     List<Map<String, Object>> forecasts = new ArrayList<>();
-    try (Session session = target.open()) {
+    try (SupervisorConnection session = target.open()) {
       for (String master : name.map(List::of).orElseGet(target::masters)) {
-        List<String> question = new ArrayList<>(List.of("WHATIF", master));
-        lostZone.ifPresent(zone -> question.addAll(List.of("LOSE-ZONE", zone)));
-        Map<String, Object> forecast = fields(session.ask(question).items());
+        List<String> request = new ArrayList<>(List.of("WHATIF", master));
+        lostZone.ifPresent(zone -> request.addAll(List.of("LOSE-ZONE", zone)));
+        Map<String, Object> forecast = fields(session.request(request).items());
         print(text, forecast);
-        List<PrecheckItem> precheck = PrecheckItem.ask(session, master);
+        List<PrecheckItem> precheck = PrecheckItem.fetch(session, master);
         if (!precheck.isEmpty()) {
           text.println("  replication after a switch:");
           precheck.forEach(item -> text.println("    " + item.text()));
@@ -81,15 +81,15 @@ public final class WhatIfCommand extends ClientCommand {
       }
     }
     if (target.wantsJson()) {
-      Output.json(out(), "ForecastList", forecasts);
+      ResultPrinter.json(out(), "ForecastList", forecasts);
     }
     boolean good = forecasts.stream().allMatch(f -> GOOD.contains(text(f, "outcome")));
-    return good && !outages.isAnyStuck() ? 0 : WOULD_NOT;
+    return good && !outages.isAnyStuck() ? 0 : NO_FAILOVER_STATUS;
   }
 
   /** Reads alternating names and values. A list value holds one such list per node. */
   private static Map<String, Object> fields(List<?> words) {
-    Map<String, Object> map = Answer.pairs(words);
+    Map<String, Object> map = SupervisorReply.pairs(words);
     map.replaceAll((name, value) -> value instanceof List<?> list ? items(list) : value);
     return map;
   }
@@ -109,7 +109,7 @@ public final class WhatIfCommand extends ClientCommand {
     if (f.containsKey("lost-zone")) {
       printZoneLoss(out, f);
       if (list(f, "sentinels").isEmpty() && list(f, "replicas").isEmpty()) {
-        Output.line(
+        ResultPrinter.line(
             out,
             "  votes left: %s of %s, a failover needs %s",
             text(f, "votes"),
@@ -130,7 +130,7 @@ public final class WhatIfCommand extends ClientCommand {
     }
     String awaited = text(f, "master-awaited-milliseconds");
     if (!awaited.equals("?") && !awaited.equals("0")) {
-      Output.line(
+      ResultPrinter.line(
           out,
           "  no replica has been in sync since startup, so the failover would wait for the master for %s ms",
           awaited);

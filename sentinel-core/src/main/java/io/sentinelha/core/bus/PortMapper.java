@@ -14,7 +14,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.timeout.ReadTimeoutHandler;
-import io.sentinelha.resp.net.Listeners;
+import io.sentinelha.resp.net.TcpListeners;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +35,8 @@ final class PortMapper implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PortMapper.class);
 
   private static final int LONGEST_REQUEST = 1 << 10;
-  private static final int MOST_CONNECTIONS = 1000;
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int MAX_CONNECTIONS = 1000;
+  private static final int READ_TIMEOUT_SECONDS = 5;
   private static final int NEW_FORM = 6;
   private static final String LOOPBACK = "127.0.0.1";
   private static final Set<String> WITH_LOOPBACK = Set.of("*", "0.0.0.0", LOOPBACK, "localhost");
@@ -52,7 +52,7 @@ final class PortMapper implements AutoCloseable {
   private PortMapper(IoEventLoopGroup group, List<String> bind, int port) throws IOException {
     this.connections = new DefaultChannelGroup(group.next(), true);
     this.listeners =
-        Listeners.open(
+        TcpListeners.open(
             group,
             new ServerBootstrap()
                 .group(group)
@@ -64,9 +64,9 @@ final class PortMapper implements AutoCloseable {
                         channel
                             .pipeline()
                             .addLast(
-                                new ReadTimeoutHandler(PATIENCE_SECONDS),
+                                new ReadTimeoutHandler(READ_TIMEOUT_SECONDS),
                                 new LengthFieldBasedFrameDecoder(LONGEST_REQUEST, 0, 2, 0, 2),
-                                new Conversation());
+                                new RequestHandler());
                       }
                     }),
             bind,
@@ -97,12 +97,12 @@ final class PortMapper implements AutoCloseable {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
-  private final class Conversation extends SimpleChannelInboundHandler<ByteBuf> {
+  private final class RequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
       connections.add(context.channel());
-      if (connections.size() > MOST_CONNECTIONS) {
+      if (connections.size() > MAX_CONNECTIONS) {
         context.close();
       }
     }
@@ -110,12 +110,12 @@ final class PortMapper implements AutoCloseable {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf request) {
       int kind = request.readUnsignedByte();
-      if (kind == Epmd.ALIVE2_REQ && isOfThisHost(context.channel())) {
+      if (kind == EpmdClient.ALIVE2_REQ && isOfThisHost(context.channel())) {
         register(context, request);
-      } else if (kind == Epmd.PORT_PLEASE2_REQ) {
-        tellPort(context, request.toString(StandardCharsets.UTF_8));
-      } else if (kind == Epmd.NAMES_REQ) {
-        tellNames(context);
+      } else if (kind == EpmdClient.PORT_PLEASE2_REQ) {
+        replyPort(context, request.toString(StandardCharsets.UTF_8));
+      } else if (kind == EpmdClient.NAMES_REQ) {
+        replyNames(context);
       } else {
         context.close();
       }
@@ -136,15 +136,17 @@ final class PortMapper implements AutoCloseable {
       }
       ByteBuf answer = context.alloc().buffer();
       boolean isNew = highest >= NEW_FORM;
-      answer.writeByte(isNew ? Epmd.ALIVE2_X_RESP : Epmd.ALIVE2_RESP).writeByte(isFree ? 0 : 1);
-      int life = 1 + (int) (System.nanoTime() >>> 20 & 0x7FFF);
+      answer
+          .writeByte(isNew ? EpmdClient.ALIVE2_X_RESP : EpmdClient.ALIVE2_RESP)
+          .writeByte(isFree ? 0 : 1);
+      int creation = 1 + (int) (System.nanoTime() >>> 20 & 0x7FFF);
       context.writeAndFlush(
-          isNew ? answer.writeInt(life) : answer.writeShort(life), context.voidPromise());
+          isNew ? answer.writeInt(creation) : answer.writeShort(creation), context.voidPromise());
     }
 
-    private void tellPort(ChannelHandlerContext context, String name) {
+    private void replyPort(ChannelHandlerContext context, String name) {
       Entry entry = entries.get(name);
-      ByteBuf answer = context.alloc().buffer().writeByte(Epmd.PORT2_RESP);
+      ByteBuf answer = context.alloc().buffer().writeByte(EpmdClient.PORT2_RESP);
       if (entry == null) {
         answer.writeByte(1);
       } else {
@@ -154,7 +156,7 @@ final class PortMapper implements AutoCloseable {
     }
 
     /** As {@code epmd -names} shows them. */
-    private void tellNames(ChannelHandlerContext context) {
+    private void replyNames(ChannelHandlerContext context) {
       ByteBuf answer = context.alloc().buffer();
       answer.writeInt(((InetSocketAddress) context.channel().localAddress()).getPort());
       entries.forEach(

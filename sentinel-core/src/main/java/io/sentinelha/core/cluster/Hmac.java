@@ -14,7 +14,7 @@ public final class Hmac {
   private Hmac() {}
 
   /** The key must not be empty. */
-  public static Mac by(byte[] key) {
+  public static Mac withKey(byte[] key) {
     try {
       Mac mac = Mac.getInstance(NAME);
       mac.init(new SecretKeySpec(key, NAME));

@@ -1,15 +1,15 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.membership.Membership;
+import io.sentinelha.quorum.roster.ClusterError;
+import io.sentinelha.quorum.roster.ClusterMember;
 import io.sentinelha.quorum.roster.ClusterStatus;
-import io.sentinelha.quorum.roster.Member;
 import io.sentinelha.quorum.roster.NodeName;
-import io.sentinelha.quorum.roster.Refusal;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Deferred;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.DeferredReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,32 +28,32 @@ final class ClusterCommands {
     this.membership = membership;
   }
 
-  void handle(Call call) {
-    Args words = call.args();
+  void handle(CommandCall call) {
+    Args args = call.args();
     Membership cluster = membership.get().orElseThrow(() -> CommandError.of(NONE));
-    boolean force = words.is(words.count() - 1, "force");
-    int given = words.count() - 3 - (force ? 1 : 0);
-    if (words.is(2, "status") && words.count() == 3) {
+    boolean force = args.is(args.count() - 1, "force");
+    int given = args.count() - 3 - (force ? 1 : 0);
+    if (args.is(2, "status") && args.count() == 3) {
       status(call.reply(), cluster.status());
-    } else if (words.is(2, "join") && given == 1) {
-      NodeName name = name(words, cluster);
-      later(call, then -> cluster.join(name, force, then));
-    } else if (words.is(2, "leave") && given == 0) {
-      later(call, then -> cluster.leave(force, then));
-    } else if (words.is(2, "force-leave") && given == 1) {
-      NodeName name = name(words, cluster);
-      later(call, then -> cluster.forceLeave(name, force, then));
-    } else if (words.is(2, "force-leave") && words.count() == 6 && words.is(4, "unsafe")) {
-      NodeName name = name(words, cluster);
-      later(call, then -> cluster.goOnWithout(name, words.text(5), then));
-    } else if (words.is(2, "heal") && given == 0) {
-      later(call, cluster::heal);
-    } else if (words.is(2, "forget") && given == 1) {
-      later(call, then -> cluster.forget(words.text(3), then));
-    } else if (words.is(2, "discovery") && words.count() == 4 && words.is(3, "enable")) {
-      later(call, then -> cluster.discover(true, then));
-    } else if (words.is(2, "discovery") && words.count() == 4 && words.is(3, "disable")) {
-      later(call, then -> cluster.discover(false, then));
+    } else if (args.is(2, "join") && given == 1) {
+      NodeName name = name(args, cluster);
+      deferReply(call, then -> cluster.join(name, force, then));
+    } else if (args.is(2, "leave") && given == 0) {
+      deferReply(call, then -> cluster.leave(force, then));
+    } else if (args.is(2, "force-leave") && given == 1) {
+      NodeName name = name(args, cluster);
+      deferReply(call, then -> cluster.forceLeave(name, force, then));
+    } else if (args.is(2, "force-leave") && args.count() == 6 && args.is(4, "unsafe")) {
+      NodeName name = name(args, cluster);
+      deferReply(call, then -> cluster.forceNewCluster(name, args.text(5), then));
+    } else if (args.is(2, "heal") && given == 0) {
+      deferReply(call, cluster::heal);
+    } else if (args.is(2, "forget") && given == 1) {
+      deferReply(call, then -> cluster.forget(args.text(3), then));
+    } else if (args.is(2, "discovery") && args.count() == 4 && args.is(3, "enable")) {
+      deferReply(call, then -> cluster.discover(true, then));
+    } else if (args.is(2, "discovery") && args.count() == 4 && args.is(3, "disable")) {
+      deferReply(call, then -> cluster.discover(false, then));
     } else {
       call.reply()
           .error(
@@ -63,9 +63,9 @@ final class ClusterCommands {
     }
   }
 
-  private static NodeName name(Args words, Membership cluster) {
+  private static NodeName name(Args args, Membership cluster) {
     try {
-      return name(words.text(3), cluster.status());
+      return name(args.text(3), cluster.status());
     } catch (IllegalArgumentException e) {
       throw CommandError.of("ERR Invalid node name: " + e.getMessage());
     }
@@ -76,22 +76,22 @@ final class ClusterCommands {
     return NodeName.parse(text, asked.self().name().host());
   }
 
-  static void later(Call call, Consumer<Consumer<Membership.Outcome>> command) {
-    Deferred answer = call.defer();
+  static void deferReply(CommandCall call, Consumer<Consumer<Membership.Outcome>> command) {
+    DeferredReply answer = call.defer();
     command.accept(outcome -> answer.complete(reply -> write(reply, outcome)));
   }
 
-  private static void write(Reply reply, Membership.Outcome outcome) {
+  private static void write(ReplyBuffer reply, Membership.Outcome outcome) {
     if (outcome.refusal().isEmpty()) {
       reply.ok();
-    } else if (outcome.refusal().get() == Refusal.IGNORED) {
+    } else if (outcome.refusal().get() == ClusterError.IGNORED) {
       reply.simple("IGNORED");
     } else {
       reply.error(outcome.error().orElseThrow());
     }
   }
 
-  private static void status(Reply reply, ClusterStatus status) {
+  private static void status(ReplyBuffer reply, ClusterStatus status) {
     List<ClusterStatus.Row> running =
         status.members().stream().filter(ClusterStatus.Row::isRunning).toList();
     List<ClusterStatus.Row> stopped =
@@ -102,7 +102,7 @@ final class ClusterCommands {
     reply.bulk("state").bulk(state(status));
     reply.bulk("cluster").bulk(status.roster().cluster());
     reply.bulk("version").integer(status.roster().version());
-    reply.bulk("quorum").bulk(status.working() ? "ok" : "lost");
+    reply.bulk("quorum").bulk(status.hasMajority() ? "ok" : "lost");
     reply.bulk("members").integer(status.members().size());
     names(reply.bulk("running_nodes"), running);
     names(reply.bulk("stopped_nodes"), stopped);
@@ -116,15 +116,15 @@ final class ClusterCommands {
             .toList());
     reply.bulk("plain_voters").array(status.roster().plain().size());
     status.roster().plain().forEach(reply::bulk);
-    boolean isStuck = status.roster().exists() && !status.working();
+    boolean isStuck = status.roster().exists() && !status.hasMajority();
     reply.bulk("unsafe").bulk(isStuck ? ClusterStatus.token(status.roster()) : "");
   }
 
-  private static void names(Reply reply, List<ClusterStatus.Row> rows) {
+  private static void names(ReplyBuffer reply, List<ClusterStatus.Row> rows) {
     List<String> names =
         rows.stream()
             .map(ClusterStatus.Row::member)
-            .map(Member::name)
+            .map(ClusterMember::name)
             .sorted()
             .map(NodeName::toString)
             .toList();

@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,34 +26,34 @@ final class InstanceFields {
     this.now = now;
   }
 
-  static void write(Reply reply, PrimaryView primary, long now) {
+  static void write(ReplyBuffer reply, PrimaryView master, long now) {
     InstanceFields fields = new InstanceFields(now);
     fields.common(
-        primary.name(),
-        primary.node().address(),
-        primary.node().runId(),
-        Flags.of(primary, now),
-        primary.node().link(),
+        master.name(),
+        master.node().address(),
+        master.node().runId(),
+        InstanceFlags.of(master, now),
+        master.node().link(),
         1,
-        primary.isFailingOver() ? Optional.of(primary.failover()) : Optional.empty());
-    fields.downTimes(primary.node().downSince(), primary.objectivelyDownSince());
-    fields.add("down-after-milliseconds", primary.settings().downAfterMillis());
-    fields.reports(primary.node());
-    fields.add("config-epoch", primary.configEpoch().value());
-    fields.add("num-slaves", primary.replicas().size());
-    fields.add("num-other-sentinels", primary.peers().size());
-    fields.add("quorum", primary.settings().quorum());
-    fields.add("failover-timeout", primary.settings().failoverTimeoutMillis());
-    fields.add("parallel-syncs", primary.settings().parallelSyncs());
-    primary
+        master.isFailingOver() ? Optional.of(master.failover()) : Optional.empty());
+    fields.downTimes(master.node().downSince(), master.objectivelyDownSince());
+    fields.add("down-after-milliseconds", master.settings().downAfterMillis());
+    fields.reports(master.node());
+    fields.add("config-epoch", master.configEpoch().value());
+    fields.add("num-slaves", master.replicas().size());
+    fields.add("num-other-sentinels", master.peers().size());
+    fields.add("quorum", master.settings().quorum());
+    fields.add("failover-timeout", master.settings().failoverTimeoutMillis());
+    fields.add("parallel-syncs", master.settings().parallelSyncs());
+    master
         .settings()
         .notificationScript()
         .ifPresent(path -> fields.add("notification-script", path));
-    primary
+    master
         .settings()
         .reconfigScript()
         .ifPresent(path -> fields.add("client-reconfig-script", path));
-    primary
+    master
         .restraint()
         .filter(restraint -> restraint.until() > now)
         .ifPresent(
@@ -64,18 +64,18 @@ final class InstanceFields {
     fields.writeTo(reply);
   }
 
-  static void write(Reply reply, PrimaryView primary, NodeView replica, long now) {
+  static void write(ReplyBuffer reply, PrimaryView master, NodeView replica, long now) {
     InstanceFields fields = new InstanceFields(now);
     fields.common(
         replica.address().toString(),
         replica.address(),
         replica.runId(),
-        Flags.of(replica, now),
+        InstanceFlags.of(replica, now),
         replica.link(),
         1,
         Optional.empty());
     fields.downTimes(replica.downSince(), -1);
-    fields.add("down-after-milliseconds", primary.settings().downAfterMillis());
+    fields.add("down-after-milliseconds", master.settings().downAfterMillis());
     fields.reports(replica);
     fields.add("master-link-down-time", replica.linkDownMillis());
     fields.add("master-link-status", replica.replicationUp() ? "ok" : "err");
@@ -87,18 +87,18 @@ final class InstanceFields {
     fields.writeTo(reply);
   }
 
-  static void write(Reply reply, PrimaryView primary, PeerView peer, long now) {
+  static void write(ReplyBuffer reply, PrimaryView master, PeerView peer, long now) {
     InstanceFields fields = new InstanceFields(now);
     fields.common(
         peer.runId(),
         peer.address(),
         peer.runId(),
-        Flags.of(peer, now),
+        InstanceFlags.of(peer, now),
         peer.link(),
         peer.sharedBy(),
         Optional.empty());
     fields.downTimes(peer.downSince(), -1);
-    fields.add("down-after-milliseconds", primary.settings().downAfterMillis());
+    fields.add("down-after-milliseconds", master.settings().downAfterMillis());
     fields.add("last-hello-message", fields.age(peer.heardAt()));
     fields.add("voted-leader", peer.votedFor().orElse(UNKNOWN));
     fields.add("voted-leader-epoch", peer.votedIn().value());
@@ -156,7 +156,7 @@ final class InstanceFields {
     words.add(value);
   }
 
-  private void writeTo(Reply reply) {
+  private void writeTo(ReplyBuffer reply) {
     reply.map(words.size() / 2);
     words.forEach(reply::bulk);
   }

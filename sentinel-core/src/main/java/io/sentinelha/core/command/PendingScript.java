@@ -5,15 +5,14 @@ import java.util.List;
 /**
  * A running or queued script, as SENTINEL PENDING-SCRIPTS lists it.
  *
- * @param words the program and its arguments
+ * @param argv the program and its arguments
  * @param pid 0 unless it is running
  * @param millis how long it has run, or how long until it starts
  * @param runs how often it was started
  */
-public record PendingScript(
-    List<String> words, boolean isRunning, long pid, long millis, int runs) {
+public record PendingScript(List<String> argv, boolean isRunning, long pid, long millis, int runs) {
 
   public PendingScript {
-    words = List.copyOf(words);
+    argv = List.copyOf(argv);
   }
 }

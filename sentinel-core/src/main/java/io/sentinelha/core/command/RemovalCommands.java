@@ -7,11 +7,11 @@ import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.membership.Membership;
-import io.sentinelha.quorum.roster.Member;
+import io.sentinelha.quorum.roster.ClusterMember;
 import io.sentinelha.quorum.roster.Roster;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Call;
+import io.sentinelha.resp.server.CommandCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,53 +23,54 @@ import java.util.stream.Stream;
 final class RemovalCommands {
 
   private final Supplier<SupervisorView> view;
-  private final Management management;
+  private final ManagementCommands management;
   private final Supplier<Optional<Membership>> membership;
 
   RemovalCommands(
       Supplier<SupervisorView> view,
-      Management management,
+      ManagementCommands management,
       Supplier<Optional<Membership>> membership) {
     this.view = view;
     this.management = management;
     this.membership = membership;
   }
 
-  void replica(Call call) {
+  void replica(CommandCall call) {
     String address =
         address(call.args().text(3))
             .orElseThrow(
                 () -> CommandError.of("ERR Invalid address: name the replica as host:port"));
-    place(call, Removal.Kind.REPLICA, address);
+    submit(call, Removal.Kind.REPLICA, address);
   }
 
   /** In a cluster, removing a voter is a membership change, so it applies to all masters. */
-  void supervisor(Call call) {
+  void supervisor(CommandCall call) {
     String subject = address(call.args().text(3)).orElse(call.args().text(3));
-    SupervisorView.PrimaryView primary = view.get().primaries().get(call.args().text(2));
+    SupervisorView.PrimaryView master = view.get().primaries().get(call.args().text(2));
     Membership cluster = membership.get().orElse(null);
-    if (cluster == null || primary == null) {
-      place(call, Removal.Kind.SUPERVISOR, subject);
+    if (cluster == null || master == null) {
+      submit(call, Removal.Kind.SUPERVISOR, subject);
       return;
     }
     String id =
-        primary.peers().stream()
+        master.peers().stream()
             .filter(peer -> peer.address().toString().equals(subject))
             .map(PeerView::runId)
             .findFirst()
             .orElse(subject);
     Roster roster = cluster.status().roster();
-    Optional<Member> member =
+    Optional<ClusterMember> member =
         roster.members().stream()
             .filter(m -> Stream.of(m.id(), m.name().toString()).anyMatch(id::equals))
             .filter(m -> !m.id().equals(view.get().myId()))
             .findFirst();
     if (member.isPresent()) {
-      ClusterCommands.later(call, then -> cluster.forceLeave(member.get().name(), false, then));
+      ClusterCommands.deferReply(
+          call, then -> cluster.forceLeave(member.get().name(), false, then));
     } else if (roster.plain().contains(id)) {
-      ClusterCommands.later(call, then -> cluster.forget(id, then));
+      ClusterCommands.deferReply(call, then -> cluster.forget(id, then));
     } else {
-      place(call, Removal.Kind.SUPERVISOR, subject);
+      submit(call, Removal.Kind.SUPERVISOR, subject);
     }
   }
 
@@ -79,22 +80,22 @@ final class RemovalCommands {
         .map(Endpoint::toString);
   }
 
-  private void place(Call call, Removal.Kind kind, String subject) {
+  private void submit(CommandCall call, Removal.Kind kind, String subject) {
     String name = call.args().text(2);
     long wall = System.currentTimeMillis();
-    management.place(call, id -> new Event.RemoveNode(id, name, kind, subject, wall));
+    management.submit(call, id -> new Event.RemoveNode(id, name, kind, subject, wall));
   }
 
-  void told(Call call) {
+  void forwarded(CommandCall call) {
     Args request = call.args();
     String name = request.text(2);
     List<Removal> removals = new ArrayList<>();
-    for (int i = 3; i < request.count(); i += Removal.WORDS) {
-      int end = Math.min(i + Removal.WORDS, request.count());
+    for (int i = 3; i < request.count(); i += Removal.TOKENS) {
+      int end = Math.min(i + Removal.TOKENS, request.count());
       removals.add(
           Removal.parse(IntStream.range(i, end).mapToObj(request::text).toList())
               .orElseThrow(() -> CommandError.SYNTAX));
     }
-    management.place(call, id -> new Event.RemovalsTold(id, name, List.copyOf(removals)));
+    management.submit(call, id -> new Event.RemovalsTold(id, name, List.copyOf(removals)));
   }
 }

@@ -4,9 +4,9 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -21,13 +21,13 @@ import java.util.function.Supplier;
 public final class SentinelCommands {
 
   private final Supplier<SupervisorView> view;
-  private final Inspection inspection;
-  private final Outlook outlook;
-  private final Management management;
-  private final Retrospection retrospection;
-  private final GlobalConfig config;
-  private final InfoText info;
-  private final Host host;
+  private final InspectionCommands inspection;
+  private final DiagnosticCommands diagnostics;
+  private final ManagementCommands management;
+  private final HistoryCommands history;
+  private final GlobalConfigCommand config;
+  private final SentinelInfo info;
+  private final ProcessAccess host;
   private final ClusterCommands cluster;
   private final RemovalCommands removals;
 
@@ -38,50 +38,50 @@ public final class SentinelCommands {
   public SentinelCommands(
       Supplier<SupervisorView> view,
       LongSupplier clock,
-      Orders orders,
-      Host host,
+      EngineGateway engine,
+      ProcessAccess host,
       Overview overview,
       Supplier<Optional<Membership>> membership) {
     this.cluster = new ClusterCommands(membership);
     this.view = view;
     this.host = host;
-    this.inspection = new Inspection(view, clock, host);
-    this.outlook = new Outlook(overview);
-    this.management = new Management(view, orders, host);
+    this.inspection = new InspectionCommands(view, clock, host);
+    this.diagnostics = new DiagnosticCommands(overview);
+    this.management = new ManagementCommands(view, engine, host);
     this.removals = new RemovalCommands(view, management, membership);
-    this.retrospection = new Retrospection(overview);
-    this.config = new GlobalConfig(view, management, host, membership);
-    this.info = new InfoText(view, clock, host);
+    this.history = new HistoryCommands(overview);
+    this.config = new GlobalConfigCommand(view, management, host, membership);
+    this.info = new SentinelInfo(view, clock, host);
   }
 
-  void register(Registry registry) {
+  void register(CommandRegistry registry) {
     registry
         .on("sentinel|get-master-addr-by-name", inspection::addressByName)
         .on("sentinel|get-primary-addr-by-name", inspection::addressByName)
-        .on("sentinel|masters", inspection::primaries)
-        .on("sentinel|primaries", inspection::primaries)
-        .on("sentinel|master", inspection::primary)
-        .on("sentinel|primary", inspection::primary)
+        .on("sentinel|masters", inspection::masters)
+        .on("sentinel|primaries", inspection::masters)
+        .on("sentinel|master", inspection::master)
+        .on("sentinel|primary", inspection::master)
         .on("sentinel|replicas", inspection::replicas)
         .on("sentinel|slaves", inspection::replicas)
         .on("sentinel|sentinels", inspection::peers)
         .on("sentinel|ckquorum", inspection::checkQuorum)
-        .on("sentinel|precheck", outlook::precheck)
-        .on("sentinel|whatif", outlook::whatIf)
-        .on("sentinel|status", outlook::status)
+        .on("sentinel|precheck", diagnostics::precheck)
+        .on("sentinel|whatif", diagnostics::whatIf)
+        .on("sentinel|status", diagnostics::status)
         .on("sentinel|myid", inspection::myId)
         .on("sentinel|pending-scripts", inspection::pendingScripts)
         .on("sentinel|info-cache", inspection::infoCache)
-        .on("sentinel|help", HelpText::sentinel)
-        .on("sentinel|history", retrospection::history)
-        .on("sentinel|explain", retrospection::explain)
+        .on("sentinel|help", SentinelHelp::sentinel)
+        .on("sentinel|history", history::history)
+        .on("sentinel|explain", history::explain)
         .on("sentinel|is-master-down-by-addr", management::isDown)
         .on("sentinel|is-primary-down-by-addr", management::isDown)
         .on("sentinel|monitor", management::monitor)
         .on("sentinel|remove", management::remove)
         .on("sentinel|remove-replica", removals::replica)
         .on("sentinel|remove-supervisor", removals::supervisor)
-        .on("sentinel|removals", removals::told)
+        .on("sentinel|removals", removals::forwarded)
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)
@@ -99,15 +99,15 @@ public final class SentinelCommands {
         .on("shutdown", this::answerShutdown);
   }
 
-  private void answerRole(Call call) {
-    Reply reply = call.reply();
+  private void answerRole(CommandCall call) {
+    ReplyBuffer reply = call.reply();
     Collection<String> names = view.get().primaries().keySet();
     reply.array(2).bulk("sentinel").array(names.size());
     names.forEach(reply::bulk);
   }
 
   /** All state is already on disk, so the SHUTDOWN options have no effect. */
-  private void answerShutdown(Call call) {
+  private void answerShutdown(CommandCall call) {
     Set<String> options = new HashSet<>();
     for (int i = 1; i < call.args().count(); i++) {
       options.add(call.args().slice(i).toString().toLowerCase(Locale.ROOT));

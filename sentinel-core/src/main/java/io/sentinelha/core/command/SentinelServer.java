@@ -12,16 +12,16 @@ import io.sentinelha.resp.command.CommandCommands;
 import io.sentinelha.resp.command.ConnectionCommands;
 import io.sentinelha.resp.command.PubSubCommands;
 import io.sentinelha.resp.command.RenameSetting;
-import io.sentinelha.resp.server.Call;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Dispatcher;
-import io.sentinelha.resp.server.Identity;
-import io.sentinelha.resp.server.Registry;
-import io.sentinelha.resp.server.loop.Clock;
-import io.sentinelha.resp.server.loop.Scheduler;
-import io.sentinelha.resp.server.stats.Stats;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.ServerIdentity;
+import io.sentinelha.resp.server.loop.ServerClock;
+import io.sentinelha.resp.server.loop.TaskScheduler;
+import io.sentinelha.resp.server.stats.CommandServerStats;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -33,19 +33,19 @@ public final class SentinelServer extends CommandServer {
   /** The table of all commands, as a resource. */
   public static final String TABLE = "/io/sentinelha/core/commands.txt";
 
-  private static final Identity IDENTITY =
-      new Identity(InfoText.COMPATIBLE_VERSION, "sentinel", Optional.empty());
+  private static final ServerIdentity IDENTITY =
+      new ServerIdentity(SentinelInfo.COMPATIBLE_VERSION, "sentinel", Optional.empty());
 
   private final Dispatcher dispatcher =
       new Dispatcher(this) {
         @Override
-        protected void hasRun(Call call, Args args) {
+        protected void afterCommand(CommandCall call, Args args) {
           ClientTracking.ended(call.client(), call.command());
         }
 
         @Override
-        protected CommandError refused(
-            Client client, @Nullable Command command, CommandError refusal) {
+        protected CommandError onRejected(
+            ServerClient client, @Nullable Command command, CommandError refusal) {
           ClientTracking.ended(client, command);
           return refusal;
         }
@@ -62,13 +62,13 @@ public final class SentinelServer extends CommandServer {
    */
   public SentinelServer(
       RandomGenerator random,
-      Scheduler scheduler,
+      TaskScheduler scheduler,
       SentinelCommands commands,
-      Consumer<Registry> more,
+      Consumer<CommandRegistry> more,
       Consumer<String> onRejected) {
-    super(Clock.SYSTEM, random, scheduler, new Stats());
+    super(ServerClock.SYSTEM, random, scheduler, new CommandServerStats());
     this.onRejected = onRejected;
-    Registry registry = registry();
+    CommandRegistry registry = registry();
     registry.table(SentinelServer.class, TABLE);
     ClientTracking.register(registry, client -> {}); // There are no keys to track.
     ConnectionCommands.register(registry);
@@ -82,7 +82,7 @@ public final class SentinelServer extends CommandServer {
   }
 
   @Override
-  public Identity identity() {
+  public ServerIdentity identity() {
     return IDENTITY;
   }
 

@@ -3,7 +3,7 @@
  * view on the connection's thread; changes and votes go through the engine.
  *
  * <p>This package must not depend on links, files or the engine thread, which it reaches through
- * {@link Orders}. Used by {@code runtime}.
+ * {@link EngineGateway}. Used by {@code runtime}.
  */
 @NullMarked
 package io.sentinelha.core.command;

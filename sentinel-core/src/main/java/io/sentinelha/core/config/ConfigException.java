@@ -10,7 +10,7 @@ public final class ConfigException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** Problems beyond this number are counted but not listed. */
-  public static final int MOST_SHOWN = 100;
+  public static final int MAX_SHOWN = 100;
 
   private final transient List<Problem> problems;
 
@@ -24,12 +24,12 @@ public final class ConfigException extends Exception {
   }
 
   private static List<Problem> shown(List<Problem> all) {
-    if (all.size() <= MOST_SHOWN) {
+    if (all.size() <= MAX_SHOWN) {
       return List.copyOf(all);
     }
-    List<Problem> some = new ArrayList<>(all.subList(0, MOST_SHOWN));
-    String file = all.get(MOST_SHOWN).origin().file();
-    some.add(Problem.ofFile(file, "and " + (all.size() - MOST_SHOWN) + " more errors"));
+    List<Problem> some = new ArrayList<>(all.subList(0, MAX_SHOWN));
+    String file = all.get(MAX_SHOWN).origin().file();
+    some.add(Problem.ofFile(file, "and " + (all.size() - MAX_SHOWN) + " more errors"));
     return List.copyOf(some);
   }
 

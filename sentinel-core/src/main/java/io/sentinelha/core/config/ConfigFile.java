@@ -8,8 +8,8 @@ import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.Step;
 import io.sentinelha.resp.file.AtomicFile.StepFailed;
 import io.sentinelha.resp.file.FileOps;
+import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.IoReason;
-import io.sentinelha.resp.lines.Lines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -51,7 +51,7 @@ public final class ConfigFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConfigFile.class);
 
-  private final Sources sources;
+  private final ConfigInputs sources;
   private final StateWriter disk;
   private final SentinelConfig config;
 
@@ -59,10 +59,10 @@ public final class ConfigFile {
   private Map<String, List<String>> lastGood;
   private final Map<String, List<List<String>>> server;
   private final Set<String> known;
-  private byte[] sideContent = new byte[0];
-  private boolean isClean;
+  private byte[] stateFileContent = new byte[0];
+  private boolean leftoversDeleted;
 
-  private ConfigFile(Sources sources, ConfigReader.Loaded loaded, Supplier<String> newId) {
+  private ConfigFile(ConfigInputs sources, ConfigReader.Loaded loaded, Supplier<String> newId) {
     this.sources = sources;
     this.disk = new StateWriter(sources.files());
     this.config = SentinelConfig.of(loaded.result(), newId);
@@ -70,7 +70,7 @@ public final class ConfigFile {
     this.lastGood = serverLines(lines, sources.expand(lines).statements());
     this.server = new LinkedHashMap<>(loaded.server());
     this.known = new HashSet<>(loaded.removed());
-    config.state().primaries().forEach(primary -> known.add(primary.name()));
+    config.state().primaries().forEach(master -> known.add(master.name()));
   }
 
   /**
@@ -86,23 +86,23 @@ public final class ConfigFile {
 
   static ConfigFile open(ConfigSource source, Supplier<String> newId, FileOps files)
       throws ConfigException {
-    Sources sources = Sources.open(source, files);
+    ConfigInputs sources = ConfigInputs.open(source, files);
     ConfigReader.Loaded loaded = new ConfigReader(sources).read(false);
     try {
       requireWritable(sources);
-      tellOfLink(sources);
+      logSymbolicLink(sources);
     } catch (IOException e) {
       throw ConfigException.ofFile(sources.name(), "cannot be accessed (" + IoReason.of(e) + ")");
     }
     return new ConfigFile(sources, loaded, newId);
   }
 
-  private static void requireWritable(Sources sources) throws ConfigException, IOException {
-    Path folder = sources.sideFile().resolveSibling("");
-    boolean fixed = sources.isFixed();
-    if (!sources.files().isWritable(fixed ? folder : sources.file())) {
+  private static void requireWritable(ConfigInputs sources) throws ConfigException, IOException {
+    Path directory = sources.stateFile().resolveSibling("");
+    boolean fixed = sources.isReadOnly();
+    if (!sources.files().isWritable(fixed ? directory : sources.file())) {
       throw ConfigException.ofFile(
-          fixed ? folder.toString() : sources.name(),
+          fixed ? directory.toString() : sources.name(),
           fixed
               ? "must be a writable directory: the supervisor saves its state there"
               : "must be writable: the supervisor saves its state there (for a read-only file,"
@@ -110,7 +110,7 @@ public final class ConfigFile {
     }
   }
 
-  private static void tellOfLink(Sources sources) throws IOException {
+  private static void logSymbolicLink(ConfigInputs sources) throws IOException {
     if (sources.hasFile() && !sources.file().equals(sources.namedFile())) {
       LOG.atInfo()
           .addKeyValue("link", sources.namedFile())
@@ -159,8 +159,8 @@ public final class ConfigFile {
     changed.keySet().forEach(ConfigFile::requireSettable);
     server.putAll(changed);
     try {
-      clean();
-      write(Normal.of(state));
+      deleteLeftovers();
+      write(StateNormalizer.of(state));
       return new SaveResult.Saved();
     } catch (StepFailed e) {
       return new Failed(e);
@@ -169,11 +169,11 @@ public final class ConfigFile {
     }
   }
 
-  private void clean() throws IOException {
-    if (!isClean) {
+  private void deleteLeftovers() throws IOException {
+    if (!leftoversDeleted) {
       new AtomicFile(sources.files(), sources.file()).deleteLeftovers();
-      new AtomicFile(sources.files(), sources.sideFile()).deleteLeftovers();
-      isClean = true;
+      new AtomicFile(sources.files(), sources.stateFile()).deleteLeftovers();
+      leftoversDeleted = true;
     }
   }
 
@@ -184,10 +184,10 @@ public final class ConfigFile {
    */
   public void keepRoom(boolean on) {
     try {
-      clean();
-      Path written = sources.isFixed() ? sources.sideFile() : sources.file();
+      deleteLeftovers();
+      Path written = sources.isReadOnly() ? sources.stateFile() : sources.file();
       int length = Files.exists(written) ? sources.files().read(written).length : 0;
-      disk.reserve(on ? new Reserve(sources.files(), written, length) : null);
+      disk.reserve(on ? new DiskSpaceReserve(sources.files(), written, length) : null);
     } catch (IOException e) {
       LOG.debug(
           "cannot reserve disk space for saving: {}", e.toString()); // The next save reports it.
@@ -205,32 +205,32 @@ public final class ConfigFile {
 
   private void write(DurableState state) throws StepFailed, IOException {
     Path file = sources.file();
-    state.primaries().forEach(primary -> known.add(primary.name()));
-    List<String> next = sources.isFixed() ? lines : rewrite(currentLines(file), state);
-    Expansion expansion = sources.expand(next);
-    Interpretation said = Interpreter.interpret(expansion, Set.of());
-    SideFile side = Difference.between(state, server, said, known);
-    Interpretation again =
-        side.removed().isEmpty()
-            ? said
-            : Interpreter.interpret(expansion, Set.copyOf(side.removed()));
-    requireReadable(file, again, side, state);
+    state.primaries().forEach(master -> known.add(master.name()));
+    List<String> next = sources.isReadOnly() ? lines : rewrite(currentLines(file), state);
+    ExpandedConfig expansion = sources.expand(next);
+    ParsedConfig configured = DirectiveInterpreter.interpret(expansion, Set.of());
+    StateFileContent stateFile = StateFileDiff.between(state, server, configured, known);
+    ParsedConfig reread =
+        stateFile.removed().isEmpty()
+            ? configured
+            : DirectiveInterpreter.interpret(expansion, Set.copyOf(stateFile.removed()));
+    requireReadable(file, reread, stateFile, state);
 
     // Write the state file first: a value must be durable there before it leaves the main file.
-    writeSide(side);
-    if (!sources.isFixed()) {
-      disk.replace(file, Lines.toBytes(next));
+    writeStateFile(stateFile);
+    if (!sources.isReadOnly()) {
+      disk.replace(file, ConfigLines.toBytes(next));
       lines = next;
       lastGood = serverLines(next, expansion.statements());
     }
-    if (side.isEmpty()) {
-      new AtomicFile(sources.files(), sources.sideFile()).delete();
+    if (stateFile.isEmpty()) {
+      new AtomicFile(sources.files(), sources.stateFile()).delete();
     }
   }
 
   private List<String> currentLines(Path file) throws StepFailed {
     try {
-      return Lines.of(sources.files().read(file));
+      return ConfigLines.of(sources.files().read(file));
     } catch (NoSuchFileException e) {
       LOG.atWarn().addKeyValue("file", file).log("configuration file was deleted; recreating it");
       return lines;
@@ -240,11 +240,11 @@ public final class ConfigFile {
   }
 
   private List<String> rewrite(List<String> current, DurableState state) {
-    Expansion expansion = sources.expand(current);
+    ExpandedConfig expansion = sources.expand(current);
     Set<Integer> broken =
         current.equals(lines)
             ? Set.of() // These lines were validated when they were read or written.
-            : Interpreter.interpret(expansion, Set.of()).brokenLines();
+            : DirectiveInterpreter.interpret(expansion, Set.of()).brokenLines();
     if (!broken.isEmpty()) {
       LOG.warn(
           "{} was edited, and lines {} are invalid: commenting them out and restoring"
@@ -253,24 +253,26 @@ public final class ConfigFile {
           sources.name(),
           broken.stream().sorted().map(index -> index + 1).toList());
     }
-    Rewriter.Input input =
-        new Rewriter.Input(current, expansion.statements(), broken, server, lastGood);
-    return Rewriter.rewrite(input, StateLines.of(state));
+    ConfigRewriter.Input input =
+        new ConfigRewriter.Input(current, expansion.statements(), broken, server, lastGood);
+    return ConfigRewriter.rewrite(input, StateLines.of(state));
   }
 
   /**
    * Fails unless the new files would be read back as exactly the state that is being saved.
    *
-   * @param again the new main file as the next start will read it, without the state file
+   * @param reread the new main file as the next start will read it, without the state file
    */
-  private void requireReadable(Path file, Interpretation again, SideFile side, DurableState state)
+  private void requireReadable(
+      Path file, ParsedConfig reread, StateFileContent stateFile, DurableState state)
       throws StepFailed {
-    List<Problem> problems = new ArrayList<>(again.problems());
-    problems.addAll(Overlay.apply(side, "state file", again));
-    problems.removeIf(ThisMachine::isToBlame); // A deleted script must not prevent a vote.
+    List<Problem> problems = new ArrayList<>(reread.problems());
+    problems.addAll(StateFileOverlay.apply(stateFile, "state file", reread));
+    problems.removeIf(
+        HostDependentErrors::isHostDependent); // A deleted script must not prevent a vote.
     Optional<String> fault = problems.stream().map(Problem::toString).findFirst();
-    if (fault.isEmpty() && !side.isEmpty()) { // An empty state file means no difference.
-      SideFile lost = Difference.between(state, server, again, known);
+    if (fault.isEmpty() && !stateFile.isEmpty()) { // An empty state file means no difference.
+      StateFileContent lost = StateFileDiff.between(state, server, reread, known);
       fault =
           lost.isEmpty()
               ? Optional.empty()
@@ -282,33 +284,33 @@ public final class ConfigFile {
   }
 
   /** Lists the directives that differ, without their values. */
-  private static String summary(SideFile lost) {
+  private static String summary(StateFileContent lost) {
     List<String> names = new ArrayList<>(lost.server().keySet());
     names.addAll(lost.sentinel().keySet());
-    lost.primaries().forEach((primary, values) -> names.add(primary + " " + values.keySet()));
+    lost.masters().forEach((master, values) -> names.add(master + " " + values.keySet()));
     names.addAll(lost.removed());
     return String.join(", ", names);
   }
 
-  private void writeSide(SideFile side) throws StepFailed, IOException {
-    Path file = sources.sideFile();
-    if (side.isEmpty()) {
+  private void writeStateFile(StateFileContent stateFile) throws StepFailed, IOException {
+    Path file = sources.stateFile();
+    if (stateFile.isEmpty()) {
       return;
     }
-    byte[] content = SideFileFormat.write(side);
-    if (!Arrays.equals(content, sideContent) || !Files.exists(file)) {
+    byte[] content = StateFileJson.write(stateFile);
+    if (!Arrays.equals(content, stateFileContent) || !Files.exists(file)) {
       disk.replace(file, content);
-      sideContent = content;
+      stateFileContent = content;
     }
   }
 
   private static Map<String, List<String>> serverLines(
-      List<String> lines, List<Statement> statements) {
+      List<String> lines, List<ConfigStatement> statements) {
     Map<String, List<String>> byName = new HashMap<>();
-    for (Statement statement : statements) {
+    for (ConfigStatement statement : statements) {
       if (!statement.isExternal() && !statement.name().equals("sentinel")) {
         byName
-            .computeIfAbsent(Rewriter.subject(statement), name -> new ArrayList<>())
+            .computeIfAbsent(ConfigRewriter.subject(statement), name -> new ArrayList<>())
             .add(lines.get(statement.mainLine()));
       }
     }

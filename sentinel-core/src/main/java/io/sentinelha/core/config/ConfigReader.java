@@ -1,10 +1,10 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.resp.lines.ConfigLines;
+import io.sentinelha.resp.lines.ConfigLint;
+import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.IoReason;
-import io.sentinelha.resp.lines.Lines;
-import io.sentinelha.resp.lines.Slips;
-import io.sentinelha.resp.lines.Words;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,10 +18,10 @@ import java.util.Set;
 /** Loads a supervisor's configuration: reads all sources, merges the state file and validates. */
 final class ConfigReader {
 
-  private final Sources sources;
+  private final ConfigInputs sources;
   private final List<Problem> problems = new ArrayList<>();
 
-  ConfigReader(Sources sources) {
+  ConfigReader(ConfigInputs sources) {
     this.sources = sources;
   }
 
@@ -33,7 +33,7 @@ final class ConfigReader {
    * @param removed masters that were removed at run time but still appear in read-only lines
    */
   record Loaded(
-      Interpretation result,
+      ParsedConfig result,
       List<String> lines,
       Map<String, List<List<String>>> server,
       List<String> removed) {}
@@ -41,54 +41,56 @@ final class ConfigReader {
   /**
    * Loads the configuration.
    *
-   * @param elsewhere whether the file is meant for another host
+   * @param forOtherHost whether the file is meant for another host
    */
-  Loaded read(boolean elsewhere) throws ConfigException {
+  Loaded read(boolean forOtherHost) throws ConfigException {
     List<String> lines = mainLines();
-    SideFile side = sideFile();
-    Expansion expansion = sources.expand(lines);
-    Interpretation result = Interpreter.interpret(expansion, Set.copyOf(side.removed()));
+    StateFileContent stateFile = readStateFile();
+    ExpandedConfig expansion = sources.expand(lines);
+    ParsedConfig result =
+        DirectiveInterpreter.interpret(expansion, Set.copyOf(stateFile.removed()));
     problems.addAll(result.problems());
-    problems.addAll(Overlay.apply(side, sideName(), result));
-    problems.addAll(StartupChecks.cluster(result, sources.variables(), sources.name(), elsewhere));
-    if (elsewhere) {
-      problems.stream().filter(ThisMachine::isToBlame).forEach(result.warnings::add);
-      problems.removeIf(ThisMachine::isToBlame);
+    problems.addAll(StateFileOverlay.apply(stateFile, stateFileName(), result));
+    problems.addAll(
+        StartupChecks.cluster(result, sources.variables(), sources.name(), forOtherHost));
+    if (forOtherHost) {
+      problems.stream().filter(HostDependentErrors::isHostDependent).forEach(result.warnings::add);
+      problems.removeIf(HostDependentErrors::isHostDependent);
     }
     if (problems.isEmpty()) {
-      StartupChecks.aclFile(result, !elsewhere).ifPresent(problems::add);
+      StartupChecks.aclFile(result, !forOtherHost).ifPresent(problems::add);
     }
-    if (problems.isEmpty() && !elsewhere) {
+    if (problems.isEmpty() && !forOtherHost) {
       StartupChecks.tls(result).ifPresent(problems::add);
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
     }
-    expansion.statements().forEach(statement -> warnOfSlips(statement, result));
+    expansion.statements().forEach(statement -> warnOfPasteErrors(statement, result));
     if (lines.size() == 1 && lines.get(0).indexOf('\r') >= 0) {
       String rule = "has CR line endings, so it is read as one line: convert them to LF";
       result.warnings.add(Problem.ofFile(sources.name(), rule));
     }
-    Checks.checkValues(result);
+    ConfigWarnings.checkValues(result);
     if (sources.hasFile()) {
-      Checks.checkFile(result, sources);
+      ConfigWarnings.checkFile(result, sources);
     }
-    return new Loaded(result, lines, serverValues(side, result), side.removed());
+    return new Loaded(result, lines, serverValues(stateFile, result), stateFile.removed());
   }
 
   /** Warns about typographic quotes, invisible characters and unexpanded variables. */
-  private static void warnOfSlips(Statement statement, Interpretation result) {
+  private static void warnOfPasteErrors(ConfigStatement statement, ParsedConfig result) {
     List<String> arguments = statement.arguments();
     boolean isSentinel = statement.name().equals("sentinel") && !arguments.isEmpty();
     String directive = isSentinel ? statement.subcommand() : statement.name();
-    boolean hasPrimary = isSentinel && Directives.primary(directive).isPresent();
-    Optional<String> primary =
-        hasPrimary && arguments.size() > 1
-            ? Optional.of(Words.toAnyText(arguments.get(1)))
+    boolean hasMaster = isSentinel && Directives.master(directive).isPresent();
+    Optional<String> master =
+        hasMaster && arguments.size() > 1
+            ? Optional.of(ConfigTokens.toAnyText(arguments.get(1)))
             : Optional.empty();
     for (String word : arguments) {
-      Slips.inValue(Words.toAnyText(word))
-          .ifPresent(rule -> result.warn(statement.origin(), directive, primary, rule));
+      ConfigLint.inValue(ConfigTokens.toAnyText(word))
+          .ifPresent(rule -> result.warn(statement.origin(), directive, master, rule));
     }
   }
 
@@ -98,42 +100,42 @@ final class ConfigReader {
     }
     try {
       byte[] content = sources.files().read(sources.file());
-      if (Lines.isUtf16(content)) {
+      if (ConfigLines.isUtf16(content)) {
         throw ConfigException.ofFile(sources.name(), "is UTF-16: save it as UTF-8");
       }
-      return Lines.of(content);
+      return ConfigLines.of(content);
     } catch (IOException e) {
       throw ConfigException.ofFile(sources.name(), "cannot be read (" + IoReason.of(e) + ")");
     }
   }
 
-  private SideFile sideFile() {
+  private StateFileContent readStateFile() {
     try {
-      Path file = sources.sideFile();
+      Path file = sources.stateFile();
       byte[] content = sources.files().read(file);
-      return SideFileFormat.read(file.toString(), content);
+      return StateFileJson.read(file.toString(), content);
     } catch (NoSuchFileException e) {
-      return SideFile.EMPTY;
+      return StateFileContent.EMPTY;
     } catch (IOException e) {
-      problems.add(Problem.ofFile(sideName(), "cannot be read (" + IoReason.of(e) + ")"));
+      problems.add(Problem.ofFile(stateFileName(), "cannot be read (" + IoReason.of(e) + ")"));
     } catch (ConfigException e) {
       problems.addAll(e.problems());
     }
-    return SideFile.EMPTY;
+    return StateFileContent.EMPTY;
   }
 
-  private String sideName() {
+  private String stateFileName() {
     try {
-      return sources.sideFile().toString();
+      return sources.stateFile().toString();
     } catch (IOException e) {
       return sources.name(); // Reading the main file has already failed.
     }
   }
 
   private static Map<String, List<List<String>>> serverValues(
-      SideFile side, Interpretation result) {
+      StateFileContent stateFile, ParsedConfig result) {
     Map<String, List<List<String>>> values = new LinkedHashMap<>();
-    side.server().forEach((name, replacement) -> values.put(name, replacement.value()));
+    stateFile.server().forEach((name, replacement) -> values.put(name, replacement.value()));
     // Drop values that an edited line has overridden, or the next save would undo the edit.
     values
         .entrySet()

@@ -16,16 +16,16 @@ public final class OwnFile {
 
   private static final String DAMAGED = ".damaged";
 
-  private final Sources sources;
+  private final ConfigInputs sources;
   private final String suffix;
 
-  OwnFile(Sources sources, String suffix) {
+  OwnFile(ConfigInputs sources, String suffix) {
     this.sources = sources;
     this.suffix = suffix;
   }
 
   private Path path() throws IOException {
-    return sources.beside(suffix);
+    return sources.auxiliaryFile(suffix);
   }
 
   /** The directory that contains the file. */

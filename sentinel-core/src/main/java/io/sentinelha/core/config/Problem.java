@@ -1,7 +1,7 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.engine.TextRule;
-import io.sentinelha.resp.lines.BadValue;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.Optional;
 
 /**
@@ -20,7 +20,7 @@ public record Problem(
     String rule,
     Optional<String> value) {
 
-  public static final String HIDDEN = BadValue.HIDDEN;
+  public static final String HIDDEN = InvalidValueException.HIDDEN;
 
   public static Problem ofFile(String file, String rule) {
     return new Problem(Origin.file(file), "", Optional.empty(), rule, Optional.empty());
@@ -35,11 +35,13 @@ public record Problem(
   public String toString() {
     StringBuilder text = new StringBuilder(origin.toString()).append(':');
     if (!directive.isEmpty()) {
-      text.append(' ').append(TextRule.printable(directive));
+      text.append(' ').append(TextValidator.printable(directive));
     }
-    primary.ifPresent(name -> text.append(" for '").append(TextRule.printable(name)).append('\''));
+    primary.ifPresent(
+        name -> text.append(" for '").append(TextValidator.printable(name)).append('\''));
     text.append(' ').append(rule);
-    value.ifPresent(v -> text.append(": got ").append(v.isEmpty() ? "''" : TextRule.printable(v)));
+    value.ifPresent(
+        v -> text.append(": got ").append(v.isEmpty() ? "''" : TextValidator.printable(v)));
     return text.toString();
   }
 }

@@ -16,8 +16,8 @@ public sealed interface SaveResult {
   record Saved() implements SaveResult {}
 
   /**
-   * The state may not be durable. No file is left half-written; after {@link Step#SYNC_FOLDER} the
-   * file has been replaced, but a power failure could undo that.
+   * The state may not be durable. No file is left half-written; after {@link Step#SYNC_DIRECTORY}
+   * the file has been replaced, but a power failure could undo that.
    */
   record Failed(Step step, Path file, String cause) implements SaveResult {
 
@@ -30,7 +30,7 @@ public sealed interface SaveResult {
       return switch (step) {
         case READ -> "the file must be readable, because it is rewritten line by line";
         case CHECK -> "the old file was kept; set a value that is valid in a configuration file";
-        case WRITE, SYNC, SYNC_FOLDER -> "check the free space and the health of the disk";
+        case WRITE, SYNC, SYNC_DIRECTORY -> "check the free space and the health of the disk";
         case CREATE, MODE, RENAME, DELETE ->
             "give the supervisor its own writable directory, or use --state-dir";
       };

@@ -51,7 +51,8 @@ public record SentinelConfig(
    */
   public static SentinelConfig read(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return of(new ConfigReader(Sources.open(source, FileOps.DISK)).read(false).result(), newId);
+    return of(
+        new ConfigReader(ConfigInputs.open(source, FileOps.DISK)).read(false).result(), newId);
   }
 
   /**
@@ -60,14 +61,14 @@ public record SentinelConfig(
    */
   public static SentinelConfig readElsewhere(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return of(new ConfigReader(Sources.open(source, FileOps.DISK)).read(true).result(), newId);
+    return of(new ConfigReader(ConfigInputs.open(source, FileOps.DISK)).read(true).result(), newId);
   }
 
-  static SentinelConfig of(Interpretation result, Supplier<String> newId) {
+  static SentinelConfig of(ParsedConfig result, Supplier<String> newId) {
     return new SentinelConfig(
-        result.server.freeze(),
+        result.server.build(),
         result.server.defaultUser(),
-        result.state.freeze(result.state.myId.orElseGet(newId)),
+        result.state.build(result.state.myId.orElseGet(newId)),
         result.state.myId.isEmpty(),
         result.state.denyScriptsReconfig,
         result.warnings,

@@ -10,9 +10,9 @@ import io.sentinelha.core.config.cluster.ClusterDraft;
 import io.sentinelha.core.config.cluster.ClusterKeys;
 import io.sentinelha.core.config.cluster.ClusterSettingsFactory;
 import io.sentinelha.core.config.directives.Directive;
-import io.sentinelha.resp.acl.RuleReader;
-import io.sentinelha.resp.acl.RuleReader.Login;
-import io.sentinelha.resp.lines.BadValue;
+import io.sentinelha.resp.acl.AclValidator;
+import io.sentinelha.resp.acl.AclValidator.Login;
+import io.sentinelha.resp.lines.InvalidValueException;
 import io.sentinelha.resp.server.CommandTable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -32,7 +32,7 @@ import java.util.Set;
 /**
  * Applies the server directives and builds {@link ServerSettings}. Fields start at the defaults.
  */
-final class ServerDraft extends Draft {
+final class ServerDraft extends ConfigDraft {
 
   private static final long MAX_CLIENTS = 4_294_967_295L;
   private static final List<String> FACILITIES =
@@ -47,10 +47,10 @@ final class ServerDraft extends Draft {
   int unixSocketMode;
 
   boolean protectedMode;
-  long mostClients = 10_000;
+  long maxClients = 10_000;
   Duration idleTimeout = Duration.ZERO;
   Duration keepalive = Duration.ofMinutes(5);
-  final Map<ClientClass, OutputLimit> outputLimits = standardLimits();
+  final Map<ClientClass, OutputLimit> outputLimits = defaultLimits();
   final Map<String, String> renamedCommands = new HashMap<>();
   long aclLogLength = 128;
   boolean allChannels;
@@ -82,7 +82,7 @@ final class ServerDraft extends Draft {
   final Map<String, String> tls = new LinkedHashMap<>();
 
   final Map<String, List<String>> users = new LinkedHashMap<>();
-  boolean letsSomebodyIn;
+  boolean hasUsableUser;
   Optional<DefaultUser> defaultUser = Optional.empty();
   Optional<String> aclFile = Optional.empty();
 
@@ -92,7 +92,7 @@ final class ServerDraft extends Draft {
     this.directory = directory;
   }
 
-  private static Map<ClientClass, OutputLimit> standardLimits() {
+  private static Map<ClientClass, OutputLimit> defaultLimits() {
     Map<ClientClass, OutputLimit> limits = new EnumMap<>(ClientClass.class);
     limits.put(ClientClass.NORMAL, new OutputLimit(0, 0, Duration.ZERO));
     limits.put(ClientClass.REPLICA, new OutputLimit(256L << 20, 64L << 20, Duration.ofMinutes(1)));
@@ -101,7 +101,7 @@ final class ServerDraft extends Draft {
   }
 
   @Override
-  void set(Directive directive, Arguments args) throws BadValue {
+  void set(Directive directive, DirectiveArguments args) throws InvalidValueException {
     try {
       if (directive.isAboutCluster()) {
         setCluster(directive.name(), args);
@@ -111,27 +111,28 @@ final class ServerDraft extends Draft {
         setOther(directive, args);
       }
     } catch (InvalidPathException e) {
-      throw new BadValue("must be a valid path; check that the process runs with a UTF-8 locale");
+      throw new InvalidValueException(
+          "must be a valid path; check that the process runs with a UTF-8 locale");
     }
   }
 
-  private void setOther(Directive directive, Arguments args) throws BadValue {
+  private void setOther(Directive directive, DirectiveArguments args) throws InvalidValueException {
     switch (directive.name()) {
       case "include", "dir" -> {} // Handled while the lines are read.
       case "port" -> port = args.port(0, "");
       case "bind" -> bind = args.texts().stream().filter(text -> !text.isEmpty()).toList();
       case "bind-source-addr" ->
           sourceAddress = nonEmpty(args.text(0).isEmpty() ? "" : args.address(0, ""));
-      case "tcp-backlog" -> backlog = args.natural(0, 0);
+      case "tcp-backlog" -> backlog = args.intAtLeast(0, 0);
       case "unixsocket" -> unixSocket = nonEmpty(args.text(0));
       case "unixsocketperm" -> unixSocketMode = octal(args.text(0));
       case "protected-mode" -> protectedMode = args.yesNo(0);
       case "requirepass" -> requirePass = nonEmpty(args.value(0));
       case Directive.USER -> addUser(args.text(0), args.from(1).values());
       case "aclfile" -> aclFile = args.readableFile(0, directory);
-      case "maxclients" -> mostClients = args.integer(0, "", 1, MAX_CLIENTS);
-      case "timeout" -> idleTimeout = Duration.ofSeconds(args.natural(0, 0));
-      case "tcp-keepalive" -> keepalive = Duration.ofSeconds(args.natural(0, 0));
+      case "maxclients" -> maxClients = args.integer(0, "", 1, MAX_CLIENTS);
+      case "timeout" -> idleTimeout = Duration.ofSeconds(args.intAtLeast(0, 0));
+      case "tcp-keepalive" -> keepalive = Duration.ofSeconds(args.intAtLeast(0, 0));
       case "client-output-buffer-limit" -> setOutputLimits(args);
       case "rename-command" -> renameCommand(args);
       case "acl-pubsub-default" ->
@@ -146,7 +147,7 @@ final class ServerDraft extends Draft {
       case "daemonize" -> daemonize = args.yesNo(0);
       case "pidfile" -> pidFile = args.line(0, "");
       case "supervised" -> supervised = args.choice(0, Supervision.values());
-      case "shutdown-timeout" -> shutdownTimeout = Duration.ofSeconds(args.natural(0, 0));
+      case "shutdown-timeout" -> shutdownTimeout = Duration.ofSeconds(args.intAtLeast(0, 0));
       case "shutdown-on-sigint" -> onSigint = shutdownFlags(args);
       case "shutdown-on-sigterm" -> onSigterm = shutdownFlags(args);
       case "metrics-port" -> metricsPort = args.port(0, "");
@@ -159,7 +160,7 @@ final class ServerDraft extends Draft {
     }
   }
 
-  private void setTls(Directive directive, Arguments args) throws BadValue {
+  private void setTls(Directive directive, DirectiveArguments args) throws InvalidValueException {
     String name = directive.name();
     switch (name) {
       case "tls-port" -> tlsPort = args.port(0, "");
@@ -172,15 +173,15 @@ final class ServerDraft extends Draft {
         tls.put(name, path.isEmpty() ? "" : directory.resolve(path).toString());
       }
     }
-    tls.remove(name, directive.standard());
+    tls.remove(name, directive.defaultValue());
   }
 
-  private void setCluster(String name, Arguments args) throws BadValue {
+  private void setCluster(String name, DirectiveArguments args) throws InvalidValueException {
     List<String> values = new ArrayList<>();
     for (int i = 0; i < args.count(); i++) {
       values.add(args.line(i, ""));
     }
-    cluster.say(ClusterKeys.named(name), String.join(",", values));
+    cluster.set(ClusterKeys.named(name), String.join(",", values));
   }
 
   @Override
@@ -188,34 +189,34 @@ final class ServerDraft extends Draft {
     users.clear(); // user is the only server directive that is saved as several lines.
   }
 
-  private void addUser(String name, List<String> rules) throws BadValue {
+  private void addUser(String name, List<String> rules) throws InvalidValueException {
     if (rules.equals(users.get(name))) {
-      throw BadValue.harmless(SAID, Problem.HIDDEN);
+      throw InvalidValueException.warning(REPEATED, Problem.HIDDEN);
     }
     if (users.containsKey(name)) {
-      throw new BadValue("must be given once for the user '" + name + "'");
+      throw new InvalidValueException("must be given once for the user '" + name + "'");
     }
     Login login;
     try {
       login = aclReader().read(name, rules);
     } catch (IllegalArgumentException e) {
-      throw new BadValue(
+      throw new InvalidValueException(
           "must have valid ACL rules for the user '" + name + "': " + e.getMessage());
     }
     users.put(name, rules);
-    letsSomebodyIn |= login.isEnabled() && (login.needsNoPassword() || !login.hashes().isEmpty());
+    hasUsableUser |= login.isEnabled() && (login.needsNoPassword() || !login.hashes().isEmpty());
     if (name.equals("default")) {
       defaultUser = Optional.of(new DefaultUser(login.needsNoPassword(), login.hashes()));
     }
   }
 
-  static RuleReader aclReader() {
-    return new RuleReader(CommandTable.of(ServerDraft.class, "/io/sentinelha/core/commands.txt"));
+  static AclValidator aclReader() {
+    return new AclValidator(CommandTable.of(ServerDraft.class, "/io/sentinelha/core/commands.txt"));
   }
 
-  private void setOutputLimits(Arguments args) throws BadValue {
+  private void setOutputLimits(DirectiveArguments args) throws InvalidValueException {
     if (args.count() % 4 != 0) {
-      throw new BadValue(
+      throw new InvalidValueException(
           "takes groups of <class> <hard> <soft> <s>: got " + args.count() + " arguments");
     }
     for (int i = 0; i < args.count(); i += 4) {
@@ -227,19 +228,19 @@ final class ServerDraft extends Draft {
     }
   }
 
-  private void renameCommand(Arguments args) throws BadValue {
+  private void renameCommand(DirectiveArguments args) throws InvalidValueException {
     String old = args.name(0, "old name").toUpperCase(Locale.ROOT);
     String renamed = args.name(1, "new name");
     requireNotRenamed(renamedCommands, old, renamed);
     if (!renamed.isEmpty()
         && renamedCommands.values().stream().anyMatch(renamed::equalsIgnoreCase)) {
-      throw new BadValue("must not give two commands the same name", renamed);
+      throw new InvalidValueException("must not give two commands the same name", renamed);
     }
     renamedCommands.put(old, renamed);
   }
 
   /** Fails at startup instead of losing the log later. */
-  private String checkLogFile(String name) throws BadValue {
+  private String checkLogFile(String name) throws InvalidValueException {
     try {
       Path file = directory.resolve(name);
       if (name.isEmpty()
@@ -249,17 +250,18 @@ final class ServerDraft extends Draft {
     } catch (InvalidPathException e) {
       // Reported below.
     }
-    throw new BadValue(ThisMachine.NOT_IN_A_FOLDER, name);
+    throw new InvalidValueException(HostDependentErrors.NO_PARENT_DIRECTORY, name);
   }
 
-  private Optional<PodLabels> podLabels(Arguments args) throws BadValue {
+  private Optional<PodLabels> podLabels(DirectiveArguments args) throws InvalidValueException {
     String selector = args.line(0, "");
     String server = args.count() > 1 ? args.line(1, "") : PodLabels.SERVER;
     Path account = args.count() > 2 ? directory.resolve(args.line(2, "")) : PodLabels.ACCOUNT;
     return nonEmpty(selector).map(pods -> new PodLabels(pods, server, account));
   }
 
-  private static Set<ShutdownFlag> shutdownFlags(Arguments args) throws BadValue {
+  private static Set<ShutdownFlag> shutdownFlags(DirectiveArguments args)
+      throws InvalidValueException {
     Set<ShutdownFlag> flags = EnumSet.noneOf(ShutdownFlag.class);
     boolean isDefault = args.count() == 1 && args.text(0).equalsIgnoreCase("default");
     for (int i = 0; i < args.count() && !isDefault; i++) {
@@ -268,14 +270,14 @@ final class ServerDraft extends Draft {
       }
     }
     if (flags.contains(ShutdownFlag.SAVE) && flags.contains(ShutdownFlag.NOSAVE)) {
-      throw new BadValue("must not contain both save and nosave", "save nosave");
+      throw new InvalidValueException("must not contain both save and nosave", "save nosave");
     }
     return flags;
   }
 
-  private static int octal(String text) throws BadValue {
+  private static int octal(String text) throws InvalidValueException {
     if (!text.matches("0*[0-7]{1,3}")) {
-      throw new BadValue("must be an octal number in 0..777", text);
+      throw new InvalidValueException("must be an octal number in 0..777", text);
     }
     return Integer.parseInt(text, 8);
   }
@@ -284,12 +286,12 @@ final class ServerDraft extends Draft {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  ServerSettings freeze() {
+  ServerSettings build() {
     return new ServerSettings(
         new ServerSettings.Listen(port, bind, sourceAddress, backlog, unixSocket, unixSocketMode),
         new ServerSettings.Clients(
             protectedMode,
-            mostClients,
+            maxClients,
             idleTimeout,
             keepalive,
             outputLimits,

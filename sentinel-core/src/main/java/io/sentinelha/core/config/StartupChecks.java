@@ -1,11 +1,11 @@
 package io.sentinelha.core.config;
 
 import io.netty.handler.ssl.SslContextBuilder;
-import io.sentinelha.core.config.cluster.ClusterCheck;
-import io.sentinelha.core.config.cluster.Finding;
+import io.sentinelha.core.config.cluster.ClusterConfigProblem;
+import io.sentinelha.core.config.cluster.ClusterConfigValidator;
 import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.core.config.directives.Directive;
-import io.sentinelha.resp.acl.RuleReader;
+import io.sentinelha.resp.acl.AclValidator;
 import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,19 +23,20 @@ final class StartupChecks {
    * Returns the errors in the cluster directives, and adds the warnings to {@code result}.
    *
    * @param file where a missing directive is reported
-   * @param elsewhere whether the file is meant for another host
+   * @param forOtherHost whether the file is meant for another host
    */
   static List<Problem> cluster(
-      Interpretation result, Variables variables, String file, boolean elsewhere) {
+      ParsedConfig result, Variables variables, String file, boolean forOtherHost) {
     List<Problem> errors = new ArrayList<>();
     variables.errors().forEach((name, rule) -> errors.add(Problem.ofFile(name, rule)));
     variables.warnings().forEach((name, rule) -> result.warnings.add(Problem.ofFile(name, rule)));
-    for (Finding finding : ClusterCheck.of(result.server.cluster, result.server.directory)) {
+    for (ClusterConfigProblem finding :
+        ClusterConfigValidator.of(result.server.cluster, result.server.directory)) {
       String directive = finding.directive();
       Origin origin = origin(result.origins, directive, file);
       Problem problem =
           new Problem(origin, directive, Optional.empty(), finding.rule(), finding.value());
-      (finding.isWarning(elsewhere) ? result.warnings : errors).add(problem);
+      (finding.isWarning(forOtherHost) ? result.warnings : errors).add(problem);
     }
     return errors;
   }
@@ -51,11 +52,11 @@ final class StartupChecks {
   }
 
   /** As in Redis, an ACL file excludes {@code user} lines. Only a local file is read. */
-  static Optional<Problem> aclFile(Interpretation result, boolean isLocal) {
+  static Optional<Problem> aclFile(ParsedConfig result, boolean isLocal) {
     ServerDraft server = result.server;
     try {
       if (server.aclFile.isPresent()) {
-        RuleReader.requireNoneBesideFile(server.users.keySet());
+        AclValidator.requireNoneBesideFile(server.users.keySet());
         if (isLocal) {
           ServerDraft.aclReader().read(server.directory.resolve(server.aclFile.get()));
         }
@@ -67,7 +68,7 @@ final class StartupChecks {
   }
 
   /** Loads the certificates, and reports a failure at the directive that enables TLS. */
-  static Optional<Problem> tls(Interpretation result) {
+  static Optional<Problem> tls(ParsedConfig result) {
     ServerDraft server = result.server;
     TlsFiles files = new TlsFiles(server.tls);
     String directive = "tls-port";

@@ -5,11 +5,11 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
-import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.quorum.Epoch;
-import io.sentinelha.resp.lines.BadValue;
-import io.sentinelha.resp.lines.Words;
+import io.sentinelha.resp.lines.ConfigTokens;
+import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Converts between the global {@code sentinel} directives and a supervisor's durable state. */
-final class StateDraft extends Draft {
+final class StateDraft extends ConfigDraft {
 
   private static final int ID_LENGTH = 40;
 
@@ -31,16 +31,16 @@ final class StateDraft extends Draft {
   boolean announcesNames;
   String zone = "";
   final Map<String, String> addresses = new LinkedHashMap<>();
-  final Map<String, PrimaryDraft> primaries = new LinkedHashMap<>();
+  final Map<String, MasterDraft> masters = new LinkedHashMap<>();
 
   /**
    * Masters with an invalid {@code monitor} line. Their other lines are still validated, so that
    * all errors are reported at once.
    */
-  final Map<String, PrimaryDraft> unusable = new HashMap<>();
+  final Map<String, MasterDraft> unusable = new HashMap<>();
 
   @Override
-  void set(Directive directive, Arguments args) throws BadValue {
+  void set(Directive directive, DirectiveArguments args) throws InvalidValueException {
     switch (directive.name()) {
       case "myid" -> myId = Optional.of(id(args.text(0)));
       case "current-epoch" -> currentEpoch = currentEpoch.max(args.epoch(0));
@@ -54,13 +54,13 @@ final class StateDraft extends Draft {
       case "zone" -> zone = zone(args.text(0));
       case "known-address" -> addAddress(args.text(0), args.text(1));
       case "state-config-file" ->
-          throw new BadValue("is not supported yet: remove the line", args.text(0));
+          throw new InvalidValueException("is not supported yet: remove the line", args.text(0));
       default -> throw unhandled(directive);
     }
   }
 
   /** The inverse of {@link #set}: the arguments of each line that expresses the state. */
-  static List<List<String>> show(Directive directive, DurableState state) {
+  static List<List<String>> render(Directive directive, DurableState state) {
     DurableState.Identity identity = state.identity();
     return switch (directive.name()) {
       case "myid" -> List.of(List.of(state.myId()));
@@ -83,38 +83,40 @@ final class StateDraft extends Draft {
     addresses.clear(); // known-address is the only global directive with several lines.
   }
 
-  private void addAddress(String host, String address) throws BadValue {
+  private void addAddress(String host, String address) throws InvalidValueException {
     if (!HostName.isName(host) || IpLiteral.canonical(address).isEmpty()) {
-      throw new BadValue("must have a host name and its address", host + " " + address);
+      throw new InvalidValueException(
+          "must have a host name and its address", host + " " + address);
     }
     addresses.put(host, address);
   }
 
-  private static String zone(String zone) throws BadValue {
+  private static String zone(String zone) throws InvalidValueException {
     try {
       return ZoneSettings.checkZone(zone);
     } catch (IllegalArgumentException e) {
-      throw new BadValue(String.valueOf(e.getMessage()), zone);
+      throw new InvalidValueException(String.valueOf(e.getMessage()), zone);
     }
   }
 
-  private static String id(String id) throws BadValue {
-    if (!TextRule.isId(id)) {
-      throw new BadValue("must not be empty or contain spaces, commas or control characters", id);
+  private static String id(String id) throws InvalidValueException {
+    if (!TextValidator.isId(id)) {
+      throw new InvalidValueException(
+          "must not be empty or contain spaces, commas or control characters", id);
     }
-    if (Words.toBytes(id).length() != ID_LENGTH) {
-      throw new BadValue("must have " + ID_LENGTH + " characters", id);
+    if (ConfigTokens.toBytes(id).length() != ID_LENGTH) {
+      throw new InvalidValueException("must have " + ID_LENGTH + " characters", id);
     }
     return id;
   }
 
   /** Builds the immutable state, raising the current epoch to the highest epoch of any master. */
-  DurableState freeze(String id) {
+  DurableState build(String id) {
     List<DurableState.Primary> all =
-        primaries.values().stream().map(primary -> primary.freeze(id)).toList();
+        masters.values().stream().map(master -> master.build(id)).toList();
     Epoch reached = currentEpoch;
-    for (DurableState.Primary primary : all) {
-      reached = reached.max(primary.configEpoch()).max(primary.leaderEpoch());
+    for (DurableState.Primary master : all) {
+      reached = reached.max(master.configEpoch()).max(master.leaderEpoch());
     }
     DurableState.Identity identity =
         new DurableState.Identity(

@@ -6,7 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Shape;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.IpLiteral;
-import io.sentinelha.resp.lines.Words;
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +22,9 @@ final class StateLines {
    * The setting that a line holds.
    *
    * @param directive the canonical name, never an alias
-   * @param primary the master's name; empty for a global setting
+   * @param master the master's name; empty for a global setting
    */
-  record Slot(String directive, String primary) {}
+  record Slot(String directive, String master) {}
 
   /**
    * Identifies a line across rewrites.
@@ -36,46 +36,46 @@ final class StateLines {
   /**
    * A rendered line.
    *
-   * @param isStandard whether it only states the default
-   * @param isOwn whether Redis would reject it
+   * @param isDefault whether it only states the default
+   * @param isExtension whether Redis would reject it
    * @param isOneOfMany whether its slot may have several lines
    */
   record StateLine(
       Slot slot,
       String identity,
       String text,
-      boolean isStandard,
-      boolean isOwn,
+      boolean isDefault,
+      boolean isExtension,
       boolean isOneOfMany) {}
 
   /** All lines of a state, in the order in which Redis writes them. */
   static List<StateLine> of(DurableState state) {
     List<StateLine> lines = new ArrayList<>();
     List<Directive> global = Directives.of(Scope.SENTINEL);
-    addAll(lines, global.get(0), StateDraft.show(global.get(0), state), "");
-    for (DurableState.Primary primary : state.primaries()) {
+    addAll(lines, global.get(0), StateDraft.render(global.get(0), state), "");
+    for (DurableState.Primary master : state.primaries()) {
       for (Directive directive : Directives.of(Scope.PRIMARY)) {
-        addAll(lines, directive, PrimaryDraft.show(directive, primary), primary.name());
+        addAll(lines, directive, MasterDraft.render(directive, master), master.name());
       }
     }
-    global.stream().skip(1).forEach(d -> addAll(lines, d, StateDraft.show(d, state), ""));
+    global.stream().skip(1).forEach(d -> addAll(lines, d, StateDraft.render(d, state), ""));
     return lines;
   }
 
   private static void addAll(
-      List<StateLine> lines, Directive directive, List<List<String>> all, String primary) {
+      List<StateLine> lines, Directive directive, List<List<String>> all, String master) {
     for (List<String> arguments : all) {
       List<String> words = new ArrayList<>(List.of(directive.name()));
       if (directive.scope() == Scope.PRIMARY) {
-        words.add(primary);
+        words.add(master);
       }
       words.addAll(arguments);
       lines.add(
           new StateLine(
-              new Slot(directive.name(), primary),
+              new Slot(directive.name(), master),
               identity(directive, arguments),
               text("sentinel", words),
-              directive.isStandard(all),
+              directive.isDefault(all),
               directive.effect() == Directive.Effect.OWN,
               directive.shape() == Shape.MANY));
     }
@@ -84,12 +84,12 @@ final class StateLines {
   /** Encodes and quotes the arguments as one line, as a byte string. */
   static String text(String first, List<String> words) {
     List<String> all = new ArrayList<>(List.of(first));
-    words.forEach(word -> all.add(Words.toBytes(word)));
-    return Words.join(all);
+    words.forEach(word -> all.add(ConfigTokens.toBytes(word)));
+    return ConfigTokens.join(all);
   }
 
   /** The place of a statement; empty unless it is a state line that a save rewrites. */
-  static Optional<Place> place(Statement statement) {
+  static Optional<Place> place(ConfigStatement statement) {
     if (!statement.name().equals("sentinel") || statement.arguments().isEmpty()) {
       return Optional.empty();
     }
@@ -98,7 +98,7 @@ final class StateLines {
         Directives.sentinel(word)
             .filter(directive -> directive.shape() != Shape.NEVER)
             .map(directive -> new Place(new Slot(directive.name(), ""), ""));
-    return global.or(() -> Directives.primary(word).map(d -> primaryPlace(statement, d)));
+    return global.or(() -> Directives.master(word).map(d -> masterPlace(statement, d)));
   }
 
   /** What distinguishes the lines of a multi-line directive; empty for other directives. */
@@ -118,15 +118,15 @@ final class StateLines {
   }
 
   /** A line with a missing or undecodable master name gets a place that no new line matches. */
-  private static Place primaryPlace(Statement statement, Directive directive) {
+  private static Place masterPlace(ConfigStatement statement, Directive directive) {
     List<String> words = statement.arguments();
-    String primary = words.size() < 2 ? "" : Words.toText(words.get(1)).orElse("");
+    String master = words.size() < 2 ? "" : ConfigTokens.toText(words.get(1)).orElse("");
     List<String> arguments =
         words.size() < 2
             ? List.of()
             : words.subList(2, words.size()).stream()
-                .map(argument -> Words.toText(argument).orElse(argument))
+                .map(argument -> ConfigTokens.toText(argument).orElse(argument))
                 .toList();
-    return new Place(new Slot(directive.name(), primary), identity(directive, arguments));
+    return new Place(new Slot(directive.name(), master), identity(directive, arguments));
   }
 }

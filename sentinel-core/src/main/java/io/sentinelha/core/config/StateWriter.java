@@ -18,23 +18,23 @@ final class StateWriter {
   private static final Set<Step> NEED_SPACE = EnumSet.of(Step.CREATE, Step.WRITE, Step.SYNC);
 
   private final FileOps files;
-  private @Nullable Reserve reserve;
+  private @Nullable DiskSpaceReserve reserve;
 
   StateWriter(FileOps files) {
     this.files = files;
   }
 
   /** Releases the current reserve and uses the given one, or none. */
-  void reserve(@Nullable Reserve next) {
+  void reserve(@Nullable DiskSpaceReserve next) {
     if (reserve != null) {
-      reserve.giveBack();
+      reserve.release();
     }
     reserve = next;
   }
 
   void replace(Path file, byte[] content) throws StepFailed {
     AtomicFile target = new AtomicFile(files, file);
-    Reserve space = reserve != null && reserve.isFor(file) ? reserve : null;
+    DiskSpaceReserve space = reserve != null && reserve.isFor(file) ? reserve : null;
     try {
       target.replace(content);
     } catch (StepFailed e) {

@@ -27,21 +27,21 @@ import javax.naming.directory.InitialDirContext;
  * java.net.InetAddress} does none of that, and Netty's resolver needs its own threads and a list of
  * servers. The hosts file and search domains are not used.
  */
-final class DnsFinder implements Finder {
+final class DnsFinder implements NodeFinder {
 
   /** The name servers of the machine. */
   private static final String SYSTEM = "dns:";
 
   /** The initial timeout; it doubles with each retry. */
-  private static final String PATIENCE_MILLIS = "1000";
+  private static final String TIMEOUT_MILLIS = "1000";
 
   private static final String TRIES = "2";
   private static final Pattern DNS_NAME = Pattern.compile("[A-Za-z0-9_.-]+");
 
   private final Discovery.Dns settings;
   private final String servers;
-  private final Once odd = new Once();
-  private final Sieve sieve = new Sieve();
+  private final WarnOnceLog warnings = new WarnOnceLog();
+  private final NodeNameExtractor extractor = new NodeNameExtractor();
 
   DnsFinder(Discovery.Dns settings) {
     this(settings, SYSTEM);
@@ -61,9 +61,9 @@ final class DnsFinder implements Finder {
       throw new IOException("'" + settings.name() + "' is not a valid DNS name");
     }
     try {
-      return sieve.names(records(), this::name);
+      return extractor.names(records(), this::name);
     } catch (NameNotFoundException e) {
-      odd.warn(
+      warnings.warn(
           "DNS does not know the name",
           settings.name(),
           "no node is up yet, or the name is not fully qualified: search domains are not used");
@@ -83,7 +83,7 @@ final class DnsFinder implements Finder {
     Hashtable<String, String> environment = new Hashtable<>();
     environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
     environment.put(Context.PROVIDER_URL, servers);
-    environment.put("com.sun.jndi.dns.timeout.initial", PATIENCE_MILLIS);
+    environment.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
     environment.put("com.sun.jndi.dns.timeout.retries", TRIES);
     String type = settings.type().name();
     DirContext context = new InitialDirContext(environment);

@@ -16,10 +16,10 @@ import java.util.List;
 final class EtcdClient {
 
   private final List<URI> endpoints;
-  private final JsonClient client;
+  private final JsonHttpClient client;
   private volatile int last;
 
-  EtcdClient(List<URI> endpoints, JsonClient client) {
+  EtcdClient(List<URI> endpoints, JsonHttpClient client) {
     this.endpoints = endpoints;
     this.client = client;
   }
@@ -44,20 +44,21 @@ final class EtcdClient {
   }
 
   private JsonNode post(URI endpoint, String path, ObjectNode body) throws IOException {
-    JsonClient.Answer answer =
+    JsonHttpClient.Answer answer =
         client.send(
-            JsonClient.to(endpoint.toString().replaceAll("/+$", "") + "/v3/" + path)
+            JsonHttpClient.to(endpoint.toString().replaceAll("/+$", "") + "/v3/" + path)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
                 .build());
     if (answer.status() == 200) {
       return answer.json();
     }
-    String said = answer.json().path("message").asText();
-    if (answer.status() == 404 && said.isEmpty()) {
+    String message = answer.json().path("message").asText();
+    if (answer.status() == 404 && message.isEmpty()) {
       throw new IOException(
           "it does not speak version 3 of the protocol at /v3/ (404): etcd 3.4 or later is needed");
     }
-    throw new IOException("it refuses (" + answer.status() + (said.isEmpty() ? ")" : "): " + said));
+    throw new IOException(
+        "it refuses (" + answer.status() + (message.isEmpty() ? ")" : "): " + message));
   }
 }

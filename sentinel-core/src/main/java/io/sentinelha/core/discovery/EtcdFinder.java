@@ -18,29 +18,30 @@ import java.util.List;
  * has the name as its value. It takes no lock, because the nodes agree among themselves on founding
  * a cluster.
  */
-final class EtcdFinder implements Finder {
+final class EtcdFinder implements NodeFinder {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  private final String folder;
+  private final String prefix;
   private final EtcdClient etcd;
-  private final Registration registration;
-  private final Sieve sieve = new Sieve();
+  private final LeaseRefresher registration;
+  private final NodeNameExtractor extractor = new NodeNameExtractor();
 
   EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings) {
-    this(cluster, settings, PATIENCE);
+    this(cluster, settings, TIMEOUT);
   }
 
   /**
-   * @param patience the timeout of one request to one endpoint
+   * @param timeout the timeout of one request to one endpoint
    */
-  EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings, Duration patience) {
-    this.folder = settings.prefix() + "/" + cluster.name() + "/nodes/";
-    Trust trust = new Trust(settings.authority(), settings.certificate(), settings.key(), false);
-    this.etcd = new EtcdClient(settings.endpoints(), new JsonClient(trust, patience));
+  EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings, Duration timeout) {
+    this.prefix = settings.prefix() + "/" + cluster.name() + "/nodes/";
+    HttpTlsFiles trust =
+        new HttpTlsFiles(settings.authority(), settings.certificate(), settings.key(), false);
+    this.etcd = new EtcdClient(settings.endpoints(), new JsonHttpClient(trust, timeout));
     String self = cluster.self().toString();
-    EtcdLease lease = new EtcdLease(etcd, base64(folder + self), base64(self), settings.ttl());
-    this.registration = new Registration(lease, settings.ttl().dividedBy(3));
+    EtcdLease lease = new EtcdLease(etcd, base64(prefix + self), base64(self), settings.ttl());
+    this.registration = new LeaseRefresher(lease, settings.ttl().dividedBy(3));
   }
 
   private static String base64(String text) {
@@ -49,27 +50,27 @@ final class EtcdFinder implements Finder {
 
   @Override
   public List<NodeName> find() throws IOException {
-    ObjectNode question =
+    ObjectNode request =
         JsonNodeFactory.instance
             .objectNode()
-            .put("key", base64(folder))
-            .put("range_end", base64(behind(folder)))
-            .put("limit", Sieve.MOST_NAMES + 1);
+            .put("key", base64(prefix))
+            .put("range_end", base64(rangeEnd(prefix)))
+            .put("limit", NodeNameExtractor.MAX_NAMES + 1);
     List<JsonNode> entries = new ArrayList<>();
-    etcd.post("kv/range", question).path("kvs").forEach(entries::add);
-    return sieve.names(entries, this::name);
+    etcd.post("kv/range", request).path("kvs").forEach(entries::add);
+    return extractor.names(entries, this::name);
   }
 
   /** The first key after all keys with this prefix, which ends in a slash. */
-  private static String behind(String folder) {
-    return folder.substring(0, folder.length() - 1) + (char) ('/' + 1);
+  private static String rangeEnd(String prefix) {
+    return prefix.substring(0, prefix.length() - 1) + (char) ('/' + 1);
   }
 
   /** Rejects keys under a longer prefix, even if their value looks like a node name. */
   private NodeName name(JsonNode entry) {
     String value = text(entry.path("value"));
     String key = text(entry.path("key"));
-    if (!key.equals(folder + value)) {
+    if (!key.equals(prefix + value)) {
       throw new IllegalArgumentException("the key " + key + " has another value: " + value);
     }
     return NodeName.parse(value);

@@ -32,8 +32,8 @@ final class EtcdLease {
   void refresh() throws IOException {
     if (id.isEmpty() || !isAlive()) {
       id = "";
-      ObjectNode wish = JSON.objectNode().put("TTL", Math.max(1, ttl.toSeconds()));
-      id = etcd.post("lease/grant", wish).path("ID").asText();
+      ObjectNode request = JSON.objectNode().put("TTL", Math.max(1, ttl.toSeconds()));
+      id = etcd.post("lease/grant", request).path("ID").asText();
     }
     holdKey();
   }
@@ -65,7 +65,7 @@ final class EtcdLease {
   }
 
   /** Removes the key, unless a later process holds it by now. */
-  void end() throws IOException {
+  void revoke() throws IOException {
     if (!id.isEmpty()) {
       String ended = id;
       id = "";

@@ -12,21 +12,21 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Discovers nodes from the endpoints of a Kubernetes service. */
-final class KubernetesFinder implements Finder {
+final class KubernetesFinder implements NodeFinder {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Discovery.Kubernetes settings;
   private final String endpoints;
-  private final JsonClient client;
-  private final Sieve sieve = new Sieve();
-  private final Once odd = new Once();
+  private final JsonHttpClient client;
+  private final NodeNameExtractor extractor = new NodeNameExtractor();
+  private final WarnOnceLog warnings = new WarnOnceLog();
 
   KubernetesFinder(Discovery.Kubernetes settings) {
-    this(settings, PATIENCE);
+    this(settings, TIMEOUT);
   }
 
-  KubernetesFinder(Discovery.Kubernetes settings, Duration patience) {
+  KubernetesFinder(Discovery.Kubernetes settings, Duration timeout) {
     this.settings = settings;
     this.endpoints =
         settings.server().toString().replaceAll("/+$", "")
@@ -36,16 +36,16 @@ final class KubernetesFinder implements Finder {
             + settings.service();
     Path authority = settings.account().resolve("ca.crt");
     this.client =
-        new JsonClient(
-            new Trust(
+        new JsonHttpClient(
+            new HttpTlsFiles(
                 Optional.of(authority), Optional.empty(), Optional.empty(), settings.insecure()),
-            patience);
+            timeout);
   }
 
   @Override
   public List<NodeName> find() throws IOException {
     try {
-      return sieve.names(addresses(ask()), this::name);
+      return extractor.names(addresses(ask()), this::name);
     } catch (IOException e) {
       throw new IOException(
           "cannot get the Kubernetes endpoints of %s (%s): %s"
@@ -63,9 +63,9 @@ final class KubernetesFinder implements Finder {
       throw new IOException("the API server must use https, unless insecure is allowed");
     }
 
-    JsonClient.Answer answer =
+    JsonHttpClient.Answer answer =
         client.send(
-            JsonClient.to(endpoints)
+            JsonHttpClient.to(endpoints)
                 .header("Authorization", "Bearer " + ServiceAccount.token(settings.account()))
                 .build());
     if (answer.status() != 200) {
@@ -77,7 +77,7 @@ final class KubernetesFinder implements Finder {
     return answer.json();
   }
 
-  private static String reason(JsonClient.Answer answer) {
+  private static String reason(JsonHttpClient.Answer answer) {
     String hint =
         switch (answer.status()) {
           case 401 -> "the service account's token is not accepted";
@@ -85,8 +85,8 @@ final class KubernetesFinder implements Finder {
           case 404 -> "there is no such service in that namespace";
           default -> "the API server failed";
         };
-    String said = answer.json().path("message").asText();
-    return hint + " (" + answer.status() + (said.isEmpty() ? "" : ": " + said) + ")";
+    String message = answer.json().path("message").asText();
+    return hint + " (" + answer.status() + (message.isEmpty() ? "" : ": " + message) + ")";
   }
 
   private List<JsonNode> addresses(JsonNode answer) {
@@ -100,7 +100,7 @@ final class KubernetesFinder implements Finder {
       }
     }
     if (all.isEmpty()) {
-      odd.warn(
+      warnings.warn(
           "no pods found",
           service(),
           someAreNotReady
@@ -115,14 +115,14 @@ final class KubernetesFinder implements Finder {
     String host =
         switch (settings.addressType()) {
           case IP -> address.path("ip").asText();
-          case DNS -> behind(address.path("ip").asText().replace('.', '-').replace(':', '-'), "");
-          case HOSTNAME -> behind(hostname(address), settings.service() + ".");
+          case DNS -> qualify(address.path("ip").asText().replace('.', '-').replace(':', '-'), "");
+          case HOSTNAME -> qualify(hostname(address), settings.service() + ".");
         };
     return new NodeName(settings.app(), host, 0);
   }
 
   /** Without a suffix, other nodes could not resolve the host name. */
-  private String behind(String host, String service) {
+  private String qualify(String host, String service) {
     if (settings.suffix().isEmpty()) {
       throw new IllegalArgumentException(
           "'"

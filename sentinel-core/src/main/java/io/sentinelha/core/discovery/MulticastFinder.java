@@ -25,27 +25,27 @@ import org.slf4j.LoggerFactory;
  * <p>Replies go to the whole group at the querying node's port, because nodes on one host may share
  * a port, and so that a firewall only has to open the configured ports.
  */
-final class MulticastFinder implements Finder {
+final class MulticastFinder implements NodeFinder {
 
   /**
    * @param answers how long a search waits for replies
-   * @param look how long after a failure or silence the network interface is checked again
+   * @param recheck how long after a failure or silence the network interface is checked again
    */
-  record Timing(Duration answers, Duration look) {
+  record Timing(Duration answers, Duration recheck) {
     static final Timing DEFAULT = new Timing(Duration.ofSeconds(3), Duration.ofSeconds(5));
   }
 
   private static final Logger log = LoggerFactory.getLogger("discovery");
 
   /** A rate limit; a node that gets no reply asks again. */
-  private static final int MOST_ANSWERS_PER_SECOND = 100;
+  private static final int MAX_REPLIES_PER_SECOND = 100;
 
   private final Timing timing;
   private final NodeName self;
-  private final Datagram.Codec codec;
+  private final DiscoveryDatagram.Codec codec;
   private final MulticastGroup group;
   private final SecureRandom random = new SecureRandom();
-  private final Once odd = new Once();
+  private final WarnOnceLog warnings = new WarnOnceLog();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = new Thread(this::listen, "multicast");
 
@@ -56,9 +56,9 @@ final class MulticastFinder implements Finder {
   private int answersInSecond;
 
   /** A query in progress, and the nodes that have replied. */
-  private record Search(Datagram.Nonce nonce, Set<NodeName> names) {
+  private record Search(DiscoveryDatagram.Nonce nonce, Set<NodeName> names) {
     synchronized void add(NodeName name) {
-      if (names.size() < Sieve.MOST_NAMES) {
+      if (names.size() < NodeNameExtractor.MAX_NAMES) {
         names.add(name);
       }
     }
@@ -75,8 +75,8 @@ final class MulticastFinder implements Finder {
   MulticastFinder(ClusterSettings cluster, Discovery.Multicast settings, Timing timing) {
     this.timing = timing;
     this.self = cluster.self();
-    this.codec = new Datagram.Codec(cluster.name(), cluster.secret().bytes());
-    this.group = new MulticastGroup(settings, timing.look);
+    this.codec = new DiscoveryDatagram.Codec(cluster.name(), cluster.secret().bytes());
+    this.group = new MulticastGroup(settings, timing.recheck);
     thread.setDaemon(true);
     thread.start();
   }
@@ -84,11 +84,13 @@ final class MulticastFinder implements Finder {
   /** The result always includes this node. */
   @Override
   public List<NodeName> find() throws IOException {
-    Datagram.Nonce nonce = new Datagram.Nonce(random.nextLong(), random.nextLong());
+    DiscoveryDatagram.Nonce nonce =
+        new DiscoveryDatagram.Nonce(random.nextLong(), random.nextLong());
     Search begun = new Search(nonce, new TreeSet<>(Set.of(self)));
     search = begun;
     try {
-      group.call(codec.write(new Datagram(Datagram.Kind.WHO_IS_THERE, nonce, self)));
+      group.sendToAll(
+          codec.write(new DiscoveryDatagram(DiscoveryDatagram.Kind.QUERY, nonce, self)));
       closed.await(timing.answers.toNanos(), TimeUnit.NANOSECONDS);
       return begun.found();
     } catch (InterruptedException e) {
@@ -102,20 +104,20 @@ final class MulticastFinder implements Finder {
   }
 
   private void listen() {
-    boolean isDeaf = false;
+    boolean isFailing = false;
     while (closed.getCount() > 0) {
       try {
-        hear(group.receive());
-        isDeaf = false;
+        handle(group.receive());
+        isFailing = false;
       } catch (SocketTimeoutException e) {
-        isDeaf = false;
+        isFailing = false;
       } catch (IOException e) {
-        if (!isDeaf && closed.getCount() > 0) {
+        if (!isFailing && closed.getCount() > 0) {
           log.atWarn()
               .addKeyValue("reason", e.getMessage())
               .log("cannot receive multicast; retrying");
         }
-        isDeaf = true;
+        isFailing = true;
         pause();
       }
     }
@@ -123,29 +125,30 @@ final class MulticastFinder implements Finder {
 
   private void pause() {
     try {
-      closed.await(timing.look.toNanos(), TimeUnit.NANOSECONDS);
+      closed.await(timing.recheck.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       throw new IllegalStateException("the multicast thread was interrupted", e);
     }
   }
 
-  private void hear(DatagramPacket heard) throws IOException {
-    Datagram datagram;
+  private void handle(DatagramPacket packet) throws IOException {
+    DiscoveryDatagram datagram;
     try {
-      datagram = codec.read(Arrays.copyOf(heard.getData(), heard.getLength()));
+      datagram = codec.read(Arrays.copyOf(packet.getData(), packet.getLength()));
     } catch (IllegalArgumentException e) {
-      String sender = heard.getAddress().getHostAddress();
-      odd.warn("a multicast datagram is ignored", sender, String.valueOf(e.getMessage()));
+      String sender = packet.getAddress().getHostAddress();
+      warnings.warn("a multicast datagram is ignored", sender, String.valueOf(e.getMessage()));
       return;
     }
     Search current = search;
-    if (datagram.kind() == Datagram.Kind.I_AM) {
+    if (datagram.kind() == DiscoveryDatagram.Kind.REPLY) {
       if (current != null && current.nonce.equals(datagram.nonce())) {
         current.add(datagram.node());
       }
     } else if (!datagram.node().equals(self) && mayAnswer()) {
-      byte[] answer = codec.write(new Datagram(Datagram.Kind.I_AM, datagram.nonce(), self));
-      group.send(answer, heard.getPort());
+      byte[] answer =
+          codec.write(new DiscoveryDatagram(DiscoveryDatagram.Kind.REPLY, datagram.nonce(), self));
+      group.send(answer, packet.getPort());
     }
   }
 
@@ -156,7 +159,7 @@ final class MulticastFinder implements Finder {
       answersInSecond = 0;
     }
     answersInSecond++;
-    return answersInSecond <= MOST_ANSWERS_PER_SECOND;
+    return answersInSecond <= MAX_REPLIES_PER_SECOND;
   }
 
   @Override

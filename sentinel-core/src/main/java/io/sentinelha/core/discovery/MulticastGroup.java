@@ -28,21 +28,21 @@ final class MulticastGroup implements Closeable {
   private record Member(DatagramChannel channel, int network) {}
 
   private final Discovery.Multicast settings;
-  private final Duration look;
+  private final Duration recheck;
   private @Nullable Member member;
   private boolean isClosed;
-  private long lookedAt = System.nanoTime(); // Used only by the listening thread.
+  private long checkedAt = System.nanoTime(); // Used only by the listening thread.
 
   /**
-   * @param look how often to check whether the interface has changed
+   * @param recheck how often to check whether the interface has changed
    */
-  MulticastGroup(Discovery.Multicast settings, Duration look) {
+  MulticastGroup(Discovery.Multicast settings, Duration recheck) {
     this.settings = settings;
-    this.look = look;
+    this.recheck = recheck;
   }
 
   /** Sends to all configured ports of the group. */
-  void call(byte[] content) throws IOException {
+  void sendToAll(byte[] content) throws IOException {
     for (int port : settings.ports()) {
       send(content, port);
     }
@@ -58,13 +58,14 @@ final class MulticastGroup implements Closeable {
    * @throws SocketTimeoutException when there is none for a while
    */
   DatagramPacket receive() throws IOException {
-    if (System.nanoTime() - lookedAt >= look.toNanos()) {
+    if (System.nanoTime() - checkedAt >= recheck.toNanos()) {
       leaveWhenMoved();
-      lookedAt = System.nanoTime();
+      checkedAt = System.nanoTime();
     }
     var socket = channel().socket();
-    socket.setSoTimeout((int) look.toMillis());
-    DatagramPacket packet = new DatagramPacket(new byte[Datagram.MOST_BYTES], Datagram.MOST_BYTES);
+    socket.setSoTimeout((int) recheck.toMillis());
+    DatagramPacket packet =
+        new DatagramPacket(new byte[DiscoveryDatagram.MAX_BYTES], DiscoveryDatagram.MAX_BYTES);
     socket.receive(packet);
     return packet;
   }

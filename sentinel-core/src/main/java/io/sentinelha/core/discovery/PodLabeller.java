@@ -20,43 +20,46 @@ import org.slf4j.LoggerFactory;
 public final class PodLabeller implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
-  private static final long LOOK_MILLIS = 20;
-  private static final Duration AGAIN = Duration.ofSeconds(5);
+  private static final long CHECK_MILLIS = 20;
+  private static final Duration RECHECK = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofMillis(500);
 
-  private final Pods pods;
+  private final PodLabelClient pods;
   private final Supplier<SupervisorView> view;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("pod-labels", true));
-  private List<Pods.Master> tried = List.of();
+  private List<PodLabelClient.Master> tried = List.of();
   private long dueNanos = System.nanoTime();
   private String lastFailure = "";
 
   public PodLabeller(PodLabels settings, Supplier<SupervisorView> view) {
-    this.pods = new Pods(settings);
+    this.pods = new PodLabelClient(settings);
     this.view = view;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // It ends with its thread.
   public void start() {
-    thread.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    thread.scheduleWithFixedDelay(this::check, 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void check() {
     // Until a leader has saved the new address, its view has the new epoch with the old one.
-    List<Pods.Master> masters =
+    List<PodLabelClient.Master> masters =
         view.get().primaries().values().stream()
             .filter(p -> !p.isFailingOver() || !p.address().equals(p.node().address()))
-            .map(p -> new Pods.Master(p.name(), p.address().host(), p.configEpoch().value()))
+            .map(
+                p ->
+                    new PodLabelClient.Master(
+                        p.name(), p.address().host(), p.configEpoch().value()))
             .toList();
     if (masters.isEmpty() || (masters.equals(tried) && System.nanoTime() - dueNanos < 0)) {
       return;
     }
     tried = masters;
-    dueNanos = System.nanoTime() + (label(masters) ? AGAIN : RETRY).toNanos();
+    dueNanos = System.nanoTime() + (label(masters) ? RECHECK : RETRY).toNanos();
   }
 
-  private boolean label(List<Pods.Master> masters) {
+  private boolean label(List<PodLabelClient.Master> masters) {
     try {
       boolean isDone = pods.label(masters);
       lastFailure = "";

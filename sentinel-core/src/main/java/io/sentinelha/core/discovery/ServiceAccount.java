@@ -14,7 +14,7 @@ final class ServiceAccount {
   /** Read on each use, because Kubernetes rotates the token. */
   static String token(Path account) throws IOException {
     Path file = account.resolve("token");
-    String token = Trust.text(file, "token").strip();
+    String token = HttpTlsFiles.text(file, "token").strip();
     if (!TOKEN.matcher(token).matches()) {
       throw new IOException("there is no token in " + file);
     }
@@ -22,6 +22,6 @@ final class ServiceAccount {
   }
 
   static String namespace(Path account) throws IOException {
-    return Trust.text(account.resolve("namespace"), "namespace").strip();
+    return HttpTlsFiles.text(account.resolve("namespace"), "namespace").strip();
   }
 }

@@ -16,7 +16,7 @@ public sealed interface Effect
         Effect.Save,
         Effect.Answer,
         Effect.Announce,
-        Effect.Chronicle,
+        Effect.RecordFailover,
         Effect.Exit,
         Effect.RunScript,
         Effect.LookUp {
@@ -43,7 +43,7 @@ public sealed interface Effect
   record Close(LinkId link, ChannelKind kind, long attempt) implements Effect {}
 
   /** Send a request on a command connection, after those sent before. */
-  record Send(LinkId link, long attempt, Request request, Map<String, String> renamedCommands)
+  record Send(LinkId link, long attempt, LinkRequest request, Map<String, String> renamedCommands)
       implements Effect {}
 
   /**
@@ -53,7 +53,7 @@ public sealed interface Effect
   record Save(long version, DurableState state) implements Effect {}
 
   /** Reply to a command. */
-  record Answer(long requestId, Reply reply) implements Effect {}
+  record Answer(long requestId, EngineReply reply) implements Effect {}
 
   /** Log an event and publish it on the channel of its name. */
   record Announce(Notice notice) implements Effect {}
@@ -62,18 +62,19 @@ public sealed interface Effect
    * Add this record to the failover history, replacing an earlier one of the same attempt. The
    * history is informational, so nothing waits for it.
    */
-  record Chronicle(Account account) implements Effect {}
+  record RecordFailover(Account account) implements Effect {}
 
   /**
    * Run an operator's script, without a shell. Not answered.
    *
-   * @param words its path and its arguments
-   * @param longestMillis the script is killed after this time
+   * @param command its path and its arguments
+   * @param maxRuntimeMillis the script is killed after this time
    * @param retryMillis the delay before a retry, if the script asks for one
    */
-  record RunScript(List<String> words, long longestMillis, long retryMillis) implements Effect {
+  record RunScript(List<String> command, long maxRuntimeMillis, long retryMillis)
+      implements Effect {
     public RunScript {
-      words = List.copyOf(words);
+      command = List.copyOf(command);
     }
   }
 

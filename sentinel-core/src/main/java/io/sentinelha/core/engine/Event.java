@@ -94,7 +94,7 @@ public sealed interface Event
 
   // Replies to requests.
 
-  /** The answer to {@link Request.Ping}. */
+  /** The answer to {@link LinkRequest.Ping}. */
   record PingAnswered(LinkId link, long attempt, PingReply reply) implements Event {}
 
   enum PingReply {
@@ -113,39 +113,39 @@ public sealed interface Event
     }
   }
 
-  /** The answer to {@link Request.Info}; empty when it was an error. */
+  /** The answer to {@link LinkRequest.Info}; empty when it was an error. */
   record InfoAnswered(LinkId link, long attempt, Optional<NodeInfo> info) implements Event {}
 
-  /** The answer to {@link Request.Hello}. */
-  record HelloAnswered(LinkId link, long attempt, long primaryId, boolean accepted)
+  /** The answer to {@link LinkRequest.Hello}. */
+  record HelloAnswered(LinkId link, long attempt, long masterId, boolean accepted)
       implements Event {}
 
   /**
-   * A well-formed answer to {@link Request.IsDown}.
+   * A well-formed answer to {@link LinkRequest.IsDown}.
    *
    * @param leader the peer's vote; {@code *} for none
    * @param leaderEpoch not validated
    */
   record IsDownAnswered(
-      LinkId link, long attempt, long primaryId, boolean down, String leader, long leaderEpoch)
+      LinkId link, long attempt, long masterId, boolean down, String leader, long leaderEpoch)
       implements Event {}
 
-  /** An error or a malformed answer to {@link Request.IsDown}. */
-  record IsDownFailed(LinkId link, long attempt, long primaryId) implements Event {}
+  /** An error or a malformed answer to {@link LinkRequest.IsDown}. */
+  record IsDownFailed(LinkId link, long attempt, long masterId) implements Event {}
 
-  /** The answer to {@link Request.ChangeRole}; {@code error} is empty on success. */
+  /** The answer to {@link LinkRequest.ChangeRole}; {@code error} is empty on success. */
   record RoleChangeAnswered(LinkId link, long attempt, Optional<String> error) implements Event {}
 
-  /** The answer to {@link Request.KillScript}. */
+  /** The answer to {@link LinkRequest.KillScript}. */
   record KillScriptAnswered(LinkId link, long attempt) implements Event {}
 
-  /** The answer to {@link Request.ReadGuard}; empty when it was an error. */
+  /** The answer to {@link LinkRequest.ReadGuard}; empty when it was an error. */
   record GuardRead(LinkId link, long attempt, Optional<Guard> guard) implements Event {}
 
-  /** The answer to {@link Request.SetGuard}. */
+  /** The answer to {@link LinkRequest.SetGuard}. */
   record GuardAnswered(LinkId link, long attempt, Optional<String> error) implements Event {}
 
-  /** The answer to {@link Request.PauseWrites}. */
+  /** The answer to {@link LinkRequest.PauseWrites}. */
   record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /** The answer to a lossless protocol request; the epoch is 0 if no failover depends on it. */
@@ -161,7 +161,7 @@ public sealed interface Event
   record HelloTold(String payload) implements Event {}
 
   /** A bundled server that is shutting down has published a handover request. */
-  record PrimaryLeaves(LinkId link, long attempt, Farewell farewell) implements Event {}
+  record PrimaryLeaves(LinkId link, long attempt, HandoverRequest farewell) implements Event {}
 
   /**
    * A peer asks whether a master is down, and possibly for a vote.
@@ -190,16 +190,15 @@ public sealed interface Event
     }
   }
 
-  /** The answer to {@link Request.PauseFailovers}. */
-  record FailoversPaused(LinkId link, long attempt, long primaryId, long stamp, boolean accepted)
+  /** The answer to {@link LinkRequest.PauseFailovers}. */
+  record FailoversPaused(LinkId link, long attempt, long masterId, long stamp, boolean accepted)
       implements Event {}
 
-  /** The answer to {@link Request.TellRemovals}. */
-  record RemovalsAnswered(
-      LinkId link, long attempt, long primaryId, long revision, boolean accepted)
+  /** The answer to {@link LinkRequest.SendRemovals}. */
+  record RemovalsAnswered(LinkId link, long attempt, long masterId, long revision, boolean accepted)
       implements Event {}
 
-  /** The answer to {@link Request.RemoveMember}. */
+  /** The answer to {@link LinkRequest.RemoveMember}. */
   record MemberRemoved(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /** The cluster has agreed on the voters. */
@@ -276,7 +275,7 @@ public sealed interface Event
       Optional<Boolean> announcesNames)
       implements Event {}
 
-  record Retune(long requestId, Map<Period, Long> periods) implements Event {}
+  record Retune(long requestId, Map<TunablePeriod, Long> periods) implements Event {}
 
   /** SENTINEL SIMULATE-FAILURE: exit at these points of the next failover. */
   record SimulateFailure(long requestId, boolean afterElection, boolean afterPromotion)

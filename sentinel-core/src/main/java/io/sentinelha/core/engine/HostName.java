@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Validates and normalizes hosts, which are IP addresses or host names. */
 public final class HostName {
 
-  private static final int LONGEST = 253;
+  private static final int MAX_LENGTH = 253;
 
   private static final String LABEL = "[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?";
 
@@ -31,7 +31,7 @@ public final class HostName {
   /** Whether the text is a host name and not an IP address. */
   public static boolean isName(String text) {
     return !text.isEmpty()
-        && text.length() <= LONGEST
+        && text.length() <= MAX_LENGTH
         && !endsWithNumber(text)
         && NAME.matcher(text).matches();
   }

@@ -4,10 +4,11 @@ package io.sentinelha.core.engine;
  * The last hello of a supervisor whose master is not accepted as this group's master.
  *
  * @param since when the first of the sender's ignored hellos arrived
- * @param heardAt when the last one arrived
+ * @param receivedAt when the last one arrived
  * @param isLogged whether it was announced, which waits until the nodes have replied to INFO
  */
-public record IgnoredHello(Hello hello, Reason reason, long since, long heardAt, boolean isLogged) {
+public record IgnoredHello(
+    HelloMessage hello, Reason reason, long since, long receivedAt, boolean isLogged) {
 
   public enum Reason {
     UNRELATED("that server is unrelated to this group's nodes and replication history"),
@@ -25,6 +26,6 @@ public record IgnoredHello(Hello hello, Reason reason, long since, long heardAt,
   }
 
   public IgnoredHello logged() {
-    return new IgnoredHello(hello, reason, since, heardAt, true);
+    return new IgnoredHello(hello, reason, since, receivedAt, true);
   }
 }

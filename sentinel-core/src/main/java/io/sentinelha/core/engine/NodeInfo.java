@@ -167,7 +167,7 @@ public record NodeInfo(
       Optional<String> host = named ? field(parts, "ip") : part(parts, 0);
       Optional<String> port = named ? field(parts, "port") : part(parts, 1);
       if (host.isPresent() && port.isPresent()) {
-        endpoint(host.get(), smallNumber(port.get())).ifPresent(replicas::add);
+        endpoint(host.get(), integer(port.get())).ifPresent(replicas::add);
       }
     }
 
@@ -207,7 +207,7 @@ public record NodeInfo(
       }
     }
 
-    private static OptionalInt smallNumber(String value) {
+    private static OptionalInt integer(String value) {
       try {
         return value.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
       } catch (NumberFormatException e) {
@@ -222,19 +222,19 @@ public record NodeInfo(
       boolean isBundled = text("atomicvar_api").equals("java"); // True of every release.
       return new NodeInfo(
           find("run_id"),
-          TextRule.isId(zone) ? zone : "",
+          TextValidator.isId(zone) ? zone : "",
           roleOf(text("role")),
           replicas,
           number(text("master_link_down_since_seconds")).orElse(0),
-          endpoint(text("master_host"), smallNumber(text("master_port"))),
+          endpoint(text("master_host"), integer(text("master_port"))),
           find("master_link_status").map("up"::equals),
-          smallNumber(text("slave_priority")),
+          integer(text("slave_priority")),
           number(text("slave_repl_offset")),
           find("replica_announced").map(value -> !value.equals("0")),
           flag("master_refused_empty"),
           find("master_replid")
               .map(id -> new History(id, text("master_replid2"), offset, forkedAt)),
-          smallNumber(text("min_slaves_good_slaves")),
+          integer(text("min_slaves_good_slaves")),
           reply,
           flag("replica_incomplete"),
           flag("master_lost_writes"),

@@ -16,10 +16,10 @@ import java.util.Optional;
 public record Removal(Kind kind, String subject, long stamp, State state) {
 
   /** Far above any timestamp, and low enough that adding to it cannot overflow. */
-  public static final long HIGHEST_STAMP = 1L << 52;
+  public static final long MAX_STAMP = 1L << 52;
 
-  /** The size of the list that {@link #words} returns. */
-  public static final int WORDS = 4;
+  /** The size of the list that {@link #tokens} returns. */
+  public static final int TOKENS = 4;
 
   public enum Kind {
     REPLICA,
@@ -54,31 +54,31 @@ public record Removal(Kind kind, String subject, long stamp, State state) {
   }
 
   /** The encoding in the state file and between supervisors. */
-  public List<String> words() {
-    return List.of(word(kind), subject, Long.toString(stamp), word(state));
+  public List<String> tokens() {
+    return List.of(token(kind), subject, Long.toString(stamp), token(state));
   }
 
-  /** Parses the output of {@link #words}; empty for anything else. */
-  public static Optional<Removal> parse(List<String> words) {
-    if (words.size() != WORDS || !words.get(2).matches("\\d{1,16}")) {
+  /** Parses the output of {@link #tokens}; empty for anything else. */
+  public static Optional<Removal> parse(List<String> tokens) {
+    if (tokens.size() != TOKENS || !tokens.get(2).matches("\\d{1,16}")) {
       return Optional.empty();
     }
-    String subject = words.get(1);
-    long stamp = Long.parseLong(words.get(2));
-    return named(Kind.values(), words.get(0))
-        .filter(kind -> stamp <= HIGHEST_STAMP && TextRule.isId(subject))
+    String subject = tokens.get(1);
+    long stamp = Long.parseLong(tokens.get(2));
+    return named(Kind.values(), tokens.get(0))
+        .filter(kind -> stamp <= MAX_STAMP && TextValidator.isId(subject))
         .filter(kind -> kind == Kind.SUPERVISOR || Endpoint.parse(subject).isPresent())
         .flatMap(
             kind ->
-                named(State.values(), words.get(3))
+                named(State.values(), tokens.get(3))
                     .map(state -> new Removal(kind, subject, stamp, state)));
   }
 
-  private static <T extends Enum<T>> Optional<T> named(T[] values, String word) {
-    return Arrays.stream(values).filter(value -> word(value).equals(word)).findFirst();
+  private static <T extends Enum<T>> Optional<T> named(T[] values, String token) {
+    return Arrays.stream(values).filter(value -> token(value).equals(token)).findFirst();
   }
 
-  private static String word(Enum<?> value) {
+  private static String token(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -33,27 +33,27 @@ public final class SettingOptions {
    *
    * @throws BadOption if it is unknown, or its value is missing or invalid
    */
-  public static Applied apply(PrimarySettings settings, List<String> words, int index)
+  public static Applied apply(PrimarySettings settings, List<String> arguments, int index)
       throws BadOption {
-    String name = words.get(index);
+    String name = arguments.get(index);
     String option = name.toLowerCase(Locale.ROOT);
-    int values = words.size() - index - 1;
+    int values = arguments.size() - index - 1;
     int wanted = option.equals("rename-command") ? 2 : 1;
     if (values < wanted) {
       throw unknown(name);
     }
-    List<String> given = words.subList(index + 1, index + 1 + wanted);
+    List<String> given = arguments.subList(index + 1, index + 1 + wanted);
     for (String value : given) {
-      if (TextRule.hasControl(value)) {
+      if (TextValidator.hasControl(value)) {
         throw new BadOption(
             "ERR Control characters are not allowed for SENTINEL SET '" + name + "'");
       }
-      if (TextRule.isLonger(value, TextRule.LONGEST_VALUE)) {
+      if (TextValidator.isLonger(value, TextValidator.MAX_VALUE_BYTES)) {
         throw new BadOption(
             "ERR A value of SENTINEL SET '"
                 + name
                 + "' can have "
-                + TextRule.LONGEST_VALUE
+                + TextValidator.MAX_VALUE_BYTES
                 + " bytes at most");
       }
     }
@@ -69,8 +69,8 @@ public final class SettingOptions {
     return switch (option) {
       case "down-after-milliseconds" -> s.withDownAfterMillis(number(name, value, 1));
       case "failover-timeout" -> s.withFailoverTimeoutMillis(number(name, value, 1));
-      case "parallel-syncs" -> s.withParallelSyncs(smallNumber(name, value, 1));
-      case "quorum" -> s.withQuorum(smallNumber(name, value, 1));
+      case "parallel-syncs" -> s.withParallelSyncs(integer(name, value, 1));
+      case "quorum" -> s.withQuorum(integer(name, value, 1));
       case "master-reboot-down-after-period", "primary-reboot-down-after-period" ->
           s.withRebootDownAfterMillis(number(name, value, 0));
       case "auth-pass" -> s.withAuth(s.auth().withPassword(value));
@@ -79,9 +79,9 @@ public final class SettingOptions {
       case "connection-refused-down-after-milliseconds" ->
           s.withRefusedDownAfterMillis(number(name, value, 0));
       case "min-replicas-to-write" ->
-          s.withGuard(new Guard(smallNumber(name, value, 0), s.guard().maxLagSeconds()));
+          s.withGuard(new Guard(integer(name, value, 0), s.guard().maxLagSeconds()));
       case "min-replicas-max-lag" ->
-          s.withGuard(new Guard(s.guard().minReplicas(), smallNumber(name, value, 1)));
+          s.withGuard(new Guard(s.guard().minReplicas(), integer(name, value, 1)));
       case "promotion-order" -> s.withOffsetFirst(isFirst(name, value, "offset", "priority"));
       case "priority-max-lag" -> s.withPriorityMaxLagMillis(number(name, value, 0));
       case "failover-pauses-writes" -> s.withFailsOverAtOnce(!isFirst(name, value, "yes", "no"));
@@ -111,7 +111,7 @@ public final class SettingOptions {
       PrimarySettings settings, String option, String from, String to) throws BadOption {
     String standard = from.toUpperCase(Locale.ROOT);
     for (String command : List.of(standard, to)) {
-      if (TextRule.objection(command).isPresent()) {
+      if (TextValidator.nameError(command).isPresent()) {
         throw invalid(option, command);
       }
     }
@@ -132,17 +132,17 @@ public final class SettingOptions {
     return value.equalsIgnoreCase(one);
   }
 
-  private static int smallNumber(String option, String value, int least) throws BadOption {
-    return (int) number(option, value, least);
+  private static int integer(String option, String value, int min) throws BadOption {
+    return (int) number(option, value, min);
   }
 
-  private static long number(String option, String value, long least) throws BadOption {
+  private static long number(String option, String value, long min) throws BadOption {
     OptionalLong number = parse(value);
-    boolean fits =
+    boolean isInRange =
         number.isPresent()
-            && number.getAsLong() >= least
+            && number.getAsLong() >= min
             && number.getAsLong() <= Integer.MAX_VALUE; // As in the configuration file.
-    if (!fits) {
+    if (!isInRange) {
       throw invalid(option, value);
     }
     return number.orElseThrow();
@@ -162,13 +162,17 @@ public final class SettingOptions {
 
   private static BadOption invalid(String option, String value) {
     return new BadOption(
-        "ERR Invalid argument '" + TextRule.brief(value) + "' for SENTINEL SET '" + option + "'");
+        "ERR Invalid argument '"
+            + TextValidator.truncate(value)
+            + "' for SENTINEL SET '"
+            + option
+            + "'");
   }
 
   private static BadOption unknown(String option) {
     return new BadOption(
         "ERR Unknown option or number of arguments for SENTINEL SET '"
-            + TextRule.brief(option)
+            + TextValidator.truncate(option)
             + "'");
   }
 }

@@ -159,20 +159,19 @@ public record SupervisorView(
   }
 
   /** Whether an automatic failover of this master is possible now. */
-  public QuorumCheck checkQuorum(PrimaryView primary) {
+  public QuorumCheck checkQuorum(PrimaryView master) {
     int peers =
         (int)
-            primary.peers().stream()
+            master.peers().stream()
                 .filter(p -> !p.isDown() && !p.abstains() && isVoter(p.runId()))
                 .count();
     int usable = canVote() && isVoter(myId) ? peers + 1 : peers;
-    return QuorumCheck.of(
-        usable, voters(primary), primary.settings().quorum(), primary.restraint());
+    return QuorumCheck.of(usable, voters(master), master.settings().quorum(), master.restraint());
   }
 
   /** The number of voters from which a majority is computed. */
-  public int voters(PrimaryView primary) {
-    return electorate.map(Electorate::size).orElse(primary.peers().size() + 1);
+  public int voters(PrimaryView master) {
+    return electorate.map(Electorate::size).orElse(master.peers().size() + 1);
   }
 
   /** Whether the vote and down report of the supervisor with this id count. */

@@ -91,7 +91,7 @@ public record ZoneSettings(
    * @throws IllegalArgumentException for any other text
    */
   public static String checkZone(String text) {
-    if (!text.isEmpty() && !TextRule.isId(text)) {
+    if (!text.isEmpty() && !TextValidator.isId(text)) {
       throw new IllegalArgumentException(
           "must name a zone without spaces, commas or control characters");
     }

@@ -31,27 +31,27 @@ public final class FailoverHistory implements AutoCloseable {
   /**
    * The size limits; the oldest records are dropped first.
    *
-   * @param perPrimary attempts per master
+   * @param perMaster attempts per master
    * @param overall attempts of all masters
    * @param bytes the total size
    */
-  public record Bounds(int perPrimary, int overall, long bytes) {
+  public record Bounds(int perMaster, int overall, long bytes) {
 
     public static final Bounds DEFAULT = new Bounds(100, 1_000, 4L << 20);
   }
 
-  private record Told(Account account, long offset) {}
+  private record PendingRecord(Account account, long offset) {}
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
-  private static final long REST_MILLIS = 500;
-  private static final long LONGEST_END_MILLIS = 200;
+  private static final long WRITE_DELAY_MILLIS = 500;
+  private static final long CLOSE_TIMEOUT_MILLIS = 200;
 
   /** Limited because readers run on threads that also serve other clients. */
-  private static final int MOST_RENDERED_BY_READER = 20;
+  private static final int MAX_RENDERED_BY_READER = 20;
 
   private static final String ACCOUNTS = "accounts";
 
-  /** Version 2 added the certainty of a loss; see {@link FirstForm}. */
+  /** Version 2 added the certainty of a loss; see {@link HistoryV1Upgrade}. */
   private static final int VERSION = 2;
 
   private final HistoryFile file;
@@ -60,7 +60,7 @@ public final class FailoverHistory implements AutoCloseable {
 
   private final Thread thread = new Thread(this::run, "failover-history");
 
-  private final Map<String, Told> waiting = new LinkedHashMap<>();
+  private final Map<String, PendingRecord> waiting = new LinkedHashMap<>();
   private boolean isUnsaved;
   private boolean closed;
 
@@ -70,7 +70,7 @@ public final class FailoverHistory implements AutoCloseable {
   private final Lock rendering = new ReentrantLock(true);
 
   /** Oldest first; guarded by {@link #rendering}. */
-  private final List<Entry> entries = new ArrayList<>();
+  private final List<FailoverHistoryEntry> entries = new ArrayList<>();
 
   private boolean failing;
 
@@ -104,7 +104,7 @@ public final class FailoverHistory implements AutoCloseable {
         if (!(account instanceof ObjectNode object)) {
           throw new IOException("a failover record is not a JSON object");
         }
-        entries.add(Entry.old(FirstForm.renewed(object)));
+        entries.add(FailoverHistoryEntry.loaded(HistoryV1Upgrade.upgrade(object)));
       }
       trim();
     } catch (IOException e) {
@@ -126,30 +126,30 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   /** Adds a record, replacing an earlier one of the same attempt. Does not block. */
-  public synchronized void take(Account account) {
-    waiting.put(account.id(), new Told(account, offset.getAsLong()));
+  public synchronized void submit(Account account) {
+    waiting.put(account.id(), new PendingRecord(account, offset.getAsLong()));
     isUnsaved = true;
     notifyAll();
   }
 
   /** Summaries of one master's last attempts, the newest first. */
-  public List<Map<String, String>> list(String primary, int count) {
-    return of(primary).stream().limit(count).map(Entry::summary).toList();
+  public List<Map<String, String>> list(String master, int count) {
+    return of(master).stream().limit(count).map(FailoverHistoryEntry::summary).toList();
   }
 
   /** One record as JSON, by its id or its epoch; without either, the newest. */
-  public Optional<String> json(String primary, Optional<String> id) {
-    return of(primary).stream()
+  public Optional<String> json(String master, Optional<String> id) {
+    return of(master).stream()
         .filter(
-            e -> id.isEmpty() || e.id().equals(id.get()) || e.id().equals(primary + ":" + id.get()))
-        .map(Entry::json)
+            e -> id.isEmpty() || e.id().equals(id.get()) || e.id().equals(master + ":" + id.get()))
+        .map(FailoverHistoryEntry::json)
         .findFirst();
   }
 
-  private List<Entry> of(String primary) {
-    List<Entry> all = new ArrayList<>();
-    for (Entry entry : rendered(MOST_RENDERED_BY_READER)) {
-      if (entry.primary().equals(primary)) {
+  private List<FailoverHistoryEntry> of(String master) {
+    List<FailoverHistoryEntry> all = new ArrayList<>();
+    for (FailoverHistoryEntry entry : rendered(MAX_RENDERED_BY_READER)) {
+      if (entry.master().equals(master)) {
         all.add(entry);
       }
     }
@@ -159,7 +159,7 @@ public final class FailoverHistory implements AutoCloseable {
 
   private void run() {
     try {
-      while (awaitNews()) {
+      while (awaitChanges()) {
         save(rendered(Integer.MAX_VALUE));
       }
     } catch (InterruptedException e) {
@@ -168,18 +168,18 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   /** Returns false once the history is closed and everything is saved. */
-  private synchronized boolean awaitNews() throws InterruptedException {
+  private synchronized boolean awaitChanges() throws InterruptedException {
     while (!isUnsaved && !closed) {
       wait();
     }
-    rest();
-    boolean hasNews = isUnsaved;
+    delayWrite();
+    boolean hasChanges = isUnsaved;
     isUnsaved = false;
-    return hasNews;
+    return hasChanges;
   }
 
   /** Renders at most this many pending records, then returns all entries. */
-  private List<Entry> rendered(int most) {
+  private List<FailoverHistoryEntry> rendered(int most) {
     int left = most;
     while (left > 0 && renderNext()) {
       left--;
@@ -196,7 +196,7 @@ public final class FailoverHistory implements AutoCloseable {
   private boolean renderNext() {
     rendering.lock();
     try {
-      Optional<Told> next = withdrawOldest();
+      Optional<PendingRecord> next = withdrawOldest();
       next.ifPresent(this::add);
       return next.isPresent();
     } finally {
@@ -204,25 +204,26 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  private synchronized Optional<Told> withdrawOldest() {
+  private synchronized Optional<PendingRecord> withdrawOldest() {
     return waiting.keySet().stream().findFirst().map(waiting::remove);
   }
 
   /** An updated attempt keeps its position. */
-  private void add(Told told) {
-    Account account = told.account();
+  private void add(PendingRecord pending) {
+    Account account = pending.account();
     int at = lastOf(account.id());
-    if (at >= 0 && entries.get(at).isOld()) {
-      Entry old = entries.get(at);
-      ObjectNode news = AccountJson.of(account, told.offset());
-      if (old.isContinuedBy(news)) {
-        entries.set(at, old.continuedBy(news, told.offset()));
+    if (at >= 0 && entries.get(at).isLoaded()) {
+      FailoverHistoryEntry old = entries.get(at);
+      ObjectNode update = FailoverRecordJson.of(account, pending.offset());
+      if (old.isContinuedBy(update)) {
+        entries.set(at, old.continuedBy(update, pending.offset()));
         return;
       }
       at = -1; // A different attempt in the same epoch.
     }
-    long when = at >= 0 ? entries.get(at).offset() : told.offset();
-    Entry entry = Entry.of(AccountJson.of(account, when), when);
+    long when = at >= 0 ? entries.get(at).offset() : pending.offset();
+    FailoverHistoryEntry entry =
+        FailoverHistoryEntry.of(FailoverRecordJson.of(account, when), when);
     if (at >= 0) {
       entries.set(at, entry);
     } else {
@@ -240,12 +241,12 @@ public final class FailoverHistory implements AutoCloseable {
 
   private void trim() {
     Map<String, Integer> counts = new LinkedHashMap<>();
-    entries.forEach(e -> counts.merge(e.primary(), 1, Integer::sum));
+    entries.forEach(e -> counts.merge(e.master(), 1, Integer::sum));
     entries.removeIf(
         e -> {
-          boolean tooMany = counts.getOrDefault(e.primary(), 0) > bounds.perPrimary();
+          boolean tooMany = counts.getOrDefault(e.master(), 0) > bounds.perMaster();
           if (tooMany) {
-            counts.merge(e.primary(), -1, Integer::sum);
+            counts.merge(e.master(), -1, Integer::sum);
           }
           return tooMany;
         });
@@ -258,7 +259,7 @@ public final class FailoverHistory implements AutoCloseable {
     entries.subList(0, gone).clear();
   }
 
-  private void save(List<Entry> all) {
+  private void save(List<FailoverHistoryEntry> all) {
     try {
       file.write(content(all));
       if (failing) {
@@ -273,10 +274,10 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  private static byte[] content(List<Entry> all) {
+  private static byte[] content(List<FailoverHistoryEntry> all) {
     String head = "{\"version\":" + VERSION + ",\"" + ACCOUNTS + "\":[\n";
     return all.stream()
-        .map(Entry::json)
+        .map(FailoverHistoryEntry::json)
         .collect(joining(",\n", head, "\n]}\n"))
         .getBytes(StandardCharsets.UTF_8);
   }
@@ -285,8 +286,8 @@ public final class FailoverHistory implements AutoCloseable {
    * Delays the write, to leave CPU and disk to the failover and to batch mass failures. The caller
    * holds the monitor.
    */
-  private void rest() throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
+  private void delayWrite() throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WRITE_DELAY_MILLIS);
     while (!closed && end - System.nanoTime() > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
@@ -300,7 +301,7 @@ public final class FailoverHistory implements AutoCloseable {
       notifyAll();
     }
     try {
-      thread.join(LONGEST_END_MILLIS);
+      thread.join(CLOSE_TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The thread ends with the process.
     }

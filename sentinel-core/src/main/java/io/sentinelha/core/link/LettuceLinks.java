@@ -81,35 +81,35 @@ public final class LettuceLinks implements AutoCloseable {
 
   private final Settings settings;
   private final Consumer<Event> sink;
-  private final Wiring wiring;
+  private final ChannelCustomizer customizer;
   private final ClientResources resources;
   private final RedisClient client;
-  private final Turnstile turnstile;
-  private final Lookups lookups;
-  private final Map<Key, Conversation> conversations = new ConcurrentHashMap<>();
-  private final Objections.Memory objections = new Objections.Memory();
+  private final ConnectLimiter limiter;
+  private final HostResolver resolver;
+  private final Map<Key, LinkConnection> connections = new ConcurrentHashMap<>();
+  private final NodeErrorLog.History errorHistory = new NodeErrorLog.History();
   private final Map<StatefulConnection<?, ?>, CompletableFuture<Void>> closing =
       new ConcurrentHashMap<>();
-  private final Conversation.Owner owner = new Keeper();
+  private final LinkConnection.Owner owner = new ConnectionOwner();
 
   /** The sink receives all events and must not block. */
   public LettuceLinks(Settings settings, Consumer<Event> sink) {
     this.settings = settings;
     this.sink = sink;
-    this.wiring = new Wiring(settings.sourceAddress(), settings.tls());
+    this.customizer = new ChannelCustomizer(settings.sourceAddress(), settings.tls());
     this.resources =
         DefaultClientResources.builder()
             .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(settings.threads()))
             .computationThreadPoolSize(2)
             .commandLatencyRecorder(CommandLatencyRecorder.disabled())
-            .nettyCustomizer(wiring)
+            .nettyCustomizer(customizer)
             .build();
-    this.lookups =
-        new Lookups(
-            Lookups::bySystem,
+    this.resolver =
+        new HostResolver(
+            HostResolver::bySystem,
             settings.addresses(),
             (name, address) -> sink.accept(new Event.LookedUp(name, address)));
-    this.turnstile = new Turnstile(resources.timer(), this::sound);
+    this.limiter = new ConnectLimiter(resources.timer(), this::ioBarrier);
     this.client = new DispatchOnlyClient(resources);
     client.setOptions(
         ClientOptions.builder()
@@ -132,8 +132,8 @@ public final class LettuceLinks implements AutoCloseable {
    */
   public void warmUp() {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket nobody = new ServerSocket(0, 1, loopback)) {
-      RedisURI uri = uri(loopback.getHostAddress(), nobody.getLocalPort());
+    try (ServerSocket target = new ServerSocket(0, 1, loopback)) {
+      RedisURI uri = uri(loopback.getHostAddress(), target.getLocalPort());
       client
           .connectAsync(StringCodec.UTF8, uri)
           .thenCompose(StatefulConnection::closeAsync)
@@ -148,18 +148,23 @@ public final class LettuceLinks implements AutoCloseable {
 
   /** The current error of each node or peer that refuses this supervisor. */
   public Map<Endpoint, String> refusals() {
-    return objections.standing();
+    return errorHistory.currentErrors();
   }
 
-  public void open(Effect.Open order) {
-    Key key = new Key(order.link(), order.kind());
-    Credentials credentials = credentials(order);
-    Conversation conversation =
-        new Conversation(
-            order, credentials, settings, sink, objections.connecting(order, credentials), owner);
-    conversations.put(key, conversation);
-    turnstile.enter(
-        new Turnstile.Attempt() {
+  public void open(Effect.Open effect) {
+    Key key = new Key(effect.link(), effect.kind());
+    Credentials credentials = credentials(effect);
+    LinkConnection conversation =
+        new LinkConnection(
+            effect,
+            credentials,
+            settings,
+            sink,
+            errorHistory.connecting(effect, credentials),
+            owner);
+    connections.put(key, conversation);
+    limiter.submit(
+        new ConnectLimiter.Attempt() {
           @Override
           public boolean isWanted() {
             return !conversation.isOver();
@@ -167,7 +172,7 @@ public final class LettuceLinks implements AutoCloseable {
 
           @Override
           public boolean isConnected() {
-            return conversation.lastWords().isConnected();
+            return conversation.earlyErrors().isConnected();
           }
 
           @Override
@@ -177,26 +182,26 @@ public final class LettuceLinks implements AutoCloseable {
         });
   }
 
-  private void connect(Conversation conversation, Runnable then) {
-    lookups
-        .find(conversation.order().address().host())
+  private void connect(LinkConnection conversation, Runnable then) {
+    resolver
+        .find(conversation.effect().address().host())
         .thenAccept(
             address -> {
               if (address.isPresent()) {
-                conversation.leadsTo(address.get());
+                conversation.resolved(address.get());
                 connect(conversation, address.get(), then);
               } else {
-                conversation.leadsNowhere();
+                conversation.unresolved();
                 then.run();
               }
             });
   }
 
-  private void connect(Conversation conversation, String host, Runnable then) {
-    Effect.Open order = conversation.order();
-    conversation.expireAfter(resources.timer(), order.timeoutMillis(), this::sound);
-    wiring
-        .listening(conversation.lastWords(), () -> connectOrFail(order, host))
+  private void connect(LinkConnection conversation, String host, Runnable then) {
+    Effect.Open effect = conversation.effect();
+    conversation.expireAfter(resources.timer(), effect.timeoutMillis(), this::ioBarrier);
+    customizer
+        .listening(conversation.earlyErrors(), () -> connectOrFail(effect, host))
         .whenComplete(
             (connection, failure) -> {
               if (connection != null) {
@@ -210,19 +215,19 @@ public final class LettuceLinks implements AutoCloseable {
 
   /** Turns the exception that Lettuce throws during shutdown into a failed future. */
   private CompletionStage<? extends StatefulConnection<String, String>> connectOrFail(
-      Effect.Open order, String host) {
+      Effect.Open effect, String host) {
     try {
-      return connect(order, host);
+      return connect(effect, host);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   private CompletionStage<? extends StatefulConnection<String, String>> connect(
-      Effect.Open order, String host) {
-    RedisURI uri = uri(host, order.address().port());
+      Effect.Open effect, String host) {
+    RedisURI uri = uri(host, effect.address().port());
 
-    return order.kind() == ChannelKind.COMMAND
+    return effect.kind() == ChannelKind.COMMAND
         ? client.connectAsync(StringCodec.UTF8, uri)
         : client.connectPubSubAsync(StringCodec.UTF8, uri);
   }
@@ -239,25 +244,25 @@ public final class LettuceLinks implements AutoCloseable {
    * As in Redis Sentinel, peers without a configured password get this supervisor's requirepass.
    * That belongs to the default user, so sentinel-user is ignored.
    */
-  private Credentials credentials(Effect.Open order) {
+  private Credentials credentials(Effect.Open effect) {
     boolean borrowed =
-        order.audience() == Effect.Audience.PEER && order.credentials().password().isEmpty();
+        effect.audience() == Effect.Audience.PEER && effect.credentials().password().isEmpty();
     return borrowed
         ? new Credentials(Optional.empty(), settings.ownPassword())
-        : order.credentials();
+        : effect.credentials();
   }
 
-  public void close(Effect.Close order) {
-    Conversation conversation = conversations.get(new Key(order.link(), order.kind()));
-    if (conversation != null && conversation.order().attempt() == order.attempt()) {
+  public void close(Effect.Close effect) {
+    LinkConnection conversation = connections.get(new Key(effect.link(), effect.kind()));
+    if (conversation != null && conversation.effect().attempt() == effect.attempt()) {
       conversation.close();
     }
   }
 
-  public void send(Effect.Send order) {
-    Conversation conversation = conversations.get(new Key(order.link(), ChannelKind.COMMAND));
-    if (conversation != null && conversation.order().attempt() == order.attempt()) {
-      conversation.send(order);
+  public void send(Effect.Send effect) {
+    LinkConnection conversation = connections.get(new Key(effect.link(), ChannelKind.COMMAND));
+    if (conversation != null && conversation.effect().attempt() == effect.attempt()) {
+      conversation.send(effect);
     }
   }
 
@@ -265,33 +270,33 @@ public final class LettuceLinks implements AutoCloseable {
    * Sends a read-only command to a data node for an operator. The reply bypasses the engine; it is
    * empty if the node refuses or is not connected.
    */
-  public void query(Endpoint node, List<String> words, Consumer<Optional<List<String>>> then) {
-    for (Conversation conversation : conversations.values()) {
-      Effect.Open order = conversation.order();
-      if (order.kind() == ChannelKind.COMMAND
-          && order.address().equals(node)
-          && conversation.query(words, then)) {
+  public void query(Endpoint node, List<String> args, Consumer<Optional<List<String>>> then) {
+    for (LinkConnection conversation : connections.values()) {
+      Effect.Open effect = conversation.effect();
+      if (effect.kind() == ChannelKind.COMMAND
+          && effect.address().equals(node)
+          && conversation.query(args, then)) {
         return;
       }
     }
     then.accept(Optional.empty());
   }
 
-  public void lookUp(Effect.LookUp order) {
-    lookups.tell(order.name());
+  public void lookUp(Effect.LookUp effect) {
+    resolver.resolveAndReport(effect.name());
   }
 
   /** Resolves a host name, and calls back on any thread. */
   public void lookUp(String name, Consumer<Optional<String>> then) {
-    lookups.find(name).thenAccept(then);
+    resolver.find(name).thenAccept(then);
   }
 
   /**
    * An I/O barrier: calls back once all earlier commands have been sent and all replies received by
    * then have been reported.
    */
-  public void sound(Runnable back) {
-    List<EventLoop> loops = List.copyOf(wiring.loops());
+  public void ioBarrier(Runnable back) {
+    List<EventLoop> loops = List.copyOf(customizer.loops());
     AtomicInteger missing = new AtomicInteger(loops.size());
     if (loops.isEmpty()) {
       back.run();
@@ -302,10 +307,10 @@ public final class LettuceLinks implements AutoCloseable {
             back.run();
           }
         };
-    loops.forEach(loop -> loop.execute(() -> behindWhatCanBeRead(loop, through)));
+    loops.forEach(loop -> loop.execute(() -> afterPendingReads(loop, through)));
   }
 
-  private static void behindWhatCanBeRead(EventLoop loop, Runnable then) {
+  private static void afterPendingReads(EventLoop loop, Runnable then) {
     if (!loop.isShuttingDown()) {
       var unused = loop.schedule(then, 1, TimeUnit.MILLISECONDS);
     }
@@ -314,8 +319,8 @@ public final class LettuceLinks implements AutoCloseable {
   /** Closes all connections within a second. */
   @Override
   public void close() {
-    lookups.close();
-    conversations.values().forEach(Conversation::close);
+    resolver.close();
+    connections.values().forEach(LinkConnection::close);
     CompletableFuture.allOf(closing.values().toArray(CompletableFuture[]::new))
         .handle((done, failure) -> true)
         .completeOnTimeout(false, LONGEST_CLOSE_MILLIS, TimeUnit.MILLISECONDS)
@@ -324,10 +329,10 @@ public final class LettuceLinks implements AutoCloseable {
     resources.shutdown(0, 500, TimeUnit.MILLISECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 
-  private final class Keeper implements Conversation.Owner {
+  private final class ConnectionOwner implements LinkConnection.Owner {
     @Override
-    public void ended(Conversation which) {
-      conversations.remove(new Key(which.order().link(), which.order().kind()), which);
+    public void ended(LinkConnection which) {
+      connections.remove(new Key(which.effect().link(), which.effect().kind()), which);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.sentinelha.core.link;
 
-import io.sentinelha.core.engine.Candidate;
+import io.sentinelha.core.engine.CandidateId;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.PingReply;
 import io.sentinelha.core.engine.Guard;
-import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.HelloMessage;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.link.Commands.Answer;
+import io.sentinelha.core.link.CommandSender.Answer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,66 +28,66 @@ final class RequestWriter {
   private static final long MILLIS_PER_SECOND = 1_000;
 
   private final Consumer<Event> sink;
-  private final Objections objections;
+  private final NodeErrorLog errorLog;
 
   /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
-  private volatile Optional<Effect.Send> unsure = Optional.empty();
+  private volatile Optional<Effect.Send> unconfirmedRoleChange = Optional.empty();
 
-  RequestWriter(Consumer<Event> sink, Objections objections) {
+  RequestWriter(Consumer<Event> sink, NodeErrorLog errorLog) {
     this.sink = sink;
-    this.objections = objections;
+    this.errorLog = errorLog;
   }
 
-  void write(Commands to, Effect.Send order) {
-    Request request = order.request();
-    if (request instanceof Request.Ping) {
-      to.text(answer -> sink.accept(ping(order, answer)), "PING");
-    } else if (request instanceof Request.Info) {
-      to.text(answer -> sink.accept(info(order, answer)), "INFO");
-    } else if (request instanceof Request.Hello hello) {
+  void write(CommandSender to, Effect.Send effect) {
+    LinkRequest request = effect.request();
+    if (request instanceof LinkRequest.Ping) {
+      to.text(answer -> sink.accept(ping(effect, answer)), "PING");
+    } else if (request instanceof LinkRequest.Info) {
+      to.text(answer -> sink.accept(info(effect, answer)), "INFO");
+    } else if (request instanceof LinkRequest.Hello hello) {
       to.list(
           answer ->
               sink.accept(
                   new Event.HelloAnswered(
-                      order.link(), order.attempt(), hello.primaryId(), answer.error().isEmpty())),
+                      effect.link(), effect.attempt(), hello.masterId(), answer.error().isEmpty())),
           "PUBLISH",
-          Hello.CHANNEL,
+          HelloMessage.CHANNEL,
           hello.payload());
-    } else if (request instanceof Request.IsDown question) {
-      isDown(to, order, question);
-    } else if (request instanceof Request.ChangeRole change) {
-      changeRole(to, order, change);
-    } else if (request instanceof Request.KillScript) {
+    } else if (request instanceof LinkRequest.IsDown question) {
+      isDown(to, effect, question);
+    } else if (request instanceof LinkRequest.ChangeRole change) {
+      changeRole(to, effect, change);
+    } else if (request instanceof LinkRequest.KillScript) {
       to.list(
-          answer -> sink.accept(new Event.KillScriptAnswered(order.link(), order.attempt())),
+          answer -> sink.accept(new Event.KillScriptAnswered(effect.link(), effect.attempt())),
           "SCRIPT",
           "KILL");
-    } else if (request instanceof Request.ReadGuard) {
-      readGuard(to, order);
-    } else if (request instanceof Request.SetGuard set) {
+    } else if (request instanceof LinkRequest.ReadGuard) {
+      readGuard(to, effect);
+    } else if (request instanceof LinkRequest.SetGuard set) {
       setGuard(to, set.guard());
       to.list(
           answer ->
-              sink.accept(new Event.GuardAnswered(order.link(), order.attempt(), answer.error())),
+              sink.accept(new Event.GuardAnswered(effect.link(), effect.attempt(), answer.error())),
           "CONFIG",
           "REWRITE");
-    } else if (request instanceof Request.PauseWrites pause) {
-      pauseWrites(to, order, pause);
-    } else if (request instanceof Request.PauseFailovers pause) {
-      pauseFailovers(to, order, pause);
-    } else if (request instanceof Request.FenceReplica fence) {
+    } else if (request instanceof LinkRequest.PauseWrites pause) {
+      pauseWrites(to, effect, pause);
+    } else if (request instanceof LinkRequest.PauseFailovers pause) {
+      pauseFailovers(to, effect, pause);
+    } else if (request instanceof LinkRequest.FenceReplica fence) {
       protocol(
           to,
-          order,
-          fence.up() ? fence.epoch() : 0,
-          fence.up() ? "FENCE" : "UNFENCE",
+          effect,
+          fence.fenced() ? fence.epoch() : 0,
+          fence.fenced() ? "FENCE" : "UNFENCE",
           fence.epoch());
-    } else if (request instanceof Request.Demote d) {
-      protocol(to, order, d.epoch(), "DEMOTE", d.epoch(), d.primary().host(), d.primary().port());
-    } else if (request instanceof Request.FetchStream f) {
+    } else if (request instanceof LinkRequest.Demote d) {
+      protocol(to, effect, d.epoch(), "DEMOTE", d.epoch(), d.master().host(), d.master().port());
+    } else if (request instanceof LinkRequest.FetchStream f) {
       protocol(
           to,
-          order,
+          effect,
           f.epoch(),
           "FETCH",
           f.epoch(),
@@ -95,45 +95,45 @@ final class RequestWriter {
           f.from().port(),
           f.offset(),
           f.history());
-    } else if (request instanceof Request.Promise promise) {
-      protocol(to, order, promise.term().epoch(), "PROMISE", promise.term());
-    } else if (request instanceof Request.Lead lead) {
-      protocol(to, order, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
-    } else if (request instanceof Request.RemoveMember remove) {
+    } else if (request instanceof LinkRequest.Promise promise) {
+      protocol(to, effect, promise.term().epoch(), "PROMISE", promise.term());
+    } else if (request instanceof LinkRequest.Lead lead) {
+      protocol(to, effect, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
+    } else if (request instanceof LinkRequest.RemoveMember remove) {
       to.list(
           answer ->
-              sink.accept(new Event.MemberRemoved(order.link(), order.attempt(), answer.error())),
+              sink.accept(new Event.MemberRemoved(effect.link(), effect.attempt(), answer.error())),
           "REPLICATION",
           "REMOVE",
           remove.id());
-    } else if (request instanceof Request.TellRemovals tell) {
-      tellRemovals(to, order, tell);
-    } else if (request instanceof Request.AddMember add) {
-      protocol(to, order, 0, "ADD", add.member());
+    } else if (request instanceof LinkRequest.SendRemovals tell) {
+      sendRemovals(to, effect, tell);
+    } else if (request instanceof LinkRequest.AddMember add) {
+      protocol(to, effect, 0, "ADD", add.member());
     } else {
       throw new AssertionError("no command for " + request);
     }
   }
 
   /** A subcommand of REPLICATION. An empty argument is left out. */
-  private void protocol(Commands to, Effect.Send order, long epoch, Object... words) {
+  private void protocol(CommandSender to, Effect.Send effect, long epoch, Object... args) {
     to.list(
         answer ->
             sink.accept(
-                new Event.ProtocolAnswered(order.link(), order.attempt(), epoch, answer.error())),
+                new Event.ProtocolAnswered(effect.link(), effect.attempt(), epoch, answer.error())),
         "REPLICATION",
-        Arrays.stream(words).map(String::valueOf).filter(w -> !w.isEmpty()).toArray(String[]::new));
+        Arrays.stream(args).map(String::valueOf).filter(w -> !w.isEmpty()).toArray(String[]::new));
   }
 
-  private Event ping(Effect.Send order, Answer<String> answer) {
+  private Event ping(Effect.Send effect, Answer<String> answer) {
     String text = answer.error().or(answer::value).orElse("");
     PingReply reply = classify(text);
     if (reply.isSignOfLife()) {
-      objections.served();
+      errorLog.served();
     } else {
-      objections.refused("PING", text);
+      errorLog.refused("PING", text);
     }
-    return new Event.PingAnswered(order.link(), order.attempt(), reply);
+    return new Event.PingAnswered(effect.link(), effect.attempt(), reply);
   }
 
   private static PingReply classify(String text) {
@@ -152,69 +152,69 @@ final class RequestWriter {
     return text.startsWith("BUSY") ? PingReply.BUSY : PingReply.OTHER;
   }
 
-  private static final Candidate NOBODY = new Candidate("*", 0);
+  private static final CandidateId NO_CANDIDATE = new CandidateId("*", 0);
 
-  private static Event info(Effect.Send order, Answer<String> answer) {
+  private static Event info(Effect.Send effect, Answer<String> answer) {
     return new Event.InfoAnswered(
-        order.link(), order.attempt(), answer.value().map(NodeInfo::parse));
+        effect.link(), effect.attempt(), answer.value().map(NodeInfo::parse));
   }
 
-  private void isDown(Commands to, Effect.Send order, Request.IsDown question) {
+  private void isDown(CommandSender to, Effect.Send effect, LinkRequest.IsDown question) {
     to.list(
-        answer -> sink.accept(downState(order, question, answer)),
-        sentinel(order),
+        answer -> sink.accept(downState(effect, question, answer)),
+        sentinel(effect),
         "is-master-down-by-addr",
         question.address().host(),
         Integer.toString(question.address().port()),
         Long.toString(question.epoch()),
         question
             .candidate()
-            .map(id -> new Candidate(id, question.electorate(), question.ordered()))
-            .orElse(NOBODY)
+            .map(id -> new CandidateId(id, question.electorate(), question.ordered()))
+            .orElse(NO_CANDIDATE)
             .toString());
   }
 
   /** The link to a peer serves many masters, so the name comes with each request. */
-  private static String sentinel(Effect.Send order) {
-    return order.renamedCommands().getOrDefault("SENTINEL", "SENTINEL");
+  private static String sentinel(Effect.Send effect) {
+    return effect.renamedCommands().getOrDefault("SENTINEL", "SENTINEL");
   }
 
   private static Event downState(
-      Effect.Send order, Request.IsDown question, Answer<List<Object>> answer) {
+      Effect.Send effect, LinkRequest.IsDown question, Answer<List<Object>> answer) {
     List<Object> parts = answer.value().orElse(List.of());
-    boolean sound =
+    boolean isWellFormed =
         parts.size() == 3
             && parts.get(0) instanceof Long
             && parts.get(1) instanceof String
             && parts.get(2) instanceof Long;
-    if (!sound) {
-      return new Event.IsDownFailed(order.link(), order.attempt(), question.primaryId());
+    if (!isWellFormed) {
+      return new Event.IsDownFailed(effect.link(), effect.attempt(), question.masterId());
     }
     return new Event.IsDownAnswered(
-        order.link(),
-        order.attempt(),
-        question.primaryId(),
+        effect.link(),
+        effect.attempt(),
+        question.masterId(),
         ((Long) parts.get(0)) == 1,
         (String) parts.get(1),
         (Long) parts.get(2));
   }
 
-  private void changeRole(Commands to, Effect.Send order, Request.ChangeRole change) {
+  private void changeRole(CommandSender to, Effect.Send effect, LinkRequest.ChangeRole change) {
     if (change.guard().isOn()) {
       setGuard(to, change.guard());
     }
-    String host = change.primary().map(p -> p.host()).orElse("NO");
-    String port = change.primary().map(p -> Integer.toString(p.port())).orElse("ONE");
+    String host = change.master().map(p -> p.host()).orElse("NO");
+    String port = change.master().map(p -> Integer.toString(p.port())).orElse("ONE");
     Consumer<Optional<String>> done =
-        error -> sink.accept(new Event.RoleChangeAnswered(order.link(), order.attempt(), error));
-    tellEpoch(to, change);
-    if (change.plain()) {
-      unsure = Optional.empty();
+        error -> sink.accept(new Event.RoleChangeAnswered(effect.link(), effect.attempt(), error));
+    sendEpoch(to, change);
+    if (change.withoutTransaction()) {
+      unconfirmedRoleChange = Optional.empty();
       abortFailover(to, change);
       to.text(
           answer -> {
             if (answer.error().isEmpty()) {
-              settle(to);
+              persistAndDisconnect(to);
             }
             done.accept(answer.error());
           },
@@ -224,38 +224,40 @@ final class RequestWriter {
       return;
     }
     List<Answer<String>> queued = new ArrayList<>(1); // Filled before EXEC is answered.
-    to.forget("MULTI");
+    to.sendIgnoringReply("MULTI");
     abortFailover(to, change); // In the transaction, so that no paused write runs before SLAVEOF.
     to.text(queued::add, "SLAVEOF", host, port);
-    settle(to);
-    unsure = Optional.of(order);
+    persistAndDisconnect(to);
+    unconfirmedRoleChange = Optional.of(effect);
     to.transaction(
         answer -> {
           Optional<String> error = refusal(queued.get(0), answer, change.abortsFailover() ? 1 : 0);
           if (!error.orElse("").startsWith("EXECABORT")) {
-            unsure = Optional.empty();
+            unconfirmedRoleChange = Optional.empty();
           }
           done.accept(error);
         },
         "EXEC");
   }
 
-  private static void abortFailover(Commands to, Request.ChangeRole change) {
+  private static void abortFailover(CommandSender to, LinkRequest.ChangeRole change) {
     if (change.abortsFailover()) {
-      to.forget("FAILOVER", "ABORT");
+      to.sendIgnoringReply("FAILOVER", "ABORT");
     }
   }
 
   /** Sent outside the transaction, which it would abort on a server without REPLICATION. */
-  private static void tellEpoch(Commands to, Request.ChangeRole change) {
-    change.epoch().ifPresent(epoch -> to.forget("REPLICATION", "EPOCH", Long.toString(epoch)));
+  private static void sendEpoch(CommandSender to, LinkRequest.ChangeRole change) {
+    change
+        .epoch()
+        .ifPresent(epoch -> to.sendIgnoringReply("REPLICATION", "EPOCH", Long.toString(epoch)));
   }
 
   /** Persists a role change, and disconnects clients so that they look up the master again. */
-  private static void settle(Commands to) {
-    to.forget("CONFIG", "REWRITE");
-    to.forget("CLIENT", "KILL", "TYPE", "normal");
-    to.forget("CLIENT", "KILL", "TYPE", "pubsub");
+  private static void persistAndDisconnect(CommandSender to) {
+    to.sendIgnoringReply("CONFIG", "REWRITE");
+    to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
+    to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "pubsub");
   }
 
   /**
@@ -265,11 +267,11 @@ final class RequestWriter {
    * @param index of SLAVEOF in the transaction
    */
   private static Optional<String> refusal(
-      Answer<String> order, Answer<List<Object>> transaction, int index) {
-    if (order.error().isPresent()) {
-      return order.error();
+      Answer<String> effect, Answer<List<Object>> transaction, int index) {
+    if (effect.error().isPresent()) {
+      return effect.error();
     }
-    boolean tookEffectAtOnce = order.value().equals(Optional.of("OK"));
+    boolean tookEffectAtOnce = effect.value().equals(Optional.of("OK"));
     if (tookEffectAtOnce || transaction.error().isPresent()) {
       return tookEffectAtOnce ? Optional.empty() : transaction.error();
     }
@@ -277,144 +279,145 @@ final class RequestWriter {
         .flatMap(List::stream)
         .skip(index)
         .limit(1)
-        .filter(Transaction.Refusal.class::isInstance)
-        .map(first -> ((Transaction.Refusal) first).text())
+        .filter(ExecOutput.Refusal.class::isInstance)
+        .map(first -> ((ExecOutput.Refusal) first).text())
         .findFirst();
   }
 
-  private void pauseWrites(Commands to, Effect.Send order, Request.PauseWrites pause) {
+  private void pauseWrites(CommandSender to, Effect.Send effect, LinkRequest.PauseWrites pause) {
     List<String> errors = new ArrayList<>(1);
     Consumer<Answer<List<Object>>> done =
         answer -> {
           Optional<String> error = answer.error().or(() -> errors.stream().findFirst());
-          sink.accept(new Event.WritesPaused(order.link(), order.attempt(), error));
+          sink.accept(new Event.WritesPaused(effect.link(), effect.attempt(), error));
         };
     if (pause.millis() == 0) {
-      unsure.ifPresent(sent -> repeatDemotion(to, sent));
+      unconfirmedRoleChange.ifPresent(sent -> repeatDemotion(to, sent));
       to.list(done, "CLIENT", "UNPAUSE");
     } else {
-      if (pause.mustFollow()) {
-        RightsCheck.demotion(to, errors::add);
+      if (pause.requiresReplicaOf()) {
+        PermissionProbe.demotion(to, errors::add);
       }
       to.list(done, "CLIENT", "PAUSE", Long.toString(pause.millis()), "WRITE");
-      if (pause.cuts()) {
-        to.forget("CLIENT", "KILL", "TYPE", "normal");
+      if (pause.disconnectsClients()) {
+        to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
       }
     }
-    unsure = Optional.empty();
+    unconfirmedRoleChange = Optional.empty();
   }
 
   /**
    * Repeats SLAVEOF before unpausing. One disabled command aborts the transaction, and the paused
    * writes would then be accepted and lost. A demoted node replies "OK Already connected".
    */
-  private static void repeatDemotion(Commands to, Effect.Send sent) {
-    if (sent.request() instanceof Request.ChangeRole change && change.primary().isPresent()) {
-      tellEpoch(to, change);
+  private static void repeatDemotion(CommandSender to, Effect.Send sent) {
+    if (sent.request() instanceof LinkRequest.ChangeRole change && change.master().isPresent()) {
+      sendEpoch(to, change);
       to.text(
-          answer -> answer.value().filter("OK"::equals).ifPresent(ok -> settle(to)),
+          answer -> answer.value().filter("OK"::equals).ifPresent(ok -> persistAndDisconnect(to)),
           "SLAVEOF",
-          change.primary().get().host(),
-          Integer.toString(change.primary().get().port()));
+          change.master().get().host(),
+          Integer.toString(change.master().get().port()));
     }
   }
 
-  private void pauseFailovers(Commands to, Effect.Send order, Request.PauseFailovers pause) {
-    List<String> words = new ArrayList<>();
-    words.add(pause.millis() == 0 ? "RESUME" : "PAUSE");
-    words.add(pause.name());
+  private void pauseFailovers(
+      CommandSender to, Effect.Send effect, LinkRequest.PauseFailovers pause) {
+    List<String> args = new ArrayList<>();
+    args.add(pause.millis() == 0 ? "RESUME" : "PAUSE");
+    args.add(pause.name());
     if (pause.millis() > 0) {
-      words.add(Long.toString((pause.millis() + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND));
-      words.add("REASON");
-      words.add(pause.reason());
+      args.add(Long.toString((pause.millis() + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND));
+      args.add("REASON");
+      args.add(pause.reason());
     }
-    words.add("STAMP");
-    words.add(Long.toString(pause.stamp()));
+    args.add("STAMP");
+    args.add(Long.toString(pause.stamp()));
     to.text(
         answer ->
             sink.accept(
                 new Event.FailoversPaused(
-                    order.link(),
-                    order.attempt(),
-                    pause.primaryId(),
+                    effect.link(),
+                    effect.attempt(),
+                    pause.masterId(),
                     pause.stamp(),
                     answer.error().isEmpty())),
-        sentinel(order),
-        words.toArray(String[]::new));
+        sentinel(effect),
+        args.toArray(String[]::new));
   }
 
-  private void tellRemovals(Commands to, Effect.Send order, Request.TellRemovals tell) {
-    List<String> words = new ArrayList<>(List.of("REMOVALS", tell.name()));
-    tell.removals().forEach(removal -> words.addAll(removal.words()));
+  private void sendRemovals(CommandSender to, Effect.Send effect, LinkRequest.SendRemovals tell) {
+    List<String> args = new ArrayList<>(List.of("REMOVALS", tell.name()));
+    tell.removals().forEach(removal -> args.addAll(removal.tokens()));
     to.text(
         answer ->
             sink.accept(
                 new Event.RemovalsAnswered(
-                    order.link(),
-                    order.attempt(),
-                    tell.primaryId(),
+                    effect.link(),
+                    effect.attempt(),
+                    tell.masterId(),
                     tell.revision(),
                     answer.error().isEmpty())),
-        sentinel(order),
-        words.toArray(String[]::new));
+        sentinel(effect),
+        args.toArray(String[]::new));
   }
 
   /** Servers before version 5 know only the old names; they refuse the new ones harmlessly. */
-  private static void setGuard(Commands to, Guard guard) {
+  private static void setGuard(CommandSender to, Guard guard) {
     String replicas = Integer.toString(guard.minReplicas());
     String lag = Integer.toString(guard.maxLagSeconds());
     to.list(
         answer -> {
           if (answer.error().isPresent()) {
-            to.forget("CONFIG", "SET", OLD_MAX_LAG, lag);
-            to.forget("CONFIG", "SET", OLD_MIN_REPLICAS, replicas);
+            to.sendIgnoringReply("CONFIG", "SET", OLD_MAX_LAG, lag);
+            to.sendIgnoringReply("CONFIG", "SET", OLD_MIN_REPLICAS, replicas);
           }
         },
         "CONFIG",
         "SET",
         MAX_LAG,
         lag);
-    to.forget("CONFIG", "SET", MIN_REPLICAS, replicas);
+    to.sendIgnoringReply("CONFIG", "SET", MIN_REPLICAS, replicas);
     if (guard.isSynchronous()) {
-      to.forget("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas()));
+      to.sendIgnoringReply("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas()));
     }
     if (guard.syncReads()) {
-      to.forget("CONFIG", "SET", SYNC_READS, "yes");
+      to.sendIgnoringReply("CONFIG", "SET", SYNC_READS, "yes");
     }
   }
 
   /** Sends two CONFIG GETs, because servers before version 7 take only one pattern. */
-  private void readGuard(Commands to, Effect.Send order) {
-    List<String> words = new ArrayList<>(); // Filled before the second reply is handled.
-    to.list(answer -> add(words, answer), "CONFIG", "GET", "sync-re*");
+  private void readGuard(CommandSender to, Effect.Send effect) {
+    List<String> args = new ArrayList<>(); // Filled before the second reply is handled.
+    to.list(answer -> add(args, answer), "CONFIG", "GET", "sync-re*");
     to.list(
         answer -> {
-          add(words, answer);
-          sink.accept(guard(order, words));
+          add(args, answer);
+          sink.accept(guard(effect, args));
         },
         "CONFIG",
         "GET",
         "min-*");
   }
 
-  private static void add(List<String> words, Answer<List<Object>> answer) {
-    answer.value().orElse(List.of()).forEach(part -> words.add(String.valueOf(part)));
+  private static void add(List<String> args, Answer<List<Object>> answer) {
+    answer.value().orElse(List.of()).forEach(part -> args.add(String.valueOf(part)));
   }
 
-  private static Event guard(Effect.Send order, List<String> words) {
-    Optional<Integer> replicas = setting(words, MIN_REPLICAS, OLD_MIN_REPLICAS);
-    Optional<Integer> lag = setting(words, MAX_LAG, OLD_MAX_LAG);
-    int synced = setting(words, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
+  private static Event guard(Effect.Send effect, List<String> args) {
+    Optional<Integer> replicas = setting(args, MIN_REPLICAS, OLD_MIN_REPLICAS);
+    Optional<Integer> lag = setting(args, MAX_LAG, OLD_MAX_LAG);
+    int synced = setting(args, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
     // A server without the directive has nothing to correct.
-    int at = words.indexOf(SYNC_READS);
-    boolean reads = at < 0 || words.subList(at + 1, words.size()).indexOf("no") != 0;
+    int at = args.indexOf(SYNC_READS);
+    boolean reads = at < 0 || args.subList(at + 1, args.size()).indexOf("no") != 0;
     Optional<Guard> guard =
         replicas.flatMap(
             n ->
                 lag.map(
                     seconds ->
                         effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
-    return new Event.GuardRead(order.link(), order.attempt(), guard);
+    return new Event.GuardRead(effect.link(), effect.attempt(), guard);
   }
 
   /** A server ignores min-replicas-to-write if the maximum lag is 0. */
@@ -422,11 +425,11 @@ final class RequestWriter {
     return lagSeconds > 0 && replicas > 0 ? new Guard(replicas, lagSeconds) : Guard.OFF;
   }
 
-  private static Optional<Integer> setting(List<String> words, String name, String oldName) {
-    for (int i = 0; i + 1 < words.size(); i += 2) {
-      if (words.get(i).equals(name) || words.get(i).equals(oldName)) {
+  private static Optional<Integer> setting(List<String> args, String name, String oldName) {
+    for (int i = 0; i + 1 < args.size(); i += 2) {
+      if (args.get(i).equals(name) || args.get(i).equals(oldName)) {
         try {
-          return Optional.of(Integer.parseInt(words.get(i + 1)));
+          return Optional.of(Integer.parseInt(args.get(i + 1)));
         } catch (NumberFormatException e) {
           return Optional.empty();
         }

@@ -3,7 +3,7 @@ package io.sentinelha.core.membership;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.OwnFile;
-import io.sentinelha.quorum.roster.Saved;
+import io.sentinelha.quorum.roster.DurableClusterState;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -23,20 +23,21 @@ public final class ClusterFile {
   }
 
   /** Empty if the file does not exist; fails if it is damaged. */
-  Optional<Saved> read() throws IOException {
+  Optional<DurableClusterState> read() throws IOException {
     Optional<byte[]> content = file.read();
     if (content.isEmpty()) {
       return Optional.empty();
     }
     try {
-      JsonNode root = Json.MAPPER.readTree(content.get());
+      JsonNode root = ClusterJson.MAPPER.readTree(content.get());
       if (!root.path("format").asText().equals(FORMAT)) {
         throw new IOException("\"format\" is not " + FORMAT);
       }
       if (root.path("version").asInt() != VERSION) {
         throw new IOException("\"version\" is not " + VERSION + ": another release wrote it");
       }
-      return Optional.of(Json.MAPPER.treeToValue(root.path("state"), Saved.class));
+      return Optional.of(
+          ClusterJson.MAPPER.treeToValue(root.path("state"), DurableClusterState.class));
     } catch (IOException e) {
       throw new IOException(
           "the cluster file (%s) is damaged: %s".formatted(file.name(), e.getMessage())
@@ -46,11 +47,11 @@ public final class ClusterFile {
   }
 
   /** Replaces the file atomically and durably. */
-  void write(Saved state) throws IOException {
-    ObjectNode root = Json.MAPPER.createObjectNode();
+  void write(DurableClusterState state) throws IOException {
+    ObjectNode root = ClusterJson.MAPPER.createObjectNode();
     root.put("format", FORMAT);
     root.put("version", VERSION);
-    root.set("state", Json.MAPPER.valueToTree(state));
-    file.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
+    root.set("state", ClusterJson.MAPPER.valueToTree(state));
+    file.write(ClusterJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.membership;
 
-import io.sentinelha.core.bus.Bus;
+import io.sentinelha.core.bus.ClusterBus;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.engine.DurableState;
@@ -11,18 +11,18 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.roster.ClusterEffect;
+import io.sentinelha.quorum.roster.ClusterError;
+import io.sentinelha.quorum.roster.ClusterMember;
+import io.sentinelha.quorum.roster.ClusterMessage;
 import io.sentinelha.quorum.roster.ClusterNode;
+import io.sentinelha.quorum.roster.ClusterPolicy;
 import io.sentinelha.quorum.roster.ClusterStatus;
-import io.sentinelha.quorum.roster.Letter;
-import io.sentinelha.quorum.roster.Member;
-import io.sentinelha.quorum.roster.Message;
+import io.sentinelha.quorum.roster.DurableClusterState;
+import io.sentinelha.quorum.roster.Envelope;
+import io.sentinelha.quorum.roster.LocalSupervisor;
 import io.sentinelha.quorum.roster.NodeName;
-import io.sentinelha.quorum.roster.Output;
-import io.sentinelha.quorum.roster.Refusal;
 import io.sentinelha.quorum.roster.Roster;
-import io.sentinelha.quorum.roster.Rules;
-import io.sentinelha.quorum.roster.Saved;
-import io.sentinelha.quorum.roster.Surroundings;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -47,14 +47,14 @@ import java.util.stream.Collectors;
  */
 public final class Membership implements AutoCloseable {
 
-  private static final long BEAT_MILLIS = 1_000;
-  private static final int TICKS_PER_LOOK = 10;
+  private static final long HEARTBEAT_MILLIS = 1_000;
+  private static final int TICKS_PER_SECOND = 10;
 
   /** What membership needs from its supervisor. */
   public interface Host {
 
     /** Queues a task for the engine thread. */
-    void soon(Runnable task);
+    void execute(Runnable task);
 
     /** Passes an event to the engine at once. Engine thread only. */
     void feed(Event event);
@@ -62,42 +62,42 @@ public final class Membership implements AutoCloseable {
     /** The engine's current epoch. Engine thread only. */
     Epoch epoch();
 
-    Collection<PrimaryView> primaries();
+    Collection<PrimaryView> masters();
 
     /** The address that this supervisor announces to clients and peers. */
     Endpoint address();
 
     /** Reports the address that another member announces. Engine thread only. */
-    void met(String id, Endpoint address);
+    void onMemberAddress(String id, Endpoint address);
 
     void announce(Notice notice);
   }
 
   /** The result of a command: an error code and message, or neither on success. */
-  public record Outcome(Optional<Refusal> refusal, String words) {
+  public record Outcome(Optional<ClusterError> refusal, String text) {
 
     /** The error reply, which starts with a one-word code such as {@code NOQUORUM}. */
     public Optional<String> error() {
-      return refusal.map(code -> code.name().replace("_", "") + " " + words);
+      return refusal.map(code -> code.name().replace("_", "") + " " + text);
     }
   }
 
-  private record Held(long version, Output output) {}
+  private record Held(long version, ClusterEffect output) {}
 
   private volatile ClusterSettings settings;
   private final Host host;
   private final LongSupplier clock;
   private final ClusterNode node;
-  private final Bus bus;
-  private final Post post;
-  private final Keeper keeper;
-  private final Seeker seeker;
+  private final ClusterBus bus;
+  private final EnvelopeTransport transport;
+  private final ClusterFileWriter fileWriter;
+  private final DiscoveryLoop discovery;
   private final long born = System.currentTimeMillis();
 
   private final Map<Long, Consumer<Outcome>> commands = new HashMap<>();
   private final Deque<Held> held = new ArrayDeque<>();
-  private final Installer installer;
-  private Saved saved;
+  private final SharedSettingsApplier installer;
+  private DurableClusterState saved;
   private long version;
   private long savedVersion;
   private long lastCommand;
@@ -114,8 +114,8 @@ public final class Membership implements AutoCloseable {
       ClusterSettings settings,
       DurableState state,
       ClusterFile file,
-      Function<Bus.Owner, Bus> buses,
-      io.sentinelha.core.discovery.Finder finder,
+      Function<ClusterBus.Owner, ClusterBus> buses,
+      io.sentinelha.core.discovery.NodeFinder finder,
       RandomGenerator random,
       LongSupplier clock,
       Host host)
@@ -123,38 +123,41 @@ public final class Membership implements AutoCloseable {
     this.settings = settings;
     this.host = host;
     this.clock = clock;
-    this.installer = new Installer(state, host);
-    Member self = new Member(settings.self(), state.myId());
-    Saved before = file.read().orElse(Saved.NOTHING);
+    this.installer = new SharedSettingsApplier(state, host);
+    ClusterMember self = new ClusterMember(settings.self(), state.myId());
+    DurableClusterState before = file.read().orElse(DurableClusterState.EMPTY);
     requireSameName(before, self);
     this.node =
-        new ClusterNode(self, rules(settings), before, new Around(), random, clock.getAsLong());
+        new ClusterNode(
+            self, rules(settings), before, new SupervisorAdapter(), random, clock.getAsLong());
     this.saved = before;
     this.status = node.status();
-    this.bus = buses.apply(new Ear());
-    this.post = new Post(bus::send, bus::forget);
-    this.keeper = new Keeper(file, this::saved);
-    this.seeker =
-        new Seeker(
+    this.bus = buses.apply(new BusCallbacks());
+    this.transport = new EnvelopeTransport(bus::send, bus::forget);
+    this.fileWriter = new ClusterFileWriter(file, this::saved);
+    this.discovery =
+        new DiscoveryLoop(
             finder,
             settings.retry(),
-            names -> act(cluster -> cluster.found(clock.getAsLong(), names)));
+            names -> act(cluster -> cluster.onDiscovered(clock.getAsLong(), names)));
   }
 
-  private static Rules rules(ClusterSettings s) {
-    return new Rules(
+  private static ClusterPolicy rules(ClusterSettings s) {
+    return new ClusterPolicy(
         !(s.discovery() instanceof Discovery.Manual),
         s.bootstrapExpect(),
-        BEAT_MILLIS,
+        HEARTBEAT_MILLIS,
         s.autoheal().toMillis(),
         s.autoclean().toMillis(),
         s.autocleanMinMembers());
   }
 
   /** The other members know this node by its name, so it must not change across restarts. */
-  private static void requireSameName(Saved before, Member self) throws IOException {
+  private static void requireSameName(DurableClusterState before, ClusterMember self)
+      throws IOException {
     Roster roster = before.ledger().roster();
-    Optional<Member> known = roster.member(self.id()).filter(m -> !m.name().equals(self.name()));
+    Optional<ClusterMember> known =
+        roster.member(self.id()).filter(m -> !m.name().equals(self.name()));
     if (known.isPresent() && roster.members().size() > 1) {
       throw new IOException(
           "node.name is "
@@ -168,13 +171,13 @@ public final class Membership implements AutoCloseable {
   /** Starts the bus and discovery; fails if the bus port is in use. */
   public void open() throws IOException {
     bus.open();
-    keeper.start();
+    fileWriter.start();
     act(
         cluster -> {
           installer.install(cluster.roster(), cluster.saved().isOut());
           host.feed(new Event.Voters(electorate(cluster)));
         });
-    seeker.start();
+    discovery.start();
   }
 
   /** Must be called every 100 ms, from any thread. */
@@ -182,17 +185,17 @@ public final class Membership implements AutoCloseable {
     act(
         cluster -> {
           cluster.tick(clock.getAsLong());
-          if (++ticks % TICKS_PER_LOOK == 0) {
-            cluster.met(clock.getAsLong(), plainVoters());
-            post.dropIdle(clock.getAsLong());
+          if (++ticks % TICKS_PER_SECOND == 0) {
+            cluster.observeVoters(clock.getAsLong(), plainVoters());
+            transport.dropIdle(clock.getAsLong());
           }
         });
   }
 
   /** The ids of the live peers that vote without a roster, such as Redis Sentinels. */
   private Set<String> plainVoters() {
-    return host.primaries().stream()
-        .flatMap(primary -> primary.peers().stream())
+    return host.masters().stream()
+        .flatMap(master -> master.peers().stream())
         .filter(peer -> peer.isPlain() && !peer.isDown())
         .map(PeerView::runId)
         .collect(Collectors.toSet());
@@ -209,7 +212,7 @@ public final class Membership implements AutoCloseable {
     act(
         cluster -> {
           settings = change.apply(settings);
-          cluster.setRules(rules(settings));
+          cluster.setPolicy(rules(settings));
         });
   }
 
@@ -219,7 +222,7 @@ public final class Membership implements AutoCloseable {
   }
 
   private void act(Consumer<ClusterNode> action) {
-    host.soon(
+    host.execute(
         () -> {
           action.accept(node);
           settle();
@@ -228,21 +231,22 @@ public final class Membership implements AutoCloseable {
 
   /** Applies decisions locally at once, and holds outgoing effects until the state is on disk. */
   private void settle() {
-    Saved now = node.saved();
+    DurableClusterState now = node.saved();
     if (!now.equals(saved)) {
       saved = now;
       version++;
-      keeper.save(version, now);
+      fileWriter.save(version, now);
     }
     Electorate voters = electorate(node);
     if (!electorate.equals(Optional.of(voters))) {
       electorate = Optional.of(voters);
       host.feed(new Event.Voters(voters));
     }
-    for (Output output : node.drain()) {
-      if (output instanceof Output.Installed installed) {
-        installer.install(installed.roster(), installed.anew());
-      } else if (!(isFailing && output instanceof Output.Send)) { // Lost messages are sent again.
+    for (ClusterEffect output : node.drain()) {
+      if (output instanceof ClusterEffect.Installed installed) {
+        installer.install(installed.roster(), installed.isReset());
+      } else if (!(isFailing
+          && output instanceof ClusterEffect.Send)) { // Lost messages are sent again.
         held.add(new Held(version, output));
       }
     }
@@ -255,14 +259,14 @@ public final class Membership implements AutoCloseable {
     return new Electorate(
         roster.electorate(),
         cluster.floor(),
-        roster.members().stream().map(Member::id).toList(),
+        roster.members().stream().map(ClusterMember::id).toList(),
         roster.plain(),
-        cluster.isAloneByOrder() ? 1 : settings.minVoters(),
+        cluster.isForcedAlone() ? 1 : settings.minVoters(),
         cluster.isChanging());
   }
 
   private void saved(long done, String failure) {
-    host.soon(
+    host.execute(
         () -> {
           if (failure.isEmpty()) {
             savedVersion = Math.max(savedVersion, done);
@@ -281,21 +285,21 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void perform(Output output) {
-    if (output instanceof Output.Send send) {
-      post.send(send.to(), send.letter(), clock.getAsLong());
-    } else if (output instanceof Output.Answer answer) {
+  private void perform(ClusterEffect output) {
+    if (output instanceof ClusterEffect.Send send) {
+      transport.send(send.to(), send.letter(), clock.getAsLong());
+    } else if (output instanceof ClusterEffect.Answer answer) {
       Consumer<Outcome> then = commands.remove(answer.request());
       if (then != null) {
-        then.accept(new Outcome(answer.refusal(), answer.words()));
+        then.accept(new Outcome(answer.refusal(), answer.text()));
       }
-    } else if (output instanceof Output.News news) {
-      announce(Notice.Level.WARNING, news.event(), news.words());
+    } else if (output instanceof ClusterEffect.Announce news) {
+      announce(Notice.Level.WARNING, news.event(), news.text());
     }
   }
 
-  private void announce(Notice.Level level, String event, String words) {
-    host.announce(new Notice(level, event, words));
+  private void announce(Notice.Level level, String event, String text) {
+    host.announce(new Notice(level, event, text));
   }
 
   // Commands, from any thread.
@@ -303,7 +307,7 @@ public final class Membership implements AutoCloseable {
   public void join(NodeName target, boolean force, Consumer<Outcome> then) {
     Consumer<Outcome> done =
         outcome -> {
-          if (outcome.refusal().equals(Optional.of(Refusal.NODE_DOWN))) {
+          if (outcome.refusal().equals(Optional.of(ClusterError.NODE_DOWN))) {
             bus.forget(target); // So that a retry reports the error again.
           }
           then.accept(outcome);
@@ -319,8 +323,8 @@ public final class Membership implements AutoCloseable {
     command(then, (cluster, id) -> cluster.forceLeave(clock.getAsLong(), id, name, force));
   }
 
-  public void goOnWithout(NodeName name, String token, Consumer<Outcome> then) {
-    command(then, (cluster, id) -> cluster.goOnWithout(clock.getAsLong(), id, name, token));
+  public void forceNewCluster(NodeName name, String token, Consumer<Outcome> then) {
+    command(then, (cluster, id) -> cluster.forceNewCluster(clock.getAsLong(), id, name, token));
   }
 
   public void forget(String id, Consumer<Outcome> then) {
@@ -332,30 +336,30 @@ public final class Membership implements AutoCloseable {
     then.accept(new Outcome(Optional.empty(), ""));
   }
 
-  public void discover(boolean looks, Consumer<Outcome> then) {
-    act(cluster -> cluster.discover(looks));
+  public void discover(boolean enabled, Consumer<Outcome> then) {
+    act(cluster -> cluster.setDiscovery(enabled));
     then.accept(new Outcome(Optional.empty(), ""));
   }
 
   /** Makes all members monitor another master. */
-  public void monitor(Event.Monitor order, Consumer<Outcome> then) {
-    share(SharedPrimaries.monitor(order), then);
+  public void monitor(Event.Monitor request, Consumer<Outcome> then) {
+    share(SharedMasters.monitor(request), then);
   }
 
   public void remove(String name, Consumer<Outcome> then) {
     command(
         then,
         (cluster, id) ->
-            cluster.share(
-                clock.getAsLong(), id, SharedPrimaries.remove(name, cluster.roster().shared())));
+            cluster.updateSettings(
+                clock.getAsLong(), id, SharedMasters.remove(name, cluster.roster().shared())));
   }
 
-  public void set(Event.Set order, Consumer<Outcome> then) {
-    share(SharedPrimaries.set(order), then);
+  public void set(Event.Set request, Consumer<Outcome> then) {
+    share(SharedMasters.set(request), then);
   }
 
   private void share(SortedMap<String, Optional<String>> texts, Consumer<Outcome> then) {
-    command(then, (cluster, id) -> cluster.share(clock.getAsLong(), id, texts));
+    command(then, (cluster, id) -> cluster.updateSettings(clock.getAsLong(), id, texts));
   }
 
   private void command(Consumer<Outcome> then, ObjLongConsumer<ClusterNode> command) {
@@ -369,22 +373,23 @@ public final class Membership implements AutoCloseable {
 
   @Override
   public void close() {
-    seeker.close();
+    discovery.close();
     bus.close();
-    keeper.close();
+    fileWriter.close();
   }
 
-  private final class Ear implements Bus.Owner {
+  private final class BusCallbacks implements ClusterBus.Owner {
     @Override
-    public void heard(NodeName from, byte[] message) {
-      Post.read(from, message).ifPresent(letter -> act(cluster -> hear(cluster, letter)));
+    public void onMessage(NodeName from, byte[] message) {
+      EnvelopeTransport.read(from, message)
+          .ifPresent(envelope -> act(cluster -> receive(cluster, envelope)));
     }
 
-    private void hear(ClusterNode cluster, Letter letter) {
-      cluster.hear(clock.getAsLong(), letter);
-      String id = letter.from().id();
-      if (letter.message() instanceof Message.Beat beat && cluster.roster().has(id)) {
-        host.met(id, new Endpoint(beat.host(), beat.port()));
+    private void receive(ClusterNode cluster, Envelope envelope) {
+      cluster.receive(clock.getAsLong(), envelope);
+      String id = envelope.from().id();
+      if (envelope.message() instanceof ClusterMessage.Heartbeat beat && cluster.roster().has(id)) {
+        host.onMemberAddress(id, new Endpoint(beat.host(), beat.port()));
       }
     }
 
@@ -394,7 +399,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private final class Around implements Surroundings {
+  private final class SupervisorAdapter implements LocalSupervisor {
     @Override
     public Epoch voted() {
       return host.epoch();
@@ -402,15 +407,12 @@ public final class Membership implements AutoCloseable {
 
     @Override
     public boolean isFailingOver() {
-      return host.primaries().stream().anyMatch(PrimaryView::isFailingOver);
+      return host.masters().stream().anyMatch(PrimaryView::isFailingOver);
     }
 
     @Override
     public int highestQuorum() {
-      return host.primaries().stream()
-          .mapToInt(primary -> primary.settings().quorum())
-          .max()
-          .orElse(1);
+      return host.masters().stream().mapToInt(master -> master.settings().quorum()).max().orElse(1);
     }
 
     @Override
@@ -419,7 +421,7 @@ public final class Membership implements AutoCloseable {
     }
 
     @Override
-    public long born() {
+    public long startTime() {
       return born;
     }
 

@@ -2,7 +2,7 @@ package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +14,9 @@ import java.util.Map;
 final class EffectHash {
 
   /** A canonical encoding. A master's state, which every save repeats, is hashed only once. */
-  private static final class Canonical extends Output {
+  private static final class Canonical extends RecordOutput {
 
-    private record Hashed(DurableState.Primary primary, int hash) {}
+    private record Hashed(DurableState.Primary master, int hash) {}
 
     private final Map<String, Hashed> hashes;
 
@@ -38,23 +38,23 @@ final class EffectHash {
     @Override
     @SuppressWarnings("ReferenceEquality") // Comparing for equality would cost as much as hashing.
     void shared(Object value, Runnable write) {
-      DurableState.Primary primary = (DurableState.Primary) value;
-      Hashed known = hashes.get(primary.name());
-      if (known == null || known.primary != primary) {
+      DurableState.Primary master = (DurableState.Primary) value;
+      Hashed known = hashes.get(master.name());
+      if (known == null || known.master != master) {
         int from = size();
         write.run();
-        known = new Hashed(primary, cut(from));
-        hashes.put(primary.name(), known);
+        known = new Hashed(master, cut(from));
+        hashes.put(master.name(), known);
       }
       fixed(known.hash);
     }
   }
 
-  private final Shape effect;
-  private final Shapes shapes;
+  private final TypeCodec effect;
+  private final TypeCodecs shapes;
   private final Canonical out;
 
-  EffectHash(Shapes shapes, Redaction redaction) {
+  EffectHash(TypeCodecs shapes, Redaction redaction) {
     this.shapes = shapes;
     this.effect = shapes.of(Effect.class);
     this.out = new Canonical(redaction, new HashMap<>());
@@ -66,9 +66,9 @@ final class EffectHash {
     return out.checksum();
   }
 
-  int of(Engine engine) {
+  int of(SupervisorEngine engine) {
     out.clear();
-    engine.save(new SavingArchive(shapes, out));
+    engine.save(new CheckpointWriter(shapes, out));
     return out.checksum();
   }
 }

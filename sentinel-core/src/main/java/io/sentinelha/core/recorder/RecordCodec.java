@@ -11,11 +11,11 @@ import java.util.List;
 final class RecordCodec {
 
   private final Class<?> type;
-  private final List<Shape> shapes;
+  private final List<TypeCodec> shapes;
   private final Method[] accessors;
   private final Constructor<?> constructor;
 
-  RecordCodec(Class<?> type, List<Shape> shapes) {
+  RecordCodec(Class<?> type, List<TypeCodec> shapes) {
     this.type = type;
     this.shapes = shapes;
     RecordComponent[] components = type.getRecordComponents();
@@ -33,7 +33,7 @@ final class RecordCodec {
     Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
   }
 
-  void write(Output out, Object value) {
+  void write(RecordOutput out, Object value) {
     Object allowed = out.redaction().apply(value);
     for (int i = 0; i < accessors.length; i++) {
       shapes.get(i).write(out, component(allowed, i));
@@ -48,7 +48,7 @@ final class RecordCodec {
     }
   }
 
-  Object read(Input in) {
+  Object read(RecordInput in) {
     Object[] values = new Object[accessors.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = shapes.get(i).read(in);
@@ -56,7 +56,8 @@ final class RecordCodec {
     try {
       return constructor.newInstance(values);
     } catch (InvocationTargetException e) {
-      throw new BadRecording("invalid " + type.getSimpleName() + ": " + e.getCause(), e);
+      throw new CorruptRecordingException(
+          "invalid " + type.getSimpleName() + ": " + e.getCause(), e);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot make a " + type, e);
     }

@@ -3,7 +3,7 @@ package io.sentinelha.core.recorder;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -65,7 +65,7 @@ public final class Recorder implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Recorder.class);
 
   private static final int KEY_BYTES = 16;
-  private static final long MOST_WAITING = 8L << 20;
+  private static final long MAX_BUFFERED_BYTES = 8L << 20;
 
   /** One record may take 1/16 of a segment. */
   private static final int LAST_RECORD_SHARE = 16;
@@ -77,19 +77,19 @@ public final class Recorder implements AutoCloseable {
   private final String version;
   private final Observer observer;
   private final SecureRandom seeds = new SecureRandom();
-  private final long life = seeds.nextLong();
-  private final Draws draws = new Draws();
-  private final Spool spool = new Spool(MOST_WAITING);
+  private final long runId = seeds.nextLong();
+  private final SplitMix64 random = new SplitMix64();
+  private final RecordBuffer buffer = new RecordBuffer(MAX_BUFFERED_BYTES);
   private final SegmentWriter writer;
 
   // Used only by the engine thread.
-  private final Shapes shapes = new Shapes();
+  private final TypeCodecs codecs = new TypeCodecs();
   private final int fingerprint = EngineChecksum.VALUE;
-  private final Shape events = shapes.of(Event.class);
-  private final String schema = Shapes.schema(Event.class);
+  private final TypeCodec events = codecs.of(Event.class);
+  private final String schema = TypeCodecs.schema(Event.class);
   private final EffectHash hash;
-  private final Output body;
-  private final Output frame;
+  private final RecordOutput body;
+  private final RecordOutput frame;
   private boolean recording;
   private boolean broken;
   private long segmentSize;
@@ -102,18 +102,18 @@ public final class Recorder implements AutoCloseable {
   /** The events dropped since the last recorded one. */
   private final AtomicLong dropped = new AtomicLong();
 
-  private Recorder(Settings settings, String version, Observer observer, SegmentFolder folder) {
+  private Recorder(Settings settings, String version, Observer observer, SegmentDirectory folder) {
     this.settings = settings;
     this.version = version;
     this.observer = observer;
-    this.writer = new SegmentWriter(spool, folder, observer);
+    this.writer = new SegmentWriter(buffer, folder, observer);
     byte[] key = new byte[KEY_BYTES];
     seeds.nextBytes(key);
     Redaction redaction = Redaction.with(key);
-    this.hash = new EffectHash(shapes, redaction);
-    this.body = new Output(redaction);
-    this.frame = new Output(redaction);
-    draws.seed(seeds.nextLong());
+    this.hash = new EffectHash(codecs, redaction);
+    this.body = new RecordOutput(redaction);
+    this.frame = new RecordOutput(redaction);
+    random.seed(seeds.nextLong());
   }
 
   /**
@@ -124,8 +124,8 @@ public final class Recorder implements AutoCloseable {
    */
   public static Recorder open(Settings settings, String version, Observer observer)
       throws IOException {
-    SegmentFolder folder =
-        SegmentFolder.open(settings.folder(), settings.maxBytes(), settings.segmentBytes());
+    SegmentDirectory folder =
+        SegmentDirectory.open(settings.folder(), settings.maxBytes(), settings.segmentBytes());
     Recorder recorder = new Recorder(settings, version, observer, folder);
     recorder.writer.start();
     return recorder;
@@ -133,11 +133,11 @@ public final class Recorder implements AutoCloseable {
 
   /** The random generator that the recorded engine must use. */
   public RandomGenerator random() {
-    return draws;
+    return random;
   }
 
   /** Runs and records one step of the engine. */
-  public List<Effect> step(Engine engine, long now, Event event) {
+  public List<Effect> step(SupervisorEngine engine, long now, Event event) {
     if (!recording && !broken) {
       begin(engine, now);
     }
@@ -145,48 +145,49 @@ public final class Recorder implements AutoCloseable {
     try {
       effects = engine.step(now, event);
     } catch (RuntimeException | AssertionError e) {
-      note(Format.BROKEN, now, event, List.of());
+      note(SegmentFormat.BROKEN, now, event, List.of());
       throw e;
     }
-    note(effects.isEmpty() ? Format.QUIET : Format.STEP, now, event, effects);
+    note(effects.isEmpty() ? SegmentFormat.QUIET : SegmentFormat.STEP, now, event, effects);
     return effects;
   }
 
-  private void begin(Engine engine, long now) {
-    if (!spool.hasRoom()) {
+  private void begin(SupervisorEngine engine, long now) {
+    if (!buffer.hasCapacity()) {
       return;
     }
     try {
       tryBegin(engine, now);
     } catch (RuntimeException | AssertionError e) {
-      breakOff(e);
+      disable(e);
     }
   }
 
-  private void tryBegin(Engine engine, long now) {
+  private void tryBegin(SupervisorEngine engine, long now) {
     long seed = seeds.nextLong();
-    draws.seed(seed);
+    random.seed(seed);
     last = now;
-    body.forget();
+    body.clearTables();
     frame.clear();
-    Format.MAGIC.forEach(frame::octet);
-    frame.octet(Format.VERSION);
+    SegmentFormat.MAGIC.forEach(frame::octet);
+    frame.octet(SegmentFormat.VERSION);
     body.clear();
-    body.octet(Format.HEADER);
+    body.octet(SegmentFormat.HEADER);
     long wall = System.currentTimeMillis();
     long missing = dropped.get();
     long index = segments.get();
-    new Header(life, index, ordinal, missing, version, fingerprint, wall, now, seed).write(body);
+    new SegmentHeader(runId, index, ordinal, missing, version, fingerprint, wall, now, seed)
+        .write(body);
     frame.frame(body);
     body.clear();
-    body.octet(Format.SCHEMA);
+    body.octet(SegmentFormat.SCHEMA);
     body.text(schema);
     frame.frame(body);
     body.clear();
-    body.octet(Format.CHECKPOINT);
-    engine.save(new SavingArchive(shapes, body));
+    body.octet(SegmentFormat.CHECKPOINT);
+    engine.save(new CheckpointWriter(codecs, body));
     frame.frame(body);
-    body.forget();
+    body.clearTables();
     segmentSize = frame.size();
     if (segmentSize > settings.segmentBytes() / CHECKPOINT_SHARE) {
       long needed = 1 + ((segmentSize * CHECKPOINT_SHARE * Settings.SEGMENTS) >> 20);
@@ -196,7 +197,7 @@ public final class Recorder implements AutoCloseable {
               + " is too small for this many masters; use at least "
               + needed);
     }
-    recording = spool.offer(new Spool.Part(true, frame.copy()));
+    recording = buffer.offer(new RecordBuffer.Part(true, frame.copy()));
     if (recording) {
       segments.incrementAndGet();
       dropped.set(0);
@@ -222,18 +223,18 @@ public final class Recorder implements AutoCloseable {
       body.octet(kind);
       body.count(Math.max(0, now - last));
       last = Math.max(last, now);
-      if (kind == Format.STEP) {
+      if (kind == SegmentFormat.STEP) {
         body.fixed(hash.of(effects));
       }
       events.write(body, event);
-      if (kind == Format.STEP) {
+      if (kind == SegmentFormat.STEP) {
         writeAnnouncements(effects);
       }
       frame.clear();
       frame.frame(body);
       return put();
     } catch (RuntimeException | AssertionError e) {
-      breakOff(e);
+      disable(e);
       return false;
     }
   }
@@ -260,11 +261,11 @@ public final class Recorder implements AutoCloseable {
   private boolean put() {
     long margin = settings.segmentBytes() / LAST_RECORD_SHARE;
     boolean fits = frame.size() <= margin;
-    boolean taken = fits && spool.offer(new Spool.Part(false, frame.copy()));
+    boolean taken = fits && buffer.offer(new RecordBuffer.Part(false, frame.copy()));
     if (taken) {
       segmentSize += frame.size();
       recording = segmentSize < settings.segmentBytes() - margin;
-    } else if (spool.isClosed()) {
+    } else if (buffer.isClosed()) {
       broken = true; // The writer has logged the error.
     } else {
       log.atWarn()
@@ -275,10 +276,10 @@ public final class Recorder implements AutoCloseable {
   }
 
   /** A failure of the recorder only stops the recording. */
-  private void breakOff(Throwable error) {
+  private void disable(Throwable error) {
     recording = false;
     broken = true;
-    spool.close();
+    buffer.close();
     log.atError().setCause(error).log("the recorder has stopped; the supervisor keeps running");
   }
 
@@ -286,14 +287,14 @@ public final class Recorder implements AutoCloseable {
   @Override
   public void close() {
     if (segments.get() > 0) {
-      Output end = new Output(Redaction.done());
-      Output record = new Output(Redaction.done());
-      end.octet(Format.END);
+      RecordOutput end = new RecordOutput(Redaction.done());
+      RecordOutput record = new RecordOutput(Redaction.done());
+      end.octet(SegmentFormat.END);
       end.count(dropped.get());
       record.frame(end);
-      spool.offer(new Spool.Part(false, record.copy()));
+      buffer.offer(new RecordBuffer.Part(false, record.copy()));
     }
-    spool.close();
+    buffer.close();
     try {
       writer.awaitEnd();
     } catch (InterruptedException e) {

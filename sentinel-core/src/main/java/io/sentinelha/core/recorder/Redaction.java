@@ -2,12 +2,12 @@ package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.cluster.Hmac;
 import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SettingOptions;
-import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.ByteText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class Redaction {
 
   /** For recording: replaces passwords. */
   static Redaction with(byte[] key) {
-    return new Redaction(Optional.of(Hmac.by(key)));
+    return new Redaction(Optional.of(Hmac.withKey(key)));
   }
 
   /** For replay: passwords have already been replaced. */
@@ -65,8 +65,8 @@ final class Redaction {
           c.announcesNames());
     } else if (value instanceof NodeInfo info) {
       return info.withoutText(); // Kilobytes that no decision depends on.
-    } else if (value instanceof Reply.Refused) {
-      return new Reply.Refused(""); // May echo a misplaced password.
+    } else if (value instanceof EngineReply.Refused) {
+      return new EngineReply.Refused(""); // May echo a misplaced password.
     }
     return value;
   }
@@ -104,7 +104,8 @@ final class Redaction {
     byte[] digest = mac.orElseThrow().doFinal(ByteText.toBytes(password));
     // A password that the engine rejects must be rejected in a replay too.
     boolean refused =
-        TextRule.hasControl(password) || TextRule.isLonger(password, TextRule.LONGEST_VALUE);
+        TextValidator.hasControl(password)
+            || TextValidator.isLonger(password, TextValidator.MAX_VALUE_BYTES);
     return (refused ? "\u0001" : "") + MARK + HexFormat.of().formatHex(digest, 0, MARK_BYTES);
   }
 }

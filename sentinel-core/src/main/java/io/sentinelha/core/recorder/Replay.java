@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.core.recorder.ReplayReport.Difference;
 import io.sentinelha.core.recorder.SegmentReader.Entry;
 import io.sentinelha.core.recorder.SegmentReader.Tail;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * state matches each following checkpoint.
  *
  * <p>Only the engine build that recorded a segment can replay it. Other segments are listed
- * instead: their inputs are decoded with their {@link Schema}, and no engine runs.
+ * instead: their inputs are decoded with their {@link RecordingSchema}, and no engine runs.
  */
 public final class Replay {
 
@@ -51,8 +51,8 @@ public final class Replay {
 
   private final Listener listener;
 
-  private final Shapes shapes = new Shapes();
-  private final EffectHash hash = new EffectHash(shapes, Redaction.done());
+  private final TypeCodecs codecs = new TypeCodecs();
+  private final EffectHash hash = new EffectHash(codecs, Redaction.done());
 
   private final List<String> notes = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
@@ -66,12 +66,13 @@ public final class Replay {
   private long dropped;
 
   /** The state at the end of a segment; without an engine if it was listed. */
-  private record Arrival(Header header, Optional<Engine> engine, long ordinal) {}
+  private record SegmentEnd(
+      SegmentHeader header, Optional<SupervisorEngine> engine, long ordinal) {}
 
-  private Optional<Arrival> before = Optional.empty();
+  private Optional<SegmentEnd> before = Optional.empty();
 
   /** The last header read, even of a segment that has been reported as unreadable. */
-  private Optional<Header> seen = Optional.empty();
+  private Optional<SegmentHeader> seen = Optional.empty();
 
   /** The previous segment, if it has no END record and may be the last of its process run. */
   private Optional<String> unended = Optional.empty();
@@ -89,8 +90,8 @@ public final class Replay {
    * @throws IOException if the directory or that segment cannot be found or read
    */
   public static ReplayReport run(
-      Path folder, Optional<String> from, String version, Listener listener) throws IOException {
-    return new Replay(Optional.of(version), listener).read(folder, from);
+      Path directory, Optional<String> from, String version, Listener listener) throws IOException {
+    return new Replay(Optional.of(version), listener).read(directory, from);
   }
 
   /**
@@ -98,36 +99,36 @@ public final class Replay {
    *
    * @see #run
    */
-  public static ReplayReport list(Path folder, Optional<String> from, Listener listener)
+  public static ReplayReport list(Path directory, Optional<String> from, Listener listener)
       throws IOException {
-    return new Replay(Optional.empty(), listener).read(folder, from);
+    return new Replay(Optional.empty(), listener).read(directory, from);
   }
 
-  private ReplayReport read(Path folder, Optional<String> from) throws IOException {
-    for (Path file : select(folder, from)) {
+  private ReplayReport read(Path directory, Optional<String> from) throws IOException {
+    for (Path file : select(directory, from)) {
       try {
         segment(file);
       } catch (NoSuchFileException e) {
         notes.add(name(file) + ": was deleted by the recorder during the replay");
         before = Optional.empty();
       } catch (IOException e) {
-        problems.add(name(file) + ": " + Unreadable.why(e));
+        problems.add(name(file) + ": " + RecordingFiles.describe(e));
       }
     }
     return report();
   }
 
-  private static List<Path> select(Path folder, Optional<String> from) throws IOException {
-    List<Path> all = Unreadable.list(folder);
+  private static List<Path> select(Path directory, Optional<String> from) throws IOException {
+    List<Path> all = RecordingFiles.list(directory);
     if (all.isEmpty()) {
       throw new IOException(
-          folder + ": there is no segment-*.rec in it; name the directory given to --record");
+          directory + ": there is no segment-*.rec in it; name the directory given to --record");
     }
     if (from.isEmpty()) {
       return all;
     }
     for (int i = 0; i < all.size(); i++) {
-      String number = Long.toString(SegmentFolder.number(all.get(i)));
+      String number = Long.toString(SegmentDirectory.number(all.get(i)));
       if (from.get().equals(name(all.get(i))) || from.get().equals(number)) {
         return all.subList(i, all.size());
       }
@@ -143,10 +144,10 @@ public final class Replay {
 
   private void segment(Path file) throws IOException {
     SegmentReader reader = SegmentReader.open(file);
-    Optional<Header> header = reader.header();
+    Optional<SegmentHeader> header = reader.header();
     header.ifPresent(h -> continuity(name(file), h));
     seen = header.or(() -> seen);
-    Optional<Schema> schema = header.flatMap(reader::schema);
+    Optional<RecordingSchema> schema = header.flatMap(reader::schema);
     if (header.isEmpty() || schema.isEmpty()) {
       unreadable(name(file), reader);
     } else if (isOfThisEngine(header.get(), reader)) {
@@ -156,22 +157,22 @@ public final class Replay {
     }
   }
 
-  private boolean isOfThisEngine(Header header, SegmentReader reader) {
+  private boolean isOfThisEngine(SegmentHeader header, SegmentReader reader) {
     return reader.isSelfDescribing()
         && version.equals(Optional.of(header.version()))
         && header.fingerprint() == EngineChecksum.VALUE;
   }
 
-  private void replaySegment(String name, Header header, SegmentReader reader) {
-    Draws draws = new Draws();
-    draws.seed(header.seed());
-    Optional<Engine> engine = reader.engine(shapes, draws);
+  private void replaySegment(String name, SegmentHeader header, SegmentReader reader) {
+    SplitMix64 random = new SplitMix64();
+    random.seed(header.seed());
+    Optional<SupervisorEngine> engine = reader.engine(codecs, random);
     if (engine.isEmpty()) {
       unreadable(name, reader);
       return;
     }
     compareState(name, header, engine.get());
-    Shape inputs = shapes.of(Event.class);
+    TypeCodec inputs = codecs.of(Event.class);
     long ordinal =
         steps(
             name,
@@ -179,10 +180,11 @@ public final class Replay {
             reader,
             in -> (Event) inputs.read(in),
             entry -> step(name, header, engine.get(), entry));
-    before = Optional.of(new Arrival(header, engine, ordinal));
+    before = Optional.of(new SegmentEnd(header, engine, ordinal));
   }
 
-  private void listSegment(String name, Header header, Schema schema, SegmentReader reader) {
+  private void listSegment(
+      String name, SegmentHeader header, RecordingSchema schema, SegmentReader reader) {
     if (!reader.skipCheckpoint(schema)) {
       unreadable(name, reader);
       return;
@@ -203,14 +205,15 @@ public final class Replay {
     }
     long ordinal =
         steps(name, header, reader, schema::readInput, entry -> show(header, entry, showsInputs));
-    before = Optional.of(new Arrival(header, Optional.empty(), ordinal));
+    before = Optional.of(new SegmentEnd(header, Optional.empty(), ordinal));
   }
 
-  private boolean show(Header header, Entry<Schema.Value> entry, boolean showsInput) {
+  private boolean show(
+      SegmentHeader header, Entry<RecordingSchema.Value> entry, boolean showsInput) {
     Instant when = header.timeAfter(entry.elapsed());
     events++;
     if (showsInput) {
-      Schema.Value input = entry.input().orElseThrow();
+      RecordingSchema.Value input = entry.input().orElseThrow();
       listener.onInput(when, input.name(), input.fields());
     }
     announced += entry.announcements().size();
@@ -219,7 +222,7 @@ public final class Replay {
   }
 
   /** Reports any gap between this segment and the previous one. */
-  private void continuity(String name, Header header) {
+  private void continuity(String name, SegmentHeader header) {
     dropped += header.dropped();
     if (header.dropped() > 0) {
       notes.add(
@@ -235,19 +238,19 @@ public final class Replay {
       }
       return;
     }
-    Arrival arrival = before.get();
-    boolean sameLife = arrival.header.life() == header.life();
-    if (sameLife) {
+    SegmentEnd arrival = before.get();
+    boolean sameRun = arrival.header.runId() == header.runId();
+    if (sameRun) {
       unended = Optional.empty();
     } else {
       noteUnended();
       notes.add(name + ": the process was restarted");
     }
     // A process run starts with event 0, but its first segments may be deleted or unreadable.
-    long missing = header.ordinal() - header.dropped() - (sameLife ? arrival.ordinal : 0);
-    boolean told =
+    long missing = header.ordinal() - header.dropped() - (sameRun ? arrival.ordinal : 0);
+    boolean reported =
         seen.isPresent() && header.follows(seen.get()) && !seen.get().equals(arrival.header);
-    if (missing != 0 && !told) {
+    if (missing != 0 && !reported) {
       problems.add(
           name
               + ": "
@@ -264,7 +267,7 @@ public final class Replay {
     }
   }
 
-  private void compareState(String name, Header header, Engine engine) {
+  private void compareState(String name, SegmentHeader header, SupervisorEngine engine) {
     boolean comparable =
         before.isPresent()
             && before.get().engine.isPresent()
@@ -291,9 +294,9 @@ public final class Replay {
    */
   private <T> long steps(
       String name,
-      Header header,
+      SegmentHeader header,
       SegmentReader reader,
-      Function<Input, T> inputs,
+      Function<RecordInput, T> inputs,
       Predicate<Entry<T>> handler) {
     segments++;
     listener.onSegment(name, header.timeAfter(0), header.version());
@@ -302,7 +305,7 @@ public final class Replay {
     boolean same = true;
     for (var next = reader.next(inputs); next.isPresent(); next = reader.next(inputs)) {
       Entry<T> entry = next.get();
-      if (entry.kind() == Format.END) {
+      if (entry.kind() == SegmentFormat.END) {
         ended = true;
         ending(name, entry);
         continue;
@@ -327,7 +330,8 @@ public final class Replay {
   }
 
   /** Returns whether the step had the recorded effects. */
-  private boolean step(String name, Header header, Engine engine, Entry<Event> entry) {
+  private boolean step(
+      String name, SegmentHeader header, SupervisorEngine engine, Entry<Event> entry) {
     Instant when = header.timeAfter(entry.elapsed());
     Event event = entry.input().orElseThrow();
     events++;
@@ -335,7 +339,7 @@ public final class Replay {
     try {
       effects = engine.step(header.monotonicMillis() + entry.elapsed(), event);
     } catch (RuntimeException | AssertionError e) {
-      if (entry.kind() == Format.BROKEN) {
+      if (entry.kind() == SegmentFormat.BROKEN) {
         notes.add(name + ", " + when + ": the engine failed here, as recorded: " + e);
         return true;
       }
@@ -354,11 +358,11 @@ public final class Replay {
   }
 
   private boolean isSame(Entry<Event> entry, List<Effect> effects) {
-    if (entry.kind() == Format.STEP) {
+    if (entry.kind() == SegmentFormat.STEP) {
       compared++;
       return hash.of(effects) == entry.hash();
     }
-    return entry.kind() == Format.QUIET && effects.isEmpty();
+    return entry.kind() == SegmentFormat.QUIET && effects.isEmpty();
   }
 
   private void differ(String name, long offset, Instant when, String what) {

@@ -1,6 +1,6 @@
 package io.sentinelha.core.recorder;
 
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class SegmentReader {
 
   private final Path file;
   private final byte[] bytes;
-  private final Input in = new Input();
+  private final RecordInput in = new RecordInput();
   private int version;
   private int at;
   private int bodyAt;
@@ -58,17 +58,17 @@ final class SegmentReader {
   }
 
   static SegmentReader open(Path file) throws IOException {
-    return new SegmentReader(file, Unreadable.bytes(file));
+    return new SegmentReader(file, RecordingFiles.bytes(file));
   }
 
   /** The header; empty if it cannot be read, see {@link #problem}. */
-  Optional<Header> header() {
-    for (int i = 0; i < Format.MAGIC.size(); i++) {
+  Optional<SegmentHeader> header() {
+    for (int i = 0; i < SegmentFormat.MAGIC.size(); i++) {
       if (at == bytes.length) {
         torn();
         return Optional.empty();
       }
-      if (bytes[at] != Format.MAGIC.get(i)) {
+      if (bytes[at] != SegmentFormat.MAGIC.get(i)) {
         damaged("this is not a recording");
         return Optional.empty();
       }
@@ -79,25 +79,26 @@ final class SegmentReader {
       return Optional.empty();
     }
     version = bytes[at];
-    if (version != Format.VERSION && version != Format.VERSION_WITHOUT_SCHEMA) {
+    if (version != SegmentFormat.VERSION && version != SegmentFormat.VERSION_WITHOUT_SCHEMA) {
       damaged("unknown format " + version + "; read it with the version that recorded it");
       return Optional.empty();
     }
     at++;
-    return read(Format.HEADER).flatMap(kind -> decode(() -> Header.read(in)));
+    return read(SegmentFormat.HEADER).flatMap(kind -> decode(() -> SegmentHeader.read(in)));
   }
 
   /** Whether the segment has its own schema and announcements; known after {@link #header}. */
   boolean isSelfDescribing() {
-    return version == Format.VERSION;
+    return version == SegmentFormat.VERSION;
   }
 
   /** The schema of the inputs; to be called once, after {@link #header}. */
-  Optional<Schema> schema(Header header) {
+  Optional<RecordingSchema> schema(SegmentHeader header) {
     if (isSelfDescribing()) {
-      return read(Format.SCHEMA).flatMap(kind -> decode(() -> Schema.parse(in.text())));
+      return read(SegmentFormat.SCHEMA)
+          .flatMap(kind -> decode(() -> RecordingSchema.parse(in.text())));
     }
-    Optional<Schema> released = Schema.released(header.fingerprint());
+    Optional<RecordingSchema> released = RecordingSchema.released(header.fingerprint());
     if (released.isEmpty()) {
       damaged("its format was never released; read it with the build that recorded it");
     }
@@ -105,44 +106,48 @@ final class SegmentReader {
   }
 
   /** Loads the checkpoint, which follows the schema. Only for a recording of this engine. */
-  Optional<Engine> engine(Shapes shapes, RandomGenerator random) {
-    Optional<Engine> engine =
-        read(Format.CHECKPOINT)
-            .flatMap(kind -> decode(() -> Engine.load(new LoadingArchive(shapes, in), random)));
-    in.forget();
+  Optional<SupervisorEngine> engine(TypeCodecs shapes, RandomGenerator random) {
+    Optional<SupervisorEngine> engine =
+        read(SegmentFormat.CHECKPOINT)
+            .flatMap(
+                kind ->
+                    decode(() -> SupervisorEngine.load(new CheckpointReader(shapes, in), random)));
+    in.clearTables();
     return engine;
   }
 
   /** Moves past the checkpoint instead of loading it; returns whether that succeeded. */
-  boolean skipCheckpoint(Schema schema) {
-    if (read(Format.CHECKPOINT).isEmpty()) {
+  boolean skipCheckpoint(RecordingSchema schema) {
+    if (read(SegmentFormat.CHECKPOINT).isEmpty()) {
       return false;
     }
     if (!isSelfDescribing()) {
       // Inputs refer to its texts by number, so it must be parsed.
       return decode(() -> schema.readCheckpoint(in)).isPresent();
     }
-    in.forget();
+    in.clearTables();
     return true;
   }
 
   /** The next step; empty at the end, see {@link #tail}. */
-  <T> Optional<Entry<T>> next(Function<Input, T> inputs) {
+  <T> Optional<Entry<T>> next(Function<RecordInput, T> inputs) {
     return read().flatMap(k -> decode(() -> entry(k, inputs)));
   }
 
-  private <T> Entry<T> entry(int kind, Function<Input, T> inputs) {
-    if (kind == Format.END) {
+  private <T> Entry<T> entry(int kind, Function<RecordInput, T> inputs) {
+    if (kind == SegmentFormat.END) {
       return new Entry<>(bodyAt, kind, elapsed, 0, Optional.empty(), List.of(), in.count());
     }
-    if (kind != Format.QUIET && kind != Format.STEP && kind != Format.BROKEN) {
-      throw new BadRecording("unknown record kind " + kind);
+    if (kind != SegmentFormat.QUIET && kind != SegmentFormat.STEP && kind != SegmentFormat.BROKEN) {
+      throw new CorruptRecordingException("unknown record kind " + kind);
     }
     elapsed += in.count();
-    int hash = kind == Format.STEP ? in.fixed() : 0;
+    int hash = kind == SegmentFormat.STEP ? in.fixed() : 0;
     T input = inputs.apply(in);
     List<Announcement> announcements = new ArrayList<>();
-    for (int left = kind == Format.STEP && isSelfDescribing() ? in.length() : 0; left > 0; left--) {
+    for (int left = kind == SegmentFormat.STEP && isSelfDescribing() ? in.length() : 0;
+        left > 0;
+        left--) {
       announcements.add(new Announcement(in.text(), in.text()));
     }
     return new Entry<>(bodyAt, kind, elapsed, hash, Optional.of(input), announcements, 0);
@@ -162,10 +167,10 @@ final class SegmentReader {
     try {
       T value = decoder.get();
       if (in.remaining() > 0) {
-        throw new BadRecording(in.remaining() + " bytes are left over");
+        throw new CorruptRecordingException(in.remaining() + " bytes are left over");
       }
       return Optional.of(value);
-    } catch (BadRecording e) {
+    } catch (CorruptRecordingException e) {
       at = bodyAt;
       damaged(e.text() + "; was it recorded by another build?");
     } catch (RuntimeException e) {
@@ -212,19 +217,19 @@ final class SegmentReader {
     if (length == 0) {
       return onlyZeros(at) ? torn() : damaged("an empty record");
     }
-    if (length + Format.CRC_BYTES > bytes.length - position) {
+    if (length + SegmentFormat.CRC_BYTES > bytes.length - position) {
       return torn();
     }
     int end = position + (int) length;
-    in.open(bytes, end, end + Format.CRC_BYTES);
+    in.open(bytes, end, end + SegmentFormat.CRC_BYTES);
     CRC32C crc = new CRC32C();
     crc.update(bytes, position, (int) length);
     if ((int) crc.getValue() != in.fixed()) {
-      boolean last = end + Format.CRC_BYTES == bytes.length;
+      boolean last = end + SegmentFormat.CRC_BYTES == bytes.length;
       return last || onlyZeros(end) ? torn() : damaged("the checksum is wrong");
     }
     in.open(bytes, position, end);
-    at = end + Format.CRC_BYTES;
+    at = end + SegmentFormat.CRC_BYTES;
     return Optional.of(in.octet());
   }
 

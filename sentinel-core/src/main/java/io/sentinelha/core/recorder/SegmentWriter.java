@@ -12,14 +12,14 @@ final class SegmentWriter {
   private static final Logger log = LoggerFactory.getLogger(Recorder.class);
   private static final long LONGEST_END_MILLIS = 500;
 
-  private final Spool spool;
-  private final SegmentFolder folder;
+  private final RecordBuffer buffer;
+  private final SegmentDirectory directory;
   private final Recorder.Observer observer;
   private final Thread thread = new Thread(this::run, "recorder");
 
-  SegmentWriter(Spool spool, SegmentFolder folder, Recorder.Observer observer) {
-    this.spool = spool;
-    this.folder = folder;
+  SegmentWriter(RecordBuffer buffer, SegmentDirectory directory, Recorder.Observer observer) {
+    this.buffer = buffer;
+    this.directory = directory;
     this.observer = observer;
     thread.setDaemon(true); // A hanging disk must not keep the process from ending.
   }
@@ -29,31 +29,31 @@ final class SegmentWriter {
   }
 
   private void run() {
-    try (folder) {
-      while (!spool.isDone()) {
-        write(spool.take());
+    try (directory) {
+      while (!buffer.isDone()) {
+        write(buffer.take());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
       log.atError()
-          .addKeyValue("file", folder.file())
+          .addKeyValue("file", directory.file())
           .addKeyValue("reason", e.getMessage())
           .log(
               "the recorder has stopped; the supervisor keeps running. Free disk space or fix the"
                   + " directory, then restart the supervisor to record again");
     } finally {
-      spool.close();
+      buffer.close();
     }
   }
 
   /** Combines the records of each segment into one write. */
-  private void write(List<Spool.Part> parts) throws IOException {
+  private void write(List<RecordBuffer.Part> parts) throws IOException {
     ByteArrayOutputStream together = new ByteArrayOutputStream();
-    for (Spool.Part part : parts) {
+    for (RecordBuffer.Part part : parts) {
       if (part.beginsSegment()) {
         write(together);
-        folder.begin();
+        directory.begin();
       }
       together.writeBytes(part.bytes());
     }
@@ -62,7 +62,7 @@ final class SegmentWriter {
 
   private void write(ByteArrayOutputStream together) throws IOException {
     if (together.size() > 0) {
-      folder.write(together.toByteArray());
+      directory.write(together.toByteArray());
       observer.onWritten(together.size());
       together.reset();
     }

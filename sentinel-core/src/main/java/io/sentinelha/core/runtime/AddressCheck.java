@@ -34,7 +34,7 @@ final class AddressCheck {
   private final List<String> listening;
   private final int port;
   private final BooleanSupplier isAnnounced;
-  private final Set<String> told = ConcurrentHashMap.newKeySet();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
   private volatile Optional<Finding> finding = Optional.empty();
 
@@ -96,14 +96,14 @@ final class AddressCheck {
   }
 
   /** Warns if a new connection's local address, which is announced, is not bound. */
-  void look(Event event) {
+  void inspect(Event event) {
     if (event instanceof Event.ChannelOpened opened) {
       String host = opened.localHost();
       boolean isNameBound = // The address of a bound host name is unknown here.
           listening.stream().anyMatch(a -> !ALL.contains(a) && IpLiteral.canonical(a).isEmpty());
       boolean reachable =
           isNameBound || listening.contains(host) || listening.stream().anyMatch(ALL::contains);
-      if (!reachable && !isAnnounced.getAsBoolean() && told.add(host)) {
+      if (!reachable && !isAnnounced.getAsBoolean() && warned.add(host)) {
         unreachableAt(new Endpoint(host, port));
         log.warn(
             "This supervisor announces {}, but it listens only at {}, so peers"

@@ -1,16 +1,16 @@
 package io.sentinelha.core.runtime;
 
-import io.sentinelha.core.bus.Bus;
+import io.sentinelha.core.bus.ClusterBus;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ServerSettings;
-import io.sentinelha.core.discovery.Finder;
+import io.sentinelha.core.discovery.NodeFinder;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.core.membership.ClusterFile;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.quorum.Epoch;
@@ -28,7 +28,7 @@ final class ClusterHost implements Membership.Host {
 
   private final ServerSettings settings;
   private final ClusterSettings cluster;
-  private final Engine engine;
+  private final SupervisorEngine engine;
   private final EngineLoop loop;
   private final Lookup lookup;
   private final Consumer<Notice> announcer;
@@ -38,7 +38,7 @@ final class ClusterHost implements Membership.Host {
 
   ClusterHost(
       ServerSettings settings,
-      Engine engine,
+      SupervisorEngine engine,
       EngineLoop loop,
       Lookup lookup,
       Consumer<Notice> announcer) {
@@ -57,15 +57,15 @@ final class ClusterHost implements Membership.Host {
         cluster,
         file.config().state(),
         new ClusterFile(file.cluster()),
-        owner -> new Bus(cluster, settings.listen().bind(), tls, owner),
-        Finder.of(cluster),
+        owner -> new ClusterBus(cluster, settings.listen().bind(), tls, owner),
+        NodeFinder.of(cluster),
         new SecureRandom(),
         clock,
         this);
   }
 
   @Override
-  public void soon(Runnable task) {
+  public void execute(Runnable task) {
     loop.execute(task);
   }
 
@@ -80,7 +80,7 @@ final class ClusterHost implements Membership.Host {
   }
 
   @Override
-  public Collection<SupervisorView.PrimaryView> primaries() {
+  public Collection<SupervisorView.PrimaryView> masters() {
     return loop.view().primaries().values();
   }
 
@@ -98,10 +98,10 @@ final class ClusterHost implements Membership.Host {
    * with them directly and learns the current master.
    */
   @Override
-  public void met(String id, Endpoint address) {
+  public void onMemberAddress(String id, Endpoint address) {
     boolean isNew =
         loop.view().primaries().values().stream()
-            .anyMatch(primary -> primary.peers().stream().noneMatch(p -> p.runId().equals(id)));
+            .anyMatch(master -> master.peers().stream().noneMatch(p -> p.runId().equals(id)));
     if (isNew && address.isReachable()) {
       lookup.accept(
           address.host(),
@@ -115,9 +115,10 @@ final class ClusterHost implements Membership.Host {
     loop.view()
         .primaries()
         .forEach(
-            (name, primary) -> {
-              if (primary.peers().stream().noneMatch(peer -> peer.runId().equals(id))) {
-                Hello hello = new Hello(address, id, 0, name, primary.node().address(), 0);
+            (name, master) -> {
+              if (master.peers().stream().noneMatch(peer -> peer.runId().equals(id))) {
+                HelloMessage hello =
+                    new HelloMessage(address, id, 0, name, master.node().address(), 0);
                 loop.feed(new Event.HelloTold(hello.format()));
               }
             });

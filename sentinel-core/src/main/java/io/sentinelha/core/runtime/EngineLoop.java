@@ -3,7 +3,7 @@ package io.sentinelha.core.runtime;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -26,16 +26,16 @@ final class EngineLoop {
   private static final int BATCH = 1_000;
   private static final long VIEW_PERIOD_MILLIS = 100;
   private static final long LONGEST_VIEW_PERIOD_MILLIS = 1_000;
-  private static final long VIEW_RESTS = 100;
+  private static final long VIEW_COST_FACTOR = 100;
   private static final long LATE_MILLIS = 2_000;
 
   /**
    * The batching delay per monitored master. Waking up for each reply, here and in the I/O threads,
    * costs more than handling it.
    */
-  private static final long GATHERING_NANOS_FOR_EACH = 10_000;
+  private static final long BATCH_DELAY_NANOS_PER_MASTER = 10_000;
 
-  private static final long LONGEST_GATHERING_NANOS = 20_000_000;
+  private static final long MAX_BATCH_DELAY_NANOS = 20_000_000;
   private static final long SHORTEST_REST_NANOS = 500_000;
 
   /** Within a long batch, effects are held for at most the time that a few views take to build. */
@@ -44,7 +44,7 @@ final class EngineLoop {
   private static final long VIEWS_PER_HOLD = 5;
 
   /** How often an I/O barrier is sent through the links. */
-  private static final long SOUNDING_PERIOD_MILLIS = 90;
+  private static final long BARRIER_PERIOD_MILLIS = 90;
 
   /** Runs one step of the engine, with or without the recorder. */
   @FunctionalInterface
@@ -52,11 +52,11 @@ final class EngineLoop {
     List<Effect> step(long now, Event event);
   }
 
-  private final Engine engine;
+  private final SupervisorEngine engine;
   private final Stepper stepper;
   private final MonotonicClock clock;
   private final Consumer<Effect> performer;
-  private final Consumer<Runnable> sounder;
+  private final Consumer<Runnable> ioBarrier;
   private final Consumer<Throwable> onFatal;
   private final SupervisorObserver observer;
   private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -68,25 +68,25 @@ final class EngineLoop {
   private volatile long viewedAt;
 
   /** Whether an urgent event is queued, which ends the batching delay. */
-  private volatile boolean isAwaited;
+  private volatile boolean isUrgent;
 
   // Used only by the engine thread.
   private final List<Effect> held = new ArrayList<>();
   private long viewPeriod = VIEW_PERIOD_MILLIS;
   private long longestHold = SHORTEST_HOLD_NANOS;
-  private long soundedAt;
-  private boolean isSounding;
+  private long barrierSentAt;
+  private boolean isBarrierPending;
   private long tookAt = System.nanoTime();
 
   /**
-   * @param sounder the I/O barrier: calls back once all pending network I/O has been processed
+   * @param ioBarrier the I/O barrier: calls back once all pending network I/O has been processed
    */
   EngineLoop(
-      Engine engine,
+      SupervisorEngine engine,
       Stepper stepper,
       MonotonicClock clock,
       Consumer<Effect> performer,
-      Consumer<Runnable> sounder,
+      Consumer<Runnable> ioBarrier,
       Consumer<Throwable> onFatal,
       SupervisorObserver observer) {
     this.observer = observer;
@@ -94,7 +94,7 @@ final class EngineLoop {
     this.stepper = stepper;
     this.clock = clock;
     this.performer = performer;
-    this.sounder = sounder;
+    this.ioBarrier = ioBarrier;
     this.onFatal = onFatal;
     this.view = engine.view();
     this.thread = new Thread(this::run, "engine");
@@ -108,7 +108,7 @@ final class EngineLoop {
   void post(Event event) {
     events.add(event);
     if (!canWait(event)) {
-      isAwaited = true;
+      isUrgent = true;
       LockSupport.unpark(thread);
     }
   }
@@ -142,10 +142,10 @@ final class EngineLoop {
     try {
       List<Event> batch = new ArrayList<>(BATCH);
       while (!stopped) {
-        sound();
+        sendBarrier();
         await(batch);
         tookAt = System.nanoTime();
-        take(batch);
+        process(batch);
         observer.onBatch(batch.size(), System.nanoTime() - tookAt);
         batch.clear();
       }
@@ -159,7 +159,7 @@ final class EngineLoop {
   }
 
   private void await(List<Event> batch) throws InterruptedException {
-    gather();
+    delayBatch();
     long wait = engine.nextWake() - clock.millis();
     Event first = wait > 0 ? events.poll(wait, TimeUnit.MILLISECONDS) : events.poll();
     batch.add(first == null ? new Event.Tick() : first);
@@ -167,29 +167,29 @@ final class EngineLoop {
   }
 
   /** Waits for the rest of the batching delay, counted from the start of the last batch. */
-  private void gather() {
+  private void delayBatch() {
     long moment =
-        Math.min(LONGEST_GATHERING_NANOS, GATHERING_NANOS_FOR_EACH * view.primaries().size());
+        Math.min(MAX_BATCH_DELAY_NANOS, BATCH_DELAY_NANOS_PER_MASTER * view.primaries().size());
     long rest = tookAt + moment - System.nanoTime();
-    while (rest > SHORTEST_REST_NANOS && !isAwaited && !stopped) {
+    while (rest > SHORTEST_REST_NANOS && !isUrgent && !stopped) {
       LockSupport.parkNanos(rest);
       rest = tookAt + moment - System.nanoTime();
     }
-    isAwaited = false;
+    isUrgent = false;
   }
 
   /**
    * Gives all events of a batch the same timestamp. Otherwise, on a busy machine, a node could time
    * out while its reply is still in the queue.
    */
-  private void take(List<Event> batch) {
+  private void process(List<Event> batch) {
     long now = clock.millis();
     long heldSince = System.nanoTime();
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
     }
     for (Event event : batch) {
-      isSounding &= !(event instanceof Event.Heard);
+      isBarrierPending &= !(event instanceof Event.Heard);
       held.addAll(stepper.step(now, event));
       if (!held.isEmpty() && System.nanoTime() - heldSince > longestHold) {
         perform();
@@ -214,12 +214,12 @@ final class EngineLoop {
    * Sends an I/O barrier. When it returns, the engine has all replies that had arrived by then;
    * until it does, a node's silence may be caused by local lag.
    */
-  private void sound() {
+  private void sendBarrier() {
     long now = clock.millis();
-    if (!isSounding && now - soundedAt >= SOUNDING_PERIOD_MILLIS) {
-      isSounding = true;
-      soundedAt = now;
-      sounder.accept(() -> post(new Event.Heard(now)));
+    if (!isBarrierPending && now - barrierSentAt >= BARRIER_PERIOD_MILLIS) {
+      isBarrierPending = true;
+      barrierSentAt = now;
+      ioBarrier.accept(() -> post(new Event.Heard(now)));
     }
   }
 
@@ -235,7 +235,7 @@ final class EngineLoop {
     viewedAt = clock.millis();
     // With a thousand masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
-    long rest = TimeUnit.NANOSECONDS.toMillis(VIEW_RESTS * cost);
+    long rest = TimeUnit.NANOSECONDS.toMillis(VIEW_COST_FACTOR * cost);
     viewPeriod = Math.max(VIEW_PERIOD_MILLIS, Math.min(LONGEST_VIEW_PERIOD_MILLIS, rest));
     longestHold = Math.max(SHORTEST_HOLD_NANOS, VIEWS_PER_HOLD * cost);
   }

@@ -41,26 +41,26 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long BALANCER_MILLIS = 1_000;
   private static final long LONGEST_WAIT_MILLIS = 250;
   private static final long SWEEP_MILLIS = 1_000;
-  private static final long LOOK_NANOS = 2_000_000;
+  private static final long POLL_NANOS = 2_000_000;
 
   /** With more masters than this, the status uses their last INFO replies. */
-  private static final int MOST_REFRESHED = 20;
+  private static final int MAX_REFRESHED = 20;
 
   private final Supplier<SupervisorView> view;
   private final LongSupplier clock;
   private final Consumer<Event> engine;
   private final FailoverHistory history;
-  private final Supplier<StatusJson.Surroundings> surroundings;
+  private final Supplier<StatusJson.ProcessFacts> surroundings;
   private final Supplier<NodeProbe> probe;
   private final AtomicLong sweepsUntil = new AtomicLong();
-  private final SideThread aside = new SideThread("what-if");
+  private final BackgroundExecutor background = new BackgroundExecutor("what-if");
 
   LiveOverview(
       Supplier<SupervisorView> view,
       LongSupplier clock,
       Consumer<Event> engine,
       FailoverHistory history,
-      Supplier<StatusJson.Surroundings> surroundings,
+      Supplier<StatusJson.ProcessFacts> surroundings,
       Supplier<NodeProbe> probe) {
     this.view = view;
     this.clock = clock;
@@ -77,7 +77,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public void refresh(String name) {
-    if (hasReportBefore(name, clock.getAsLong() - BALANCER_MILLIS)) {
+    if (hasInfoOlderThan(name, clock.getAsLong() - BALANCER_MILLIS)) {
       engine.accept(new Event.Refresh(name, FRESH_MILLIS));
     }
   }
@@ -85,8 +85,8 @@ final class LiveOverview implements Overview, AutoCloseable {
   @Override
   public CompletableFuture<String> status(Optional<String> name) {
     Collection<String> names = name.map(Set::of).orElseGet(() -> view().primaries().keySet());
-    return afterReports(
-        names.size() <= MOST_REFRESHED ? names : List.of(),
+    return afterInfo(
+        names.size() <= MAX_REFRESHED ? names : List.of(),
         () -> {
           SupervisorView now = view();
           List<PrimaryView> shown =
@@ -105,8 +105,8 @@ final class LiveOverview implements Overview, AutoCloseable {
     long now = clock.getAsLong();
     boolean isSweep =
         now < sweepsUntil.getAndSet(now + SWEEP_MILLIS)
-            && view().primaries().size() > MOST_REFRESHED;
-    return afterReports(isSweep ? List.of() : List.of(name), answer);
+            && view().primaries().size() > MAX_REFRESHED;
+    return afterInfo(isSweep ? List.of() : List.of(name), answer);
   }
 
   @Override
@@ -117,23 +117,23 @@ final class LiveOverview implements Overview, AutoCloseable {
         () -> {
           SupervisorView seen = view();
           return Optional.ofNullable(seen.primaries().get(name))
-              .map(primary -> new ZoneLoss(seen, primary, zone, clock.getAsLong()).fields());
+              .map(master -> new ZoneLoss(seen, master, zone, clock.getAsLong()).fields());
         });
   }
 
   @Override
-  public CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary) {
-    return probe.get().precheck(primary);
+  public CompletableFuture<List<Precheck.Item>> precheck(PrimaryView master) {
+    return probe.get().precheck(master);
   }
 
-  private <T> CompletableFuture<T> afterReports(Collection<String> names, Supplier<T> answer) {
+  private <T> CompletableFuture<T> afterInfo(Collection<String> names, Supplier<T> answer) {
     long asked = clock.getAsLong();
     CompletableFuture<T> coming = new CompletableFuture<>();
     try {
-      aside.execute(
+      background.execute(
           () -> {
             try {
-              awaitReports(names, asked);
+              awaitInfo(names, asked);
               coming.complete(answer.get());
             } catch (RuntimeException e) {
               log.atError().setCause(e).log("a status or forecast could not be made");
@@ -146,19 +146,19 @@ final class LiveOverview implements Overview, AutoCloseable {
     return coming;
   }
 
-  private void awaitReports(Collection<String> names, long asked) {
-    Predicate<String> isStale = name -> hasReportBefore(name, asked - FRESH_MILLIS);
+  private void awaitInfo(Collection<String> names, long asked) {
+    Predicate<String> isStale = name -> hasInfoOlderThan(name, asked - FRESH_MILLIS);
     names.stream().filter(isStale).forEach(name -> engine.accept(new Event.Refresh(name, 0)));
     while (names.stream().anyMatch(isStale) && clock.getAsLong() < asked + LONGEST_WAIT_MILLIS) {
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
   /** Whether a reachable node of the group has sent no INFO reply since that time. */
-  private boolean hasReportBefore(String name, long moment) {
-    PrimaryView primary = view().primaries().get(name);
-    return primary != null
-        && Stream.concat(Stream.of(primary.node()), primary.replicas().stream())
+  private boolean hasInfoOlderThan(String name, long moment) {
+    PrimaryView master = view().primaries().get(name);
+    return master != null
+        && Stream.concat(Stream.of(master.node()), master.replicas().stream())
             .anyMatch(n -> !n.isDown() && n.link().connected() && n.infoAt() < moment);
   }
 
@@ -174,6 +174,6 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public void close() {
-    aside.close();
+    background.close();
   }
 }

@@ -1,8 +1,8 @@
 package io.sentinelha.core.runtime;
 
-import io.sentinelha.core.command.Host;
 import io.sentinelha.core.command.PendingScript;
-import io.sentinelha.core.config.Program;
+import io.sentinelha.core.command.ProcessAccess;
+import io.sentinelha.core.config.ScriptPaths;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.link.LettuceLinks;
 import java.util.List;
@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Gives command handlers access to the running process: its settings, scripts and shutdown. */
-final class ProcessHost implements Host {
+final class ProcessHost implements ProcessAccess {
 
   private final ServerSettings settings;
   private final Supervisor.Owner owner;
-  private final ConfigStore store;
+  private final ConfigFileStateStore store;
   private final MonotonicClock clock;
-  private final Scripts scripts;
-  private final Supplier<Listener> listener;
+  private final ScriptExecutor scripts;
+  private final Supplier<ClientListener> listener;
   private final Supplier<LettuceLinks> links;
   private final String runId = Supervisor.newId();
   private volatile ServerSettings.LogLevel level;
@@ -27,10 +27,10 @@ final class ProcessHost implements Host {
   /** The listener and the links are suppliers because they are created after the commands. */
   ProcessHost(
       Supervisor.Owner owner,
-      ConfigStore store,
+      ConfigFileStateStore store,
       MonotonicClock clock,
-      Scripts scripts,
-      Supplier<Listener> listener,
+      ScriptExecutor scripts,
+      Supplier<ClientListener> listener,
       Supplier<LettuceLinks> links) {
     this.settings = store.file().config().server();
     this.owner = owner;
@@ -58,8 +58,8 @@ final class ProcessHost implements Host {
   }
 
   @Override
-  public long mostClients() {
-    return listener.get().mostClients();
+  public long maxClients() {
+    return listener.get().maxClients();
   }
 
   @Override
@@ -85,18 +85,18 @@ final class ProcessHost implements Host {
   }
 
   @Override
-  public void setLine(String directive, String value) {
+  public void setDirective(String directive, String value) {
     store.setLine(directive, value);
   }
 
   @Override
-  public boolean keepsScripts() {
+  public boolean deniesScriptChanges() {
     return store.file().config().denyScriptsReconfig();
   }
 
   @Override
   public boolean canRun(String path) {
-    return Program.canRun(settings.daemon().directory(), path);
+    return ScriptPaths.canRun(settings.daemon().directory(), path);
   }
 
   @Override

@@ -14,14 +14,14 @@ import java.util.Optional;
  */
 final class ScriptQueue {
 
-  static final int MOST = 256;
-  static final int MOST_AT_ONCE = 16;
-  static final int MOST_RUNS = 10;
+  static final int MAX_QUEUED = 256;
+  static final int MAX_RUNNING = 16;
+  static final int MAX_RUNS = 10;
 
   /** The exit status for a script that could not be started; it is not retried. */
   static final int NOT_STARTED = 2;
 
-  private static final int AGAIN = 1;
+  private static final int RETRY_STATUS = 1;
 
   /** Java reports termination by a signal as 128 plus the signal's number. */
   private static final int SIGNALS = 128;
@@ -30,7 +30,7 @@ final class ScriptQueue {
 
   /** One script invocation, including its retries. */
   static final class Job {
-    private final Effect.RunScript order;
+    private final Effect.RunScript script;
     private boolean isRunning;
     private long pid;
     private int runs;
@@ -38,22 +38,22 @@ final class ScriptQueue {
     /** When it was started, or when it is due. */
     private long since;
 
-    private Job(Effect.RunScript order, long now) {
-      this.order = order;
+    private Job(Effect.RunScript script, long now) {
+      this.script = script;
       this.since = now;
     }
 
-    Effect.RunScript order() {
-      return order;
+    Effect.RunScript script() {
+      return script;
     }
   }
 
   private final List<Job> jobs = new ArrayList<>();
 
   /** Queues a script. If the queue is full, the oldest waiting one is dropped. */
-  synchronized void add(Effect.RunScript order, long now) {
-    jobs.add(new Job(order, now));
-    if (jobs.size() > MOST) {
+  synchronized void add(Effect.RunScript script, long now) {
+    jobs.add(new Job(script, now));
+    if (jobs.size() > MAX_QUEUED) {
       jobs.stream().filter(job -> !job.isRunning).findFirst().ifPresent(jobs::remove);
     }
   }
@@ -61,7 +61,7 @@ final class ScriptQueue {
   synchronized List<Job> due(long now) {
     return jobs.stream()
         .filter(job -> !job.isRunning && job.since <= now)
-        .limit(MOST_AT_ONCE - running())
+        .limit(MAX_RUNNING - running())
         .toList();
   }
 
@@ -77,14 +77,14 @@ final class ScriptQueue {
     int signal = status > SIGNALS && status <= SIGNALS + LAST_SIGNAL ? status - SIGNALS : 0;
     job.isRunning = false;
     job.pid = 0;
-    if ((signal > 0 || status == AGAIN) && job.runs < MOST_RUNS) {
-      job.since = now + (job.order.retryMillis() << (job.runs - 1));
+    if ((signal > 0 || status == RETRY_STATUS) && job.runs < MAX_RUNS) {
+      job.since = now + (job.script.retryMillis() << (job.runs - 1));
       return Optional.empty();
     }
     jobs.remove(job);
     return status == 0
         ? Optional.empty()
-        : Optional.of(job.order.words().get(0) + " " + signal + " " + (signal > 0 ? 0 : status));
+        : Optional.of(job.script.command().get(0) + " " + signal + " " + (signal > 0 ? 0 : status));
   }
 
   /** The milliseconds until the next retry; 0 if there is none. */
@@ -109,7 +109,7 @@ final class ScriptQueue {
         .map(
             job ->
                 new PendingScript(
-                    job.order.words(),
+                    job.script.command(),
                     job.isRunning,
                     job.pid,
                     Math.max(0, job.isRunning ? now - job.since : job.since - now),

@@ -20,21 +20,21 @@ import java.util.stream.Stream;
  */
 final class SelfCheck {
 
-  private static final long LEAST_ROOM_BYTES = 32L << 20;
+  private static final long MIN_FREE_BYTES = 32L << 20;
   private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
 
   private final SentinelConfig config;
-  private final Path stateFolder;
-  private volatile Optional<String> namesake = Optional.empty();
+  private final Path stateDirectory;
+  private volatile Optional<String> duplicateId = Optional.empty();
 
-  SelfCheck(SentinelConfig config, Path stateFolder) {
+  SelfCheck(SentinelConfig config, Path stateDirectory) {
     this.config = config;
-    this.stateFolder = stateFolder;
+    this.stateDirectory = stateDirectory;
   }
 
-  void look(Notice notice) {
+  void inspect(Notice notice) {
     if (notice.event().equals("+sentinel-same-id")) {
-      namesake = Optional.of(notice.details().replaceFirst("(\\S+) (\\d+) .*", "$1:$2"));
+      duplicateId = Optional.of(notice.details().replaceFirst("(\\S+) (\\d+) .*", "$1:$2"));
     }
   }
 
@@ -45,7 +45,7 @@ final class SelfCheck {
    */
   List<Finding> findings(SupervisorView view, Map<Endpoint, String> refusals) {
     List<Finding> found = new ArrayList<>();
-    namesake.ifPresent(
+    duplicateId.ifPresent(
         other ->
             found.add(
                 Finding.warning(
@@ -70,20 +70,25 @@ final class SelfCheck {
                 found.add(
                     Finding.advice("config", warning.toString(), "change the file, and restart")));
     long wanted = config.server().clients().most();
-    long allowed = OpenFiles.clients(wanted, view.primaries().size(), OpenFiles.limit());
+    long allowed =
+        FileDescriptorBudget.clients(wanted, view.primaries().size(), FileDescriptorBudget.limit());
     if (allowed < wanted) {
       found.add(
           Finding.advice(
               "open-files",
-              "may open only " + OpenFiles.limit() + " files, enough for " + allowed + " clients",
+              "may open only "
+                  + FileDescriptorBudget.limit()
+                  + " files, enough for "
+                  + allowed
+                  + " clients",
               "raise ulimit -n, or LimitNOFILE of its unit"));
     }
-    long room = stateFolder.toFile().getUsableSpace();
-    if (room < LEAST_ROOM_BYTES) {
+    long freeBytes = stateDirectory.toFile().getUsableSpace();
+    if (freeBytes < MIN_FREE_BYTES) {
       found.add(
           Finding.advice(
               "disk",
-              "has only " + (room >> 20) + " MB left for its state",
+              "has only " + (freeBytes >> 20) + " MB left for its state",
               "free disk space: it cannot vote without saving"));
     }
     if (isSwapped()) {
@@ -99,10 +104,10 @@ final class SelfCheck {
   private static Stream<Endpoint> addresses(SupervisorView view) {
     return view.primaries().values().stream()
         .mapMulti(
-            (primary, each) -> {
-              each.accept(primary.node().address());
-              primary.replicas().forEach(replica -> each.accept(replica.address()));
-              primary.peers().forEach(peer -> each.accept(peer.address()));
+            (master, each) -> {
+              each.accept(master.node().address());
+              master.replicas().forEach(replica -> each.accept(replica.address()));
+              master.peers().forEach(peer -> each.accept(peer.address()));
             });
   }
 

@@ -2,7 +2,7 @@ package io.sentinelha.core.runtime;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
-import io.sentinelha.core.command.Orders;
+import io.sentinelha.core.command.EngineGateway;
 import io.sentinelha.core.command.SentinelCommands;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.SaveResult;
@@ -11,12 +11,12 @@ import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.discovery.PodLabeller;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.TextRule;
-import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.membership.Membership;
@@ -84,7 +84,7 @@ public final class Supervisor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
 
   private final Optional<Recorder> recorder;
-  private final ConfigStore store;
+  private final ConfigFileStateStore store;
   private final SupervisorObserver observer;
   private final Owner owner;
   private final MonotonicClock clock = MonotonicClock.system();
@@ -94,11 +94,11 @@ public final class Supervisor implements AutoCloseable {
   private final AddressCheck addresses;
   private final LettuceLinks links;
   private final Optional<Membership> membership;
-  private final Optional<ClusterOrders> agreement;
+  private final Optional<ClusterWideCommands> clusterWide;
   private final IoEventLoopGroup group;
-  private final Listener listener;
-  private final Map<Long, Consumer<Reply>> questions = new ConcurrentHashMap<>();
-  private final Scripts scripts;
+  private final ClientListener listener;
+  private final Map<Long, Consumer<EngineReply>> pendingRequests = new ConcurrentHashMap<>();
+  private final ScriptExecutor scripts;
   private final SelfCheck selfCheck;
   private final LiveOverview overview;
   private final Optional<PodLabeller> labeller;
@@ -114,9 +114,9 @@ public final class Supervisor implements AutoCloseable {
     DurableState state = config.state();
     this.observer = observer;
     this.owner = owner;
-    this.store = new ConfigStore(file);
+    this.store = new ConfigFileStateStore(file);
     this.scripts =
-        new Scripts(
+        new ScriptExecutor(
             settings.daemon().directory(), clock::millis, this::announce, observer::onScripts);
     this.saver = new StateSaver(store, this::post, observer::onSave);
     this.history =
@@ -130,9 +130,9 @@ public final class Supervisor implements AutoCloseable {
             this::view, clock::millis, this::post, history, this::surroundings, this::probe);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
-    this.listener = new Listener(config, commands(), group, observer);
+    this.listener = new ClientListener(config, commands(), group, observer);
     if (settings.users().file().isEmpty()) { // With an aclfile, only ACL SAVE stores users.
-      listener.server().acl().keptBy(new UserKeeper());
+      listener.server().acl().persistTo(new UserKeeper());
     }
     this.addresses = new AddressCheck(settings, () -> !view().identity().announceIp().isEmpty());
     this.links =
@@ -145,25 +145,27 @@ public final class Supervisor implements AutoCloseable {
                 state.addresses(),
                 settings.tls().onLinks() ? Optional.of(listener::clientContext) : Optional.empty()),
             event -> {
-              addresses.look(event);
+              addresses.inspect(event);
               post(event);
             });
     // Created last, because the engine's timeouts start here.
     RandomGenerator random = recorder.map(Recorder::random).orElseGet(SecureRandom::new);
-    Engine engine = new Engine(state, settings.announcedPort(), random, clock.millis());
+    SupervisorEngine engine =
+        new SupervisorEngine(state, settings.announcedPort(), random, clock.millis());
     EngineLoop.Stepper stepper =
         recorder
             .<EngineLoop.Stepper>map(r -> (now, event) -> r.step(engine, now, event))
             .orElse(engine::step);
     this.loop =
-        new EngineLoop(engine, stepper, clock, this::perform, links::sound, this::broken, observer);
+        new EngineLoop(
+            engine, stepper, clock, this::perform, links::ioBarrier, this::broken, observer);
     this.membership =
         settings.cluster().isEmpty()
             ? Optional.empty()
             : Optional.of(
                 new ClusterHost(settings, engine, loop, links::lookUp, this::announce)
                     .membership(file, listener.tls(), clock::millis));
-    this.agreement = membership.map(m -> new ClusterOrders(m, engine::view, this::post));
+    this.clusterWide = membership.map(m -> new ClusterWideCommands(m, engine::view, this::post));
   }
 
   /**
@@ -253,8 +255,8 @@ public final class Supervisor implements AutoCloseable {
   /** Restores the remaining time of failover pauses by the wall clock; the engine caps it. */
   private void restorePauses() {
     long wall = System.currentTimeMillis();
-    for (DurableState.Primary primary : config().state().primaries()) {
-      primary
+    for (DurableState.Primary master : config().state().primaries()) {
+      master
           .pause()
           .filter(pause -> pause.until() > wall)
           .ifPresent(
@@ -262,7 +264,7 @@ public final class Supervisor implements AutoCloseable {
                   loop.post(
                       new Event.PauseFailovers(
                           0,
-                          primary.name(),
+                          master.name(),
                           pause.until() - wall,
                           wall,
                           pause.stamp(),
@@ -274,25 +276,25 @@ public final class Supervisor implements AutoCloseable {
     return new SentinelCommands(
         this::view,
         clock::millis,
-        new EngineOrders(),
+        new Gateway(),
         new ProcessHost(owner, store, clock, scripts, () -> listener, () -> links),
         overview,
         () -> membership);
   }
 
   /** Saves ACL users to the configuration file. */
-  private final class UserKeeper implements Acl.Keeper {
+  private final class UserKeeper implements Acl.UserStore {
 
     @Override
-    public void keep(Consumer<Optional<String>> then) {
+    public void save(Consumer<Optional<String>> then) {
       store.setUsers(listener.server().acl().definitions());
-      new EngineOrders()
-          .place(Event.FlushConfig::new, reply -> then.accept(EngineControls.refusal(reply)));
+      new Gateway()
+          .submit(Event.FlushConfig::new, reply -> then.accept(EngineControls.refusal(reply)));
     }
 
     @Override
-    public int longestWord() {
-      return TextRule.LONGEST_VALUE;
+    public int maxTokenBytes() {
+      return TextValidator.MAX_VALUE_BYTES;
     }
   }
 
@@ -319,17 +321,17 @@ public final class Supervisor implements AutoCloseable {
 
   /** The switchover, failover and pause operations for operators. */
   public Controls controls() {
-    return new EngineControls(new EngineOrders());
+    return new EngineControls(new Gateway());
   }
 
   private NodeProbe probe() {
     return new NodeProbe(links, loop::execute);
   }
 
-  private StatusJson.Surroundings surroundings() {
+  private StatusJson.ProcessFacts surroundings() {
     List<Finding> findings = selfCheck.findings(view(), links.refusals());
     addresses.finding().ifPresent(findings::add);
-    return new StatusJson.Surroundings(owner.version(), System.currentTimeMillis(), findings);
+    return new StatusJson.ProcessFacts(owner.version(), System.currentTimeMillis(), findings);
   }
 
   /** Whether clients are served without authentication; this can change at run time. */
@@ -367,12 +369,12 @@ public final class Supervisor implements AutoCloseable {
     } else if (effect instanceof Effect.Announce announce) {
       announce(announce.notice());
     } else if (effect instanceof Effect.Answer answer) {
-      Consumer<Reply> then = questions.remove(answer.requestId());
+      Consumer<EngineReply> then = pendingRequests.remove(answer.requestId());
       if (then != null) {
         then.accept(answer.reply());
       }
-    } else if (effect instanceof Effect.Chronicle chronicle) {
-      history.take(chronicle.account());
+    } else if (effect instanceof Effect.RecordFailover chronicle) {
+      history.submit(chronicle.account());
       observer.onAccount(chronicle.account());
     } else if (effect instanceof Effect.RunScript script) {
       scripts.run(script);
@@ -396,7 +398,7 @@ public final class Supervisor implements AutoCloseable {
     if (notice.isPublished()) {
       listener.publish(notice.event(), notice.details());
     }
-    selfCheck.look(notice);
+    selfCheck.inspect(notice);
     observer.onNotice(notice);
   }
 
@@ -428,30 +430,30 @@ public final class Supervisor implements AutoCloseable {
     group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS).awaitUninterruptibly(200);
   }
 
-  private final class EngineOrders implements Orders {
+  private final class Gateway implements EngineGateway {
     @Override
-    public void place(LongFunction<Event> order, Consumer<Reply> then) {
-      if (agreement.isPresent() && ClusterOrders.isForAll(order.apply(0))) {
+    public void submit(LongFunction<Event> request, Consumer<EngineReply> then) {
+      if (clusterWide.isPresent() && ClusterWideCommands.isClusterWide(request.apply(0))) {
         // Decide on the engine thread, which knows the currently monitored masters.
         loop.execute(
             () -> {
-              if (!agreement.get().take(order.apply(0), then)) {
-                toEngine(order, then);
+              if (!clusterWide.get().propose(request.apply(0), then)) {
+                toEngine(request, then);
               }
             });
       } else {
-        toEngine(order, then);
+        toEngine(request, then);
       }
     }
 
-    private void toEngine(LongFunction<Event> order, Consumer<Reply> then) {
+    private void toEngine(LongFunction<Event> request, Consumer<EngineReply> then) {
       long id = lastRequest.incrementAndGet();
-      questions.put(id, then);
-      loop.post(order.apply(id));
+      pendingRequests.put(id, then);
+      loop.post(request.apply(id));
     }
 
     @Override
-    public void tell(Event event) {
+    public void post(Event event) {
       loop.post(event);
     }
   }

@@ -21,16 +21,16 @@ public final class StateSaver implements AutoCloseable {
     void onSave(boolean ok, long nanos);
   }
 
-  private static final long LONGEST_LAST_SAVE_MILLIS = 500;
+  private static final long CLOSE_TIMEOUT_MILLIS = 500;
   private static final long SHORT_SAVE_NANOS = 30_000_000;
-  private static final long LONGEST_REST_NANOS = 150_000_000;
+  private static final long MAX_PAUSE_NANOS = 150_000_000;
 
   private final StateStore store;
   private final Consumer<Event> outcomes;
   private final Observer observer;
   private final Thread thread;
 
-  private Effect.@Nullable Save waiting;
+  private Effect.@Nullable Save pending;
   private boolean closed;
 
   /**
@@ -49,34 +49,34 @@ public final class StateSaver implements AutoCloseable {
     thread.start();
   }
 
-  public synchronized void save(Effect.Save order) {
-    waiting = order;
+  public synchronized void save(Effect.Save request) {
+    pending = request;
     notifyAll();
   }
 
   private void run() {
-    store.keepRoom(true);
+    store.reserveSpace(true);
     try {
-      for (Effect.Save order = next(); order != null; order = next()) {
+      for (Effect.Save request = next(); request != null; request = next()) {
         long start = System.nanoTime();
-        carryOut(order);
-        rest(System.nanoTime() - start);
+        persist(request);
+        pauseAfterSlowSave(System.nanoTime() - start);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The process is shutting down.
     }
-    store.keepRoom(false);
+    store.reserveSpace(false);
   }
 
   /**
    * After a slow save, pauses for a similar time so that the requests made meanwhile (hundreds of
    * votes in a mass failover) are batched into one save.
    */
-  private synchronized void rest(long nanos) throws InterruptedException {
+  private synchronized void pauseAfterSlowSave(long nanos) throws InterruptedException {
     if (nanos < SHORT_SAVE_NANOS) {
       return;
     }
-    long end = System.nanoTime() + Math.min(nanos, LONGEST_REST_NANOS);
+    long end = System.nanoTime() + Math.min(nanos, MAX_PAUSE_NANOS);
     while (!closed && end - System.nanoTime() > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
@@ -84,23 +84,23 @@ public final class StateSaver implements AutoCloseable {
 
   /** Waits for the next request; returns null when closed and none is pending. */
   private synchronized Effect.@Nullable Save next() throws InterruptedException {
-    while (waiting == null && !closed) {
+    while (pending == null && !closed) {
       wait();
     }
-    Effect.Save order = waiting;
-    waiting = null;
-    return order;
+    Effect.Save request = pending;
+    pending = null;
+    return request;
   }
 
-  private void carryOut(Effect.Save order) {
+  private void persist(Effect.Save request) {
     long start = System.nanoTime();
     try {
-      store.save(order.state());
+      store.save(request.state());
       observer.onSave(true, System.nanoTime() - start);
-      outcomes.accept(new Event.Saved(order.version()));
+      outcomes.accept(new Event.Saved(request.version()));
     } catch (IOException | RuntimeException e) { // The thread must survive: votes depend on it.
       observer.onSave(false, System.nanoTime() - start);
-      outcomes.accept(new Event.SaveFailed(order.version(), String.valueOf(e.getMessage())));
+      outcomes.accept(new Event.SaveFailed(request.version(), String.valueOf(e.getMessage())));
     }
   }
 
@@ -112,7 +112,7 @@ public final class StateSaver implements AutoCloseable {
       notifyAll();
     }
     try {
-      thread.join(LONGEST_LAST_SAVE_MILLIS);
+      thread.join(CLOSE_TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The thread ends with the process.
     }

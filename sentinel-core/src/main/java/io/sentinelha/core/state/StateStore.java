@@ -15,5 +15,5 @@ public interface StateStore {
   void save(DurableState state) throws IOException;
 
   /** Reserves or releases disk space for future saves, on a best-effort basis. */
-  default void keepRoom(boolean on) {}
+  default void reserveSpace(boolean on) {}
 }

@@ -41,14 +41,14 @@ final class LosslessFindings {
   }
 
   /** Present if the replicas that are up would be too few for a view change without the master. */
-  static Optional<Finding> obstacle(PrimaryView primary) {
+  static Optional<Finding> obstacle(PrimaryView master) {
     Optional<View> view =
-        nodes(primary).flatMap(node -> report(node).flatMap(Report::view).stream()).findFirst();
-    if (!primary.settings().isLossless() || view.isEmpty()) {
+        nodes(master).flatMap(node -> report(node).flatMap(Report::view).stream()).findFirst();
+    if (!master.settings().isLossless() || view.isEmpty()) {
       return Optional.empty();
     }
     Map<String, Report> promises = new HashMap<>();
-    for (NodeView replica : primary.replicas()) {
+    for (NodeView replica : master.replicas()) {
       report(replica)
           .filter(any -> !replica.isDown())
           .ifPresent(last -> promises.put(replica.address().toString(), asPromise(last)));
@@ -64,12 +64,12 @@ final class LosslessFindings {
                         + set.members().size()
                         + " servers could prove that they have every acknowledged write",
                     "start the replicas that are down, or add one; 'sentinel failover "
-                        + primary.name()
+                        + master.name()
                         + "' promotes one anyway, and may lose writes"));
   }
 
-  private static Stream<NodeView> nodes(PrimaryView primary) {
-    return Stream.concat(Stream.of(primary.node()), primary.replicas().stream());
+  private static Stream<NodeView> nodes(PrimaryView master) {
+    return Stream.concat(Stream.of(master.node()), master.replicas().stream());
   }
 
   private static Report asPromise(Report last) {
@@ -77,20 +77,20 @@ final class LosslessFindings {
         last.id(), Term.NONE, last.view(), last.rank(), last.position(), last.witness(), false);
   }
 
-  static List<Finding> weakSpots(PrimaryView primary) {
-    if (!primary.settings().isLossless() || primary.node().infoText().isEmpty()) {
+  static List<Finding> weakSpots(PrimaryView master) {
+    if (!master.settings().isLossless() || master.node().infoText().isEmpty()) {
       return List.of();
     }
-    if (report(primary.node()).flatMap(Report::view).isEmpty()) {
+    if (report(master.node()).flatMap(Report::view).isEmpty()) {
       return List.of(
           Finding.advice(
               "lossless-inactive",
               "write-safety is "
-                  + primary.settings().writeSafety().wireName()
+                  + master.settings().writeSafety().wireName()
                   + ", but its guarantees are not in effect",
               "run the bundled server of this release on every node, and let all replicas connect"));
     }
-    return nodes(primary)
+    return nodes(master)
         .flatMap(node -> persistence(node).map(found -> found.about(node.address())).stream())
         .toList();
   }

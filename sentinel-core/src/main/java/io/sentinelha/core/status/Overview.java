@@ -27,7 +27,7 @@ public interface Overview {
   }
 
   /** Whether a group's nodes could replicate from each other, from their configuration now. */
-  CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView primary);
+  CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView master);
 
   /** Summaries of a master's last failovers, the newest first. */
   List<Map<String, String>> history(String name, int count);

@@ -27,7 +27,7 @@ public final class StatusJson {
    * @param wallMillis the time of day
    * @param findings about the process and its machine
    */
-  public record Surroundings(String version, long wallMillis, List<Finding> findings) {}
+  public record ProcessFacts(String version, long wallMillis, List<Finding> findings) {}
 
   private final SupervisorView view;
   private final long now;
@@ -39,16 +39,16 @@ public final class StatusJson {
 
   /** The status of these masters; {@code now} is on the engine's clock. */
   public static String of(
-      SupervisorView view, Collection<PrimaryView> primaries, long now, Surroundings around) {
+      SupervisorView view, Collection<PrimaryView> primaries, long now, ProcessFacts process) {
     StatusJson status = new StatusJson(view, now);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
-    json.put("id", view.myId()).put("version", around.version());
+    json.put("id", view.myId()).put("version", process.version());
     json.put("zone", orNull(view.identity().zone()));
-    json.put("timeMillis", around.wallMillis()).put("epoch", view.currentEpoch().value());
-    status.findings(json, status.own(), around.findings());
+    json.put("timeMillis", process.wallMillis()).put("epoch", view.currentEpoch().value());
+    status.findings(json, status.own(), process.findings());
     ArrayNode masters = json.putArray("masters");
-    primaries.forEach(primary -> status.master(masters.addObject(), primary));
+    primaries.forEach(master -> status.master(masters.addObject(), master));
     return json.toString();
   }
 
@@ -79,58 +79,58 @@ public final class StatusJson {
     return found;
   }
 
-  private void master(ObjectNode json, PrimaryView primary) {
-    int voters = view.voters(primary);
-    boolean isReplaced = !primary.address().equals(primary.node().address());
-    json.put("name", primary.name()).put("address", primary.address().toString());
-    json.put("state", isReplaced ? "ok" : primary.status()).put("failover", primary.failover());
-    json.put("epoch", primary.configEpoch().value());
-    json.put("voters", voters).put("usable", view.checkQuorum(primary).usable());
+  private void master(ObjectNode json, PrimaryView master) {
+    int voters = view.voters(master);
+    boolean isReplaced = !master.address().equals(master.node().address());
+    json.put("name", master.name()).put("address", master.address().toString());
+    json.put("state", isReplaced ? "ok" : master.status()).put("failover", master.failover());
+    json.put("epoch", master.configEpoch().value());
+    json.put("voters", voters).put("usable", view.checkQuorum(master).usable());
     ObjectNode settings = json.putObject("settings");
     settings
-        .put("quorum", primary.settings().quorum())
-        .put("down-after-milliseconds", primary.settings().downAfterMillis())
-        .put("failover-timeout", primary.settings().failoverTimeoutMillis())
-        .put("write-safety", word(primary.settings().writeSafety()));
-    primary.settings().zones().options().forEach(settings::put);
-    List<Finding> weakSpots = new ArrayList<>(WeakSpots.of(primary, voters));
-    weakSpots.addAll(ZoneFindings.of(view, primary));
-    findings(json, Faults.of(view, primary, now), weakSpots);
-    nodes(json.putArray("nodes"), primary);
+        .put("quorum", master.settings().quorum())
+        .put("down-after-milliseconds", master.settings().downAfterMillis())
+        .put("failover-timeout", master.settings().failoverTimeoutMillis())
+        .put("write-safety", wireName(master.settings().writeSafety()));
+    master.settings().zones().options().forEach(settings::put);
+    List<Finding> weakSpots = new ArrayList<>(SetupFindings.of(master, voters));
+    weakSpots.addAll(ZoneFindings.of(view, master));
+    findings(json, FaultFindings.of(view, master, now), weakSpots);
+    nodes(json.putArray("nodes"), master);
     ArrayNode peers = json.putArray("supervisors");
-    for (PeerView peer : primary.peers()) {
+    for (PeerView peer : master.peers()) {
       peers
           .addObject()
           .put("id", peer.runId())
           .put("address", peer.address().toString())
-          .put("zone", orNull(primary.zoneOf(peer.address())))
+          .put("zone", orNull(master.zoneOf(peer.address())))
           .put("state", peer.isDown() ? "down" : "ok")
           .put("findsMasterDown", peer.saysPrimaryIsDown());
     }
     ArrayNode outage = json.putArray("outage");
-    for (Account.Moment moment : primary.outage()) {
+    for (Account.Moment moment : master.outage()) {
       outage
           .addObject()
           .put("agoMillis", now - moment.at())
-          .put("what", word(moment.what()))
+          .put("what", wireName(moment.what()))
           .put("subject", moment.subject())
           .put("details", moment.details());
     }
   }
 
-  private void nodes(ArrayNode json, PrimaryView primary) {
-    Map<Endpoint, Long> lags = Roles.lags(primary);
-    List<NodeView> all = new ArrayList<>(primary.replicas());
-    all.add(primary.node());
+  private void nodes(ArrayNode json, PrimaryView master) {
+    Map<Endpoint, Long> lags = RoleChecks.lags(master);
+    List<NodeView> all = new ArrayList<>(master.replicas());
+    all.add(master.node());
     all.sort(
-        Comparator.comparing((NodeView node) -> !node.address().equals(primary.address()))
+        Comparator.comparing((NodeView node) -> !node.address().equals(master.address()))
             .thenComparing(node -> node.address().toString()));
     for (NodeView node : all) {
-      boolean isMaster = node.address().equals(primary.address());
-      String linked = isMaster || Roles.follows(primary, node) ? "ok" : "unlinked";
+      boolean isMaster = node.address().equals(master.address());
+      String linked = isMaster || RoleChecks.follows(master, node) ? "ok" : "unlinked";
       json.addObject()
           .put("address", node.address().toString())
-          .put("zone", orNull(primary.zoneOf(node.address())))
+          .put("zone", orNull(master.zoneOf(node.address())))
           .put("role", isMaster ? "master" : "replica")
           .put("state", node.isDown() ? "down" : linked)
           .put("lagBytes", lags.get(node.address()))
@@ -146,7 +146,7 @@ public final class StatusJson {
         .forEach(
             finding ->
                 all.addObject()
-                    .put("severity", word(finding.severity()))
+                    .put("severity", wireName(finding.severity()))
                     .put("code", finding.code())
                     .put("subject", finding.subject())
                     .put("text", finding.text())
@@ -162,7 +162,7 @@ public final class StatusJson {
     return moment < 0 ? null : Math.max(0, now - moment);
   }
 
-  private static String word(Enum<?> value) {
+  private static String wireName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -18,25 +18,25 @@ final class ZoneFindings {
 
   private ZoneFindings() {}
 
-  static List<Finding> of(SupervisorView view, PrimaryView primary) {
+  static List<Finding> of(SupervisorView view, PrimaryView master) {
     List<Finding> found = new ArrayList<>();
-    supervisors(view, primary, found);
-    nodes(primary, found);
-    failback(primary, found);
+    supervisors(view, master, found);
+    nodes(master, found);
+    failback(master, found);
     return found;
   }
 
-  private static void supervisors(SupervisorView view, PrimaryView primary, List<Finding> found) {
+  private static void supervisors(SupervisorView view, PrimaryView master, List<Finding> found) {
     Map<String, Integer> votersByZone = new TreeMap<>();
     if (view.isVoter(view.myId())) {
       votersByZone.put(view.identity().zone(), 1);
     }
-    primary.peers().stream()
+    master.peers().stream()
         .filter(peer -> view.isVoter(peer.runId()))
-        .forEach(peer -> votersByZone.merge(primary.zoneOf(peer.address()), 1, Integer::sum));
+        .forEach(peer -> votersByZone.merge(master.zoneOf(peer.address()), 1, Integer::sum));
     votersByZone.remove("");
-    int voters = view.voters(primary);
-    int needed = Math.max(Ballot.majority(voters), primary.settings().quorum());
+    int voters = view.voters(master);
+    int needed = Math.max(Ballot.majority(voters), master.settings().quorum());
     votersByZone.forEach(
         (zone, count) -> {
           // A zone with one voter is left to the findings about the quorum and the group's size.
@@ -59,18 +59,18 @@ final class ZoneFindings {
         });
   }
 
-  private static void nodes(PrimaryView primary, List<Finding> found) {
-    ZoneSettings settings = primary.settings().zones();
+  private static void nodes(PrimaryView master, List<Finding> found) {
+    ZoneSettings settings = master.settings().zones();
     if (settings.policy() != Policy.NONE || !settings.failbackZone().isEmpty()) {
-      addresses(primary)
-          .filter(address -> primary.zoneOf(address).isEmpty())
-          .forEach(address -> found.add(unknownZone(primary, address)));
+      addresses(master)
+          .filter(address -> master.zoneOf(address).isEmpty())
+          .forEach(address -> found.add(unknownZone(master, address)));
     }
-    String zone = primary.zoneOf(primary.address());
+    String zone = master.zoneOf(master.address());
     List<String> others =
-        primary.replicas().stream()
+        master.replicas().stream()
             .filter(replica -> replica.priority() != 0)
-            .map(replica -> primary.zoneOf(replica.address()))
+            .map(replica -> master.zoneOf(replica.address()))
             .toList();
     if (zone.isEmpty() || others.isEmpty()) {
       return;
@@ -84,7 +84,7 @@ final class ZoneFindings {
                     + zone
                     + " has no replica to promote",
                 "add a replica there, or: sentinel set --all "
-                    + primary.name()
+                    + master.name()
                     + " zone-policy prefer"));
       }
     } else if (others.stream().allMatch(zone::equals)) {
@@ -96,31 +96,31 @@ final class ZoneFindings {
     }
   }
 
-  private static Finding unknownZone(PrimaryView primary, Endpoint address) {
-    String listed = primary.settings().zones().options().getOrDefault("node-zones", "");
+  private static Finding unknownZone(PrimaryView master, Endpoint address) {
+    String listed = master.settings().zones().options().getOrDefault("node-zones", "");
     return Finding.advice(
             "zone-unknown",
             "the zone of " + address + " is not known, so it counts as being in no zone",
             "set availability-zone on it, or: sentinel set --all %s node-zones %s%s=ZONE"
-                .formatted(primary.name(), listed.isEmpty() ? "" : listed + ",", address))
+                .formatted(master.name(), listed.isEmpty() ? "" : listed + ",", address))
         .about(address);
   }
 
-  private static void failback(PrimaryView primary, List<Finding> found) {
-    String zone = primary.settings().zones().failbackZone();
-    if (!zone.isEmpty() && addresses(primary).map(primary::zoneOf).noneMatch(zone::equals)) {
+  private static void failback(PrimaryView master, List<Finding> found) {
+    String zone = master.settings().zones().failbackZone();
+    if (!zone.isEmpty() && addresses(master).map(master::zoneOf).noneMatch(zone::equals)) {
       found.add(
           Finding.advice(
               "failback-zone-empty",
               "failback-zone is " + zone + ", but no node is known to be there",
               "add a replica there, or: sentinel set --all "
-                  + primary.name()
+                  + master.name()
                   + " failback-zone ZONE"));
     }
   }
 
-  private static Stream<Endpoint> addresses(PrimaryView primary) {
-    return Stream.concat(Stream.of(primary.node()), primary.replicas().stream())
+  private static Stream<Endpoint> addresses(PrimaryView master) {
+    return Stream.concat(Stream.of(master.node()), master.replicas().stream())
         .map(NodeView::address);
   }
 }

@@ -35,8 +35,8 @@ public record Forecast(
     long refusedDownAfterMillis,
     long tiltMillis,
     long awaitedMillis,
-    List<Witness> peers,
-    List<Candidate> replicas) {
+    List<PeerForecast> peers,
+    List<ReplicaForecast> replicas) {
 
   public Forecast {
     peers = List.copyOf(peers);
@@ -58,15 +58,15 @@ public record Forecast(
     WRITES_REFUSED("writes-refused"),
     ZONE_UNKNOWN("zone-unknown");
 
-    private final String word;
+    private final String wireName;
 
-    Outcome(String word) {
-      this.word = word;
+    Outcome(String wireName) {
+      this.wireName = wireName;
     }
 
     /** The value in replies and JSON. */
-    public String word() {
-      return word;
+    public String wireName() {
+      return wireName;
     }
   }
 
@@ -77,7 +77,7 @@ public record Forecast(
    * @param votes whether this supervisor would get its vote
    * @param text its state, for operators
    */
-  public record Witness(
+  public record PeerForecast(
       String runId, Endpoint address, boolean agrees, boolean votes, String text) {}
 
   /**
@@ -86,7 +86,7 @@ public record Forecast(
    * @param priority as last reported; the lowest is preferred, and 0 is never promoted
    * @param offset its last reported replication offset
    */
-  public record Candidate(
+  public record ReplicaForecast(
       Endpoint address, Judgement judgement, String reason, int priority, long offset) {}
 
   /** Whether a replica would take over. */
@@ -103,7 +103,7 @@ public record Forecast(
   public Optional<Endpoint> best() {
     return replicas.stream()
         .filter(r -> r.judgement() == Judgement.CHOSEN)
-        .map(Candidate::address)
+        .map(ReplicaForecast::address)
         .findFirst();
   }
 

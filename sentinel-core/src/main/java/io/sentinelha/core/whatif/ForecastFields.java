@@ -14,7 +14,7 @@ public final class ForecastFields {
     put(all, "name", f.name());
     put(all, "ip", f.address().host());
     put(all, "port", f.address().port());
-    put(all, "outcome", f.outcome().word());
+    put(all, "outcome", f.outcome().wireName());
     put(all, "headline", f.headline());
     put(all, "promoted", f.promoted().map(Object::toString).orElse(""));
     put(all, "agreeing", f.agreeing());
@@ -31,7 +31,7 @@ public final class ForecastFields {
     return all;
   }
 
-  private static Map<String, Object> peer(Forecast.Witness peer) {
+  private static Map<String, Object> peer(Forecast.PeerForecast peer) {
     Map<String, Object> all = new LinkedHashMap<>();
     put(all, "runid", peer.runId());
     put(all, "ip", peer.address().host());
@@ -42,7 +42,7 @@ public final class ForecastFields {
     return all;
   }
 
-  private static Map<String, Object> replica(Forecast.Candidate replica) {
+  private static Map<String, Object> replica(Forecast.ReplicaForecast replica) {
     Map<String, Object> all = new LinkedHashMap<>();
     put(all, "ip", replica.address().host());
     put(all, "port", replica.address().port());

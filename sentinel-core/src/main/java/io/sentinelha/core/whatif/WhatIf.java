@@ -2,14 +2,14 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.whatif.Forecast.Candidate;
+import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.whatif.Forecast.Outcome;
-import io.sentinelha.core.whatif.Forecast.Witness;
+import io.sentinelha.core.whatif.Forecast.PeerForecast;
+import io.sentinelha.core.whatif.Forecast.ReplicaForecast;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
@@ -38,95 +38,100 @@ public final class WhatIf {
   public static Optional<Forecast> of(SupervisorView view, String name, long now) {
     return Optional.ofNullable(view.primaries().get(name))
         .map(
-            primary ->
-                primary.isFailingOver()
-                    ? underWay(view, primary)
-                    : forecast(view, primary, Set.of(), now));
+            master ->
+                master.isFailingOver()
+                    ? underWay(view, master)
+                    : forecast(view, master, Set.of(), now));
   }
 
-  static Forecast underWay(SupervisorView view, PrimaryView primary) {
-    List<Witness> peers =
-        primary.peers().stream()
-            .map(p -> new Witness(p.runId(), p.address(), p.saysPrimaryIsDown(), false, ""))
+  static Forecast underWay(SupervisorView view, PrimaryView master) {
+    List<PeerForecast> peers =
+        master.peers().stream()
+            .map(p -> new PeerForecast(p.runId(), p.address(), p.saysPrimaryIsDown(), false, ""))
             .toList();
     return new Forecast(
-        primary.name(),
-        primary.address(),
+        master.name(),
+        master.address(),
         Outcome.UNDER_WAY,
-        1 + (int) peers.stream().filter(Witness::agrees).count(),
-        primary.settings().quorum(),
-        view.voters(primary),
+        1 + (int) peers.stream().filter(PeerForecast::agrees).count(),
+        master.settings().quorum(),
+        view.voters(master),
         0,
-        needed(view, primary),
-        primary.settings().downAfterMillis(),
-        primary.settings().refusedDownAfterMillis(),
+        needed(view, master),
+        master.settings().downAfterMillis(),
+        master.settings().refusedDownAfterMillis(),
         0,
         0,
         peers,
         List.of());
   }
 
-  static Forecast forecast(SupervisorView view, PrimaryView primary, Set<Endpoint> lost, long now) {
-    Rehearsal rehearsal = new Rehearsal(view, primary, lost, now);
-    Rehearsal.End end = rehearsal.run();
-    PrimaryView after = end.primary();
+  static Forecast forecast(SupervisorView view, PrimaryView master, Set<Endpoint> lost, long now) {
+    DryRun dryRun = new DryRun(view, master, lost, now);
+    DryRun.End end = dryRun.run();
+    PrimaryView after = end.master();
     Map<String, PeerView> peersAfter =
         after.peers().stream().collect(Collectors.toMap(PeerView::runId, Function.identity()));
-    List<Witness> peers =
-        primary.peers().stream()
-            .map(peer -> witness(view, peer, peersAfter.get(peer.runId()), end.candidacy(), now))
+    List<PeerForecast> peers =
+        master.peers().stream()
+            .map(
+                peer ->
+                    peerForecast(view, peer, peersAfter.get(peer.runId()), end.candidacy(), now))
             .toList();
-    int agreeing = 1 + (int) peers.stream().filter(Witness::agrees).count();
+    int agreeing = 1 + (int) peers.stream().filter(PeerForecast::agrees).count();
     int votes =
-        end.candidacy().isPresent() ? 1 + (int) peers.stream().filter(Witness::votes).count() : 0;
+        end.candidacy().isPresent()
+            ? 1 + (int) peers.stream().filter(PeerForecast::votes).count()
+            : 0;
     return new Forecast(
-        primary.name(),
-        primary.address(),
-        outcome(view, primary, end, agreeing, votes),
+        master.name(),
+        master.address(),
+        outcome(view, master, end, agreeing, votes),
         agreeing,
-        primary.settings().quorum(),
-        view.voters(primary),
+        master.settings().quorum(),
+        view.voters(master),
         votes,
-        needed(view, primary),
-        primary.settings().downAfterMillis(),
-        primary.settings().refusedDownAfterMillis(),
+        needed(view, master),
+        master.settings().downAfterMillis(),
+        master.settings().refusedDownAfterMillis(),
         tiltMillis(view, now),
         end.awaitedMillis(),
         peers,
-        inOrderOf(primary, end.verdicts(), now));
+        inOrderOf(master, end.verdicts(), now));
   }
 
   private static Outcome outcome(
-      SupervisorView view, PrimaryView primary, Rehearsal.End end, int agreeing, int votes) {
+      SupervisorView view, PrimaryView master, DryRun.End end, int agreeing, int votes) {
     return switch (end.stage()) {
       case PROMOTED -> Outcome.PROMOTION;
       case NO_GOOD_REPLICA -> Outcome.NO_GOOD_REPLICA;
       case UNSAFE -> Outcome.UNSAFE;
       case ELECTED -> Outcome.NOT_IN_TIME;
-      case HELD_BACK -> Outcome.PAUSED;
-      case FOUND_DOWN, STOOD -> {
-        if (agreeing < primary.settings().quorum()) {
+      case BLOCKED -> Outcome.PAUSED;
+      case MARKED_DOWN, ELECTION_STARTED -> {
+        if (agreeing < master.settings().quorum()) {
           yield Outcome.NO_AGREEMENT;
         }
-        boolean cannotSave = view.savingFails() && votes < needed(view, primary);
+        boolean cannotSave = view.savingFails() && votes < needed(view, master);
         yield cannotSave ? Outcome.UNSAVED : Outcome.NO_LEADER;
       }
     };
   }
 
-  static int needed(SupervisorView view, PrimaryView primary) {
-    int majority = Ballot.majority(view.voters(primary));
-    return Math.max(majority, primary.settings().quorum());
+  static int needed(SupervisorView view, PrimaryView master) {
+    int majority = Ballot.majority(view.voters(master));
+    return Math.max(majority, master.settings().quorum());
   }
 
-  private static Witness witness(
+  private static PeerForecast peerForecast(
       SupervisorView view,
       PeerView peer,
       @Nullable PeerView after,
       Optional<Epoch> candidacy,
       long now) {
     if (!view.isVoter(peer.runId())) {
-      return new Witness(peer.runId(), peer.address(), false, false, "not a member of the cluster");
+      return new PeerForecast(
+          peer.runId(), peer.address(), false, false, "not a member of the cluster");
     }
     boolean agrees = after != null && after.saysPrimaryIsDown();
     boolean votes =
@@ -134,7 +139,8 @@ public final class WhatIf {
             && candidacy.isPresent()
             && after.votedIn().equals(candidacy.get())
             && after.votedFor().equals(Optional.of(view.myId()));
-    return new Witness(peer.runId(), peer.address(), agrees, votes, describe(peer, agrees, now));
+    return new PeerForecast(
+        peer.runId(), peer.address(), agrees, votes, describe(peer, agrees, now));
   }
 
   private static String describe(PeerView peer, boolean agrees, long now) {
@@ -153,22 +159,23 @@ public final class WhatIf {
   }
 
   private static long tiltMillis(SupervisorView view, long now) {
-    long period = view.periods().getOrDefault(Period.TILT_PERIOD.wireName(), 0L);
+    long period = view.periods().getOrDefault(TunablePeriod.TILT_PERIOD.wireName(), 0L);
     return view.tiltSince() < 0 ? 0 : Math.max(0, view.tiltSince() + period - now);
   }
 
   /** The copy may have discovered the replicas in a different order. */
-  private static List<Candidate> inOrderOf(
-      PrimaryView primary, Map<Endpoint, Verdict> verdicts, long now) {
-    return primary.replicas().stream()
+  private static List<ReplicaForecast> inOrderOf(
+      PrimaryView master, Map<Endpoint, Verdict> verdicts, long now) {
+    return master.replicas().stream()
         .filter(replica -> verdicts.containsKey(replica.address()))
-        .map(replica -> candidate(replica, verdicts.get(replica.address()), now))
+        .map(replica -> replicaForecast(replica, verdicts.get(replica.address()), now))
         .toList();
   }
 
-  private static Candidate candidate(NodeView replica, @Nullable Verdict verdict, long now) {
+  private static ReplicaForecast replicaForecast(
+      NodeView replica, @Nullable Verdict verdict, long now) {
     Verdict found = Objects.requireNonNull(verdict);
-    return new Candidate(
+    return new ReplicaForecast(
         replica.address(),
         found.judgement(),
         withTrueAges(found.reason(), replica, now),

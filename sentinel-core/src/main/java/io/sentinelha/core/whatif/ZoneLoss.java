@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.whatif.Forecast.Candidate;
 import io.sentinelha.core.whatif.Forecast.Outcome;
-import io.sentinelha.core.whatif.Forecast.Witness;
+import io.sentinelha.core.whatif.Forecast.PeerForecast;
+import io.sentinelha.core.whatif.Forecast.ReplicaForecast;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 public final class ZoneLoss {
 
   private final SupervisorView view;
-  private final PrimaryView primary;
+  private final PrimaryView master;
   private final String zone;
   private final long now;
 
   /** {@code now} is the current time on the engine's clock. */
-  public ZoneLoss(SupervisorView view, PrimaryView primary, String zone, long now) {
+  public ZoneLoss(SupervisorView view, PrimaryView master, String zone, long now) {
     this.view = view;
-    this.primary = primary;
+    this.master = master;
     this.zone = zone;
     this.now = now;
   }
@@ -42,23 +42,23 @@ public final class ZoneLoss {
     Forecast forecast = forecast();
     Map<String, Object> fields = ForecastFields.of(forecast);
     fields.put("lost-zone", zone);
-    fields.put("promoted-zone", forecast.promoted().map(primary::zoneOf).orElse(""));
+    fields.put("promoted-zone", forecast.promoted().map(master::zoneOf).orElse(""));
     fields.put("without-zone", withoutZone());
     return fields;
   }
 
   public Forecast forecast() {
-    if (primary.isFailingOver()) {
-      return WhatIf.underWay(view, primary);
+    if (master.isFailingOver()) {
+      return WhatIf.underWay(view, master);
     }
-    if (primary.zoneOf(primary.address()).isEmpty()) {
+    if (master.zoneOf(master.address()).isEmpty()) {
       return withoutFailover(Outcome.ZONE_UNKNOWN);
     }
-    if (!isLost(primary.address()) && !primary.node().isDown()) {
-      boolean writable = isWritable(primary.node(), survivors().filter(NodeView::replicationUp));
+    if (!isLost(master.address()) && !master.node().isDown()) {
+      boolean writable = isWritable(master.node(), survivors().filter(NodeView::replicationUp));
       return withoutFailover(writable ? Outcome.MASTER_STAYS : Outcome.WRITES_REFUSED);
     }
-    Set<Endpoint> lost = new HashSet<>(primary.zones().keySet());
+    Set<Endpoint> lost = new HashSet<>(master.zones().keySet());
     lost.removeIf(address -> !isLost(address));
     // If this supervisor is lost too, the copy of its engine plays one of the surviving peers.
     Optional<PeerView> played = survivingVoters().filter(peer -> isSelfLost()).findFirst();
@@ -66,7 +66,7 @@ public final class ZoneLoss {
       return withoutFailover(Outcome.NO_AGREEMENT);
     }
     played.ifPresent(peer -> lost.add(peer.address()));
-    Forecast f = WhatIf.forecast(view, primary, lost, now);
+    Forecast f = WhatIf.forecast(view, master, lost, now);
     return new Forecast(
         f.name(),
         f.address(),
@@ -89,48 +89,49 @@ public final class ZoneLoss {
         survivors()
             .filter(node -> forecast.promoted().equals(Optional.of(node.address())))
             .anyMatch(
-                candidate -> !isWritable(candidate, survivors().filter(node -> !node.equals(candidate))));
+                candidate ->
+                    !isWritable(candidate, survivors().filter(node -> !node.equals(candidate))));
     return refuses ? Outcome.WRITES_REFUSED : forecast.outcome();
   }
 
   /** INFO shows that a server has a min-replicas-to-write of its own, but not the number. */
   private boolean isWritable(NodeView candidate, Stream<NodeView> replicas) {
     int own = candidate.goodReplicas() >= 0 ? 1 : 0;
-    return replicas.count() >= Math.max(own, primary.settings().enforcedGuard().minReplicas());
+    return replicas.count() >= Math.max(own, master.settings().enforcedGuard().minReplicas());
   }
 
   /** The votes are those that would be left for a later failover. */
   private Forecast withoutFailover(Outcome outcome) {
     int self = !isSelfLost() && view.isVoter(view.myId()) ? 1 : 0;
     return new Forecast(
-        primary.name(),
-        primary.address(),
+        master.name(),
+        master.address(),
         outcome,
         0,
-        primary.settings().quorum(),
-        view.voters(primary),
+        master.settings().quorum(),
+        view.voters(master),
         self + (int) survivingVoters().count(),
-        WhatIf.needed(view, primary),
-        primary.settings().downAfterMillis(),
-        primary.settings().refusedDownAfterMillis(),
+        WhatIf.needed(view, master),
+        master.settings().downAfterMillis(),
+        master.settings().refusedDownAfterMillis(),
         0,
         0,
         List.of(),
         List.of());
   }
 
-  private Witness describe(Witness peer, Optional<PeerView> played, boolean stands) {
+  private PeerForecast describe(PeerForecast peer, Optional<PeerView> played, boolean stands) {
     if (played.map(PeerView::runId).equals(Optional.of(peer.runId()))) {
-      return new Witness(peer.runId(), peer.address(), true, stands, "would agree");
+      return new PeerForecast(peer.runId(), peer.address(), true, stands, "would agree");
     }
     return isLost(peer.address())
-        ? new Witness(peer.runId(), peer.address(), false, false, "lost with zone " + zone)
+        ? new PeerForecast(peer.runId(), peer.address(), false, false, "lost with zone " + zone)
         : peer;
   }
 
-  private Candidate describe(Candidate replica) {
+  private ReplicaForecast describe(ReplicaForecast replica) {
     return isLost(replica.address())
-        ? new Candidate(
+        ? new ReplicaForecast(
             replica.address(),
             Judgement.EXCLUDED,
             "lost with zone " + zone,
@@ -140,22 +141,22 @@ public final class ZoneLoss {
   }
 
   private Stream<NodeView> survivors() {
-    return primary.replicas().stream().filter(r -> survives(r.address(), r.link(), r.isDown()));
+    return master.replicas().stream().filter(r -> survives(r.address(), r.link(), r.isDown()));
   }
 
   private Stream<PeerView> survivingVoters() {
-    return primary.peers().stream()
+    return master.peers().stream()
         .filter(peer -> view.isVoter(peer.runId()) && !peer.abstains())
         .filter(peer -> survives(peer.address(), peer.link(), peer.isDown()));
   }
 
   private boolean survives(Endpoint address, LinkView link, boolean isDown) {
     return !isLost(address)
-        && Actor.answers(link, isDown, primary.settings().downAfterMillis(), now);
+        && SimulatedParty.answers(link, isDown, master.settings().downAfterMillis(), now);
   }
 
   private boolean isLost(Endpoint address) {
-    return primary.zoneOf(address).equals(zone);
+    return master.zoneOf(address).equals(zone);
   }
 
   private boolean isSelfLost() {
@@ -165,9 +166,9 @@ public final class ZoneLoss {
   private String withoutZone() {
     Stream<String> others =
         Stream.concat(
-                primary.replicas().stream().map(NodeView::address),
-                primary.peers().stream().map(PeerView::address))
-            .filter(address -> primary.zoneOf(address).isEmpty())
+                master.replicas().stream().map(NodeView::address),
+                master.peers().stream().map(PeerView::address))
+            .filter(address -> master.zoneOf(address).isEmpty())
             .map(Endpoint::toString);
     Stream<String> self =
         view.identity().zone().isEmpty() ? Stream.of("this supervisor") : Stream.of();

@@ -29,9 +29,9 @@ final class PortMapperTest {
     return new BusPorts(BusPorts.Mode.MAPPER, 0, mapper, lowest, lowest + 20);
   }
 
-  private Station.Plan mapped(String name) {
-    Station.Plan plan = Station.named(name);
-    return new Station.Plan(
+  private BusTestNode.Plan mapped(String name) {
+    BusTestNode.Plan plan = BusTestNode.named(name);
+    return new BusTestNode.Plan(
         new NodeName(name, HOST, 0),
         plan.cluster(),
         plan.secret(),
@@ -52,15 +52,15 @@ final class PortMapperTest {
     return new String(epmd("-names").getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  private static void talk(Station a, Station b, String word) {
-    a.tell(b, word);
-    b.awaitHeard(a.name().name() + ": " + word);
+  private static void talk(BusTestNode a, BusTestNode b, String word) {
+    a.send(b, word);
+    b.awaitReceived(a.name().name() + ": " + word);
   }
 
   @Test
   void theFirstSupervisorOfAHostStartsAMapperForAll() throws IOException {
-    try (Station a = mapped("a").start();
-        Station b = mapped("b").start()) {
+    try (BusTestNode a = mapped("a").start();
+        BusTestNode b = mapped("b").start()) {
       talk(a, b, "hello");
       talk(b, a, "hello");
       assertThat(a.bus.port()).isNotEqualTo(b.bus.port());
@@ -72,16 +72,16 @@ final class PortMapperTest {
 
   @Test
   void whenTheMapperEndsConnectionsGoOnAndTheNextOneKnowsAll() throws IOException {
-    Station a = mapped("a").start();
-    try (Station b = mapped("b").start();
-        Station c = mapped("c").start()) {
+    BusTestNode a = mapped("a").start();
+    try (BusTestNode b = mapped("b").start();
+        BusTestNode c = mapped("c").start()) {
       talk(b, c, "before");
       a.close(); // It was the mapper.
       talk(b, c, "after");
       await()
-          .atMost(Station.PATIENCE)
+          .atMost(BusTestNode.TIMEOUT)
           .until(() -> names().contains("name b ") && names().contains("name c "));
-      try (Station again = mapped("a").start()) {
+      try (BusTestNode again = mapped("a").start()) {
         talk(again, b, "I am back");
       }
     } finally {
@@ -93,16 +93,16 @@ final class PortMapperTest {
   void erlangsMapperServes() throws IOException, InterruptedException {
     Process epmd = epmd();
     try {
-      await().atMost(Station.PATIENCE).until(() -> names().contains("up and running"));
-      try (Station a = mapped("a").start();
-          Station b = mapped("b").start()) {
+      await().atMost(BusTestNode.TIMEOUT).until(() -> names().contains("up and running"));
+      try (BusTestNode a = mapped("a").start();
+          BusTestNode b = mapped("b").start()) {
         talk(a, b, "hello");
         assertThat(names()).contains("name a at port " + a.bus.port());
         epmd.destroy();
-        epmd.waitFor(Station.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        epmd.waitFor(BusTestNode.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         talk(a, b, "still here");
         await() // One of them has taken its place.
-            .atMost(Station.PATIENCE)
+            .atMost(BusTestNode.TIMEOUT)
             .until(() -> names().contains("name a ") && names().contains("name b "));
       }
     } finally {
@@ -112,7 +112,7 @@ final class PortMapperTest {
 
   @Test
   void aNameThatIsTakenOnTheHostIsRefused() throws IOException {
-    try (Station a = mapped("a").start()) {
+    try (BusTestNode a = mapped("a").start()) {
       assertThatIOException()
           .isThrownBy(() -> mapped("a").start())
           .withMessageStartingWith("the port mapper of this host already knows the name a: stop");
@@ -122,8 +122,8 @@ final class PortMapperTest {
 
   @Test
   void aNodeThatTheMapperDoesNotKnowCannotBeReached() throws IOException {
-    try (Station a = mapped("a").start()) {
-      a.tell(new NodeName("b", HOST, 0), "hello");
+    try (BusTestNode a = mapped("a").start()) {
+      a.send(new NodeName("b", HOST, 0), "hello");
       assertThat(a.awaitReason())
           .isEqualTo(
               "the port mapper at 127.0.0.1:%d does not know b: start the supervisor there, with"
@@ -134,8 +134,9 @@ final class PortMapperTest {
 
   @Test
   void aHostWithoutAMapperCannotBeReached() throws IOException {
-    try (Station a = Station.named("a").ports(ports).start()) { // Its own name says its port.
-      a.tell(new NodeName("b", HOST, 0), "hello");
+    try (BusTestNode a =
+        BusTestNode.named("a").ports(ports).start()) { // Its own name says its port.
+      a.send(new NodeName("b", HOST, 0), "hello");
       assertThat(a.awaitReason())
           .startsWith("the port mapper at 127.0.0.1:" + ports.mapper() + " refuses connections");
     }
@@ -145,7 +146,7 @@ final class PortMapperTest {
   void portsThatAreAllInUseAreNamed() throws IOException {
     BusPorts one =
         new BusPorts(BusPorts.Mode.MAPPER, 0, ports.mapper(), ports.lowest(), ports.lowest());
-    try (Station a = mapped("a").ports(one).start()) {
+    try (BusTestNode a = mapped("a").ports(one).start()) {
       assertThatIOException()
           .isThrownBy(() -> mapped("b").ports(one).start())
           .withMessage(

@@ -21,19 +21,19 @@ import org.junit.jupiter.api.Test;
 /** Each cause of an unreachable node has its own error message, with a remedy. */
 final class UnreachableTest {
 
-  private static final Limits HURRIED =
-      new Limits(
+  private static final BusLimits HURRIED =
+      new BusLimits(
           Duration.ofMillis(900),
-          Station.QUICK.keepAlive(),
-          Station.QUICK.silentTurns(),
-          Station.QUICK.firstRetry(),
-          Station.QUICK.longestRetry(),
+          BusTestNode.QUICK.keepAlive(),
+          BusTestNode.QUICK.idleIntervals(),
+          BusTestNode.QUICK.firstRetry(),
+          BusTestNode.QUICK.longestRetry(),
           64,
-          Station.QUICK.mostQueued());
+          BusTestNode.QUICK.maxQueuedBytes());
 
-  private static String reason(Station.Plan from, NodeName to) throws IOException {
-    try (Station a = from.start()) {
-      a.tell(to, "hello");
+  private static String reason(BusTestNode.Plan from, NodeName to) throws IOException {
+    try (BusTestNode a = from.start()) {
+      a.send(to, "hello");
       return a.awaitReason();
     }
   }
@@ -41,7 +41,7 @@ final class UnreachableTest {
   @Test
   void connectionRefused() throws IOException {
     NodeName nobody = new NodeName("b", "127.0.0.1", FreePorts.next());
-    assertThat(reason(Station.named("a"), nobody))
+    assertThat(reason(BusTestNode.named("a"), nobody))
         .isEqualTo(
             "127.0.0.1:%d refuses connections: start the supervisor there, and check that its name"
                     .formatted(nobody.port())
@@ -53,38 +53,38 @@ final class UnreachableTest {
   @Test
   void unresolvableHostName() throws IOException {
     String host = "x".repeat(64) + ".invalid"; // Too long for a DNS to be asked.
-    assertThat(reason(Station.named("a"), new NodeName("b2", host, 0)))
+    assertThat(reason(BusTestNode.named("a"), new NodeName("b2", host, 0)))
         .startsWith(host + ":4372: cannot resolve the host name: check the host in b2@" + host);
   }
 
   @Test
   void anotherSecret() throws IOException {
-    try (Station b = Station.named("b").secret("open").start()) {
-      assertThat(reason(Station.named("a"), b.name()))
+    try (BusTestNode b = BusTestNode.named("b").secret("open").start()) {
+      assertThat(reason(BusTestNode.named("a"), b.name()))
           .isEqualTo(
               "127.0.0.1:%d rejects this node because the secrets differ: set the same cluster.secret on"
                       .formatted(b.name().port())
                   + " both nodes");
-      await().atMost(Station.PATIENCE).until(() -> b.bus.refused() > 0);
-      assertThat(b.heard).isEmpty();
+      await().atMost(BusTestNode.TIMEOUT).until(() -> b.bus.refused() > 0);
+      assertThat(b.received).isEmpty();
     }
   }
 
   @Test
   void anotherCluster() throws IOException {
-    try (Station b = Station.named("b").cluster("stock").start()) {
-      assertThat(reason(Station.named("a"), b.name()))
+    try (BusTestNode b = BusTestNode.named("b").cluster("stock").start()) {
+      assertThat(reason(BusTestNode.named("a"), b.name()))
           .contains(
               ":" + b.name().port() + " belongs to the cluster 'stock', this node to 'orders'");
-      await().atMost(Station.PATIENCE).until(() -> b.bus.refused() > 0);
+      await().atMost(BusTestNode.TIMEOUT).until(() -> b.bus.refused() > 0);
     }
   }
 
   @Test
   void anotherName() throws IOException {
-    try (Station b = Station.named("b").start()) {
+    try (BusTestNode b = BusTestNode.named("b").start()) {
       NodeName wrong = new NodeName("c", "127.0.0.1", b.name().port());
-      assertThat(reason(Station.named("a"), wrong))
+      assertThat(reason(BusTestNode.named("a"), wrong))
           .endsWith("is called " + b.name() + ", not " + wrong + ": use its actual node.name");
     }
   }
@@ -106,7 +106,8 @@ final class UnreachableTest {
               });
       answer.setDaemon(true);
       answer.start();
-      assertThat(reason(Station.named("a"), new NodeName("b", "127.0.0.1", redis.getLocalPort())))
+      assertThat(
+              reason(BusTestNode.named("a"), new NodeName("b", "127.0.0.1", redis.getLocalPort())))
           .contains(
               ":" + redis.getLocalPort() + " speaks another protocol: check that a supervisor");
     }
@@ -117,7 +118,7 @@ final class UnreachableTest {
     try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       assertThat(
               reason(
-                  Station.named("a").limits(HURRIED),
+                  BusTestNode.named("a").limits(HURRIED),
                   new NodeName("b", "127.0.0.1", mute.getLocalPort())))
           .contains(
               ":" + mute.getLocalPort() + " accepts connections but does not reply within 900 ms");
@@ -137,7 +138,7 @@ final class UnreachableTest {
       }
       assertThat(
               reason(
-                  Station.named("a").limits(HURRIED),
+                  BusTestNode.named("a").limits(HURRIED),
                   new NodeName("b", "127.0.0.1", busy.getLocalPort())))
           .contains(":" + busy.getLocalPort() + " does not answer within 900 ms: check")
           .contains("firewall");
@@ -150,16 +151,16 @@ final class UnreachableTest {
 
   @Test
   void aReasonIsReportedOnceUntilItChanges() throws IOException {
-    Station.Plan plan = Station.named("b");
-    try (Station a = Station.named("a").start()) {
-      a.tell(plan.name(), "hello");
+    BusTestNode.Plan plan = BusTestNode.named("b");
+    try (BusTestNode a = BusTestNode.named("a").start()) {
+      a.send(plan.name(), "hello");
       a.awaitReason();
-      try (Station b = plan.secret("open").start()) {
-        await().atMost(Station.PATIENCE).until(() -> b.bus.refused() > 3);
+      try (BusTestNode b = plan.secret("open").start()) {
+        await().atMost(BusTestNode.TIMEOUT).until(() -> b.bus.refused() > 3);
         assertThat(a.unreachable).hasSize(2);
       }
       await()
-          .atMost(Station.PATIENCE)
+          .atMost(BusTestNode.TIMEOUT)
           .until(() -> a.unreachable.lastIndexOf(a.unreachable.get(0)) > 1);
     }
   }
@@ -170,7 +171,7 @@ final class UnreachableTest {
     String why =
         "n65535@127.0.0.1: 4370 plus the number at the end of n65535 is above the highest port,"
             + " 65535: use a smaller number, or give a port as in n65535@127.0.0.1:4370";
-    assertThat(reason(Station.named("a"), name)).isEqualTo(why);
+    assertThat(reason(BusTestNode.named("a"), name)).isEqualTo(why);
     assertThatIOException()
         .isThrownBy(() -> computed(name.name(), BusPorts.DEFAULT).start())
         .withMessage(why);
@@ -180,7 +181,7 @@ final class UnreachableTest {
   void twoNamesWithTheSamePort() throws IOException {
     int port = FreePorts.next();
     BusPorts ports = new BusPorts(BusPorts.Mode.COMPUTED, port - 1, 0, 0, 0);
-    try (Station first = computed("sup1", ports).start()) {
+    try (BusTestNode first = computed("sup1", ports).start()) {
       assertThat(first.bus.port()).isEqualTo(port);
       assertThatIOException()
           .isThrownBy(() -> computed("other-1", ports).start())
@@ -191,9 +192,9 @@ final class UnreachableTest {
     }
   }
 
-  private static Station.Plan computed(String name, BusPorts ports) {
-    Station.Plan plan = Station.named(name).ports(ports);
-    return new Station.Plan(
+  private static BusTestNode.Plan computed(String name, BusPorts ports) {
+    BusTestNode.Plan plan = BusTestNode.named(name).ports(ports);
+    return new BusTestNode.Plan(
         new NodeName(name, "127.0.0.1", 0),
         plan.cluster(),
         plan.secret(),

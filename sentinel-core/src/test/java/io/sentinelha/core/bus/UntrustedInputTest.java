@@ -18,19 +18,19 @@ import org.junit.jupiter.api.Test;
 /** Modified or unauthenticated input is never delivered, and does not block members. */
 final class UntrustedInputTest {
 
-  private static final Limits HURRIED =
-      new Limits(
+  private static final BusLimits HURRIED =
+      new BusLimits(
           Duration.ofMillis(300),
-          Station.QUICK.keepAlive(),
-          Station.QUICK.silentTurns(),
-          Station.QUICK.firstRetry(),
-          Station.QUICK.longestRetry(),
+          BusTestNode.QUICK.keepAlive(),
+          BusTestNode.QUICK.idleIntervals(),
+          BusTestNode.QUICK.firstRetry(),
+          BusTestNode.QUICK.longestRetry(),
           4,
-          Station.QUICK.mostQueued());
+          BusTestNode.QUICK.maxQueuedBytes());
 
-  private static Socket connect(Station station) throws IOException {
+  private static Socket connect(BusTestNode station) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), station.name().port());
-    socket.setSoTimeout((int) Station.PATIENCE.toMillis());
+    socket.setSoTimeout((int) BusTestNode.TIMEOUT.toMillis());
     return socket;
   }
 
@@ -43,22 +43,22 @@ final class UntrustedInputTest {
     }
   }
 
-  private static void passes(Relay.Hand hand) throws IOException {
-    Station.Plan plan = Station.named("b");
-    try (Station b = plan.start();
-        Relay relay = new Relay(plan.name(), hand);
-        Station a = Station.named("a").finder(relay.finder()).start()) {
-      a.tell(b, "first");
-      await().atMost(Station.PATIENCE).until(() -> b.bus.refused() == 1);
+  private static void passes(TamperingProxy.FrameFilter hand) throws IOException {
+    BusTestNode.Plan plan = BusTestNode.named("b");
+    try (BusTestNode b = plan.start();
+        TamperingProxy relay = new TamperingProxy(plan.name(), hand);
+        BusTestNode a = BusTestNode.named("a").finder(relay.finder()).start()) {
+      a.send(b, "first");
+      await().atMost(BusTestNode.TIMEOUT).until(() -> b.bus.refused() == 1);
       AtomicInteger more = new AtomicInteger();
       await() // What is sent before the end is noticed is lost.
-          .atMost(Station.PATIENCE)
+          .atMost(BusTestNode.TIMEOUT)
           .until(
               () -> {
-                a.tell(b, "more " + more.incrementAndGet());
-                return b.heard.stream().anyMatch(message -> message.startsWith("a: more"));
+                a.send(b, "more " + more.incrementAndGet());
+                return b.received.stream().anyMatch(message -> message.startsWith("a: more"));
               });
-      assertThat(b.heard).doesNotHaveDuplicates();
+      assertThat(b.received).doesNotHaveDuplicates();
     }
   }
 
@@ -87,33 +87,37 @@ final class UntrustedInputTest {
   void tooLongAFrameEndsTheConnection() throws IOException {
     passes(
         (number, frame) ->
-            List.of(number == 2 ? new byte[Bus.LONGEST_MESSAGE + Seal.OVERHEAD + 1] : frame));
+            List.of(
+                number == 2
+                    ? new byte[ClusterBus.MAX_MESSAGE_BYTES + FrameMac.OVERHEAD + 1]
+                    : frame));
   }
 
   @Test
   void aConnectionOnWhichNothingMoreComesIsReplaced() throws IOException {
-    Limits strict =
-        new Limits(
-            Station.QUICK.greeting(),
+    BusLimits strict =
+        new BusLimits(
+            BusTestNode.QUICK.handshake(),
             Duration.ofMillis(50),
             40,
-            Station.QUICK.firstRetry(),
-            Station.QUICK.longestRetry(),
-            Station.QUICK.mostUnproved(),
-            Station.QUICK.mostQueued());
-    Station.Plan plan = Station.named("b").limits(strict);
-    try (Station b = plan.start();
-        Relay relay =
-            new Relay(plan.name(), (number, frame) -> number > 2 ? List.of() : List.of(frame));
-        Station a = Station.named("a").finder(relay.finder()).start()) {
-      a.tell(b, "first");
-      b.awaitHeard("a: first");
+            BusTestNode.QUICK.firstRetry(),
+            BusTestNode.QUICK.longestRetry(),
+            BusTestNode.QUICK.maxUnauthenticated(),
+            BusTestNode.QUICK.maxQueuedBytes());
+    BusTestNode.Plan plan = BusTestNode.named("b").limits(strict);
+    try (BusTestNode b = plan.start();
+        TamperingProxy relay =
+            new TamperingProxy(
+                plan.name(), (number, frame) -> number > 2 ? List.of() : List.of(frame));
+        BusTestNode a = BusTestNode.named("a").finder(relay.finder()).start()) {
+      a.send(b, "first");
+      b.awaitReceived("a: first");
       await()
-          .atMost(Station.PATIENCE)
+          .atMost(BusTestNode.TIMEOUT)
           .until(
               () -> {
-                a.tell(b, "second");
-                return b.heard.contains("a: second");
+                a.send(b, "second");
+                return b.received.contains("a: second");
               });
       assertThat(b.bus.refused()).isZero();
     }
@@ -121,7 +125,7 @@ final class UntrustedInputTest {
 
   @Test
   void garbageClosesTheConnection() throws IOException {
-    try (Station b = Station.named("b").start()) {
+    try (BusTestNode b = BusTestNode.named("b").start()) {
       for (String garbage : List.of("GET / HTTP/1.1\r\n\r\n", "\0\0\0\5hello", "\0\0\0\0")) {
         try (Socket socket = connect(b)) {
           socket.getOutputStream().write(garbage.getBytes(StandardCharsets.US_ASCII));
@@ -134,16 +138,17 @@ final class UntrustedInputTest {
 
   @Test
   void anUnauthenticatedClientCannotSendLongFrames() throws IOException {
-    try (Station b = Station.named("b").start();
+    try (BusTestNode b = BusTestNode.named("b").start();
         Socket socket = connect(b)) {
-      new DataOutputStream(socket.getOutputStream()).writeInt(Limits.LONGEST_UNPROVED + 1);
+      new DataOutputStream(socket.getOutputStream())
+          .writeInt(BusLimits.MAX_HANDSHAKE_FRAME_BYTES + 1);
       assertThat(isClosed(socket)).isTrue();
     }
   }
 
   @Test
   void aSilentClientIsDisconnected() throws IOException {
-    try (Station b = Station.named("b").limits(HURRIED).start();
+    try (BusTestNode b = BusTestNode.named("b").limits(HURRIED).start();
         Socket socket = connect(b)) {
       assertThat(isClosed(socket)).isTrue();
       assertThat(b.bus.refused()).isEqualTo(1);
@@ -153,23 +158,23 @@ final class UntrustedInputTest {
   @Test
   void idleConnectionsDoNotLockOutAMember() throws IOException {
     List<Socket> waiting = new ArrayList<>();
-    Station.Plan plan = Station.named("b");
-    Limits patient =
-        new Limits(
-            Station.PATIENCE,
-            Station.QUICK.keepAlive(),
-            Station.QUICK.silentTurns(),
-            Station.QUICK.firstRetry(),
-            Station.QUICK.longestRetry(),
-            HURRIED.mostUnproved(),
-            Station.QUICK.mostQueued());
-    try (Station b = plan.limits(patient).start();
-        Station a = Station.named("a").start()) {
-      for (int i = 0; i < 3 * patient.mostUnproved(); i++) {
+    BusTestNode.Plan plan = BusTestNode.named("b");
+    BusLimits patient =
+        new BusLimits(
+            BusTestNode.TIMEOUT,
+            BusTestNode.QUICK.keepAlive(),
+            BusTestNode.QUICK.idleIntervals(),
+            BusTestNode.QUICK.firstRetry(),
+            BusTestNode.QUICK.longestRetry(),
+            HURRIED.maxUnauthenticated(),
+            BusTestNode.QUICK.maxQueuedBytes());
+    try (BusTestNode b = plan.limits(patient).start();
+        BusTestNode a = BusTestNode.named("a").start()) {
+      for (int i = 0; i < 3 * patient.maxUnauthenticated(); i++) {
         waiting.add(connect(b));
       }
-      a.tell(b, "hello");
-      b.awaitHeard("a: hello");
+      a.send(b, "hello");
+      b.awaitReceived("a: hello");
       assertThat(isClosed(waiting.get(0))).isTrue();
     } finally {
       for (Socket socket : waiting) {

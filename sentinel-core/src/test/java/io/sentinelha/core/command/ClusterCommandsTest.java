@@ -2,8 +2,8 @@ package io.sentinelha.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.quorum.roster.ClusterMember;
 import io.sentinelha.quorum.roster.ClusterStatus;
-import io.sentinelha.quorum.roster.Member;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
 import java.util.List;
@@ -20,7 +20,7 @@ final class ClusterCommandsTest {
     "sup2@10.0.0.2, sup3@10.0.0.3, sup3@10.0.0.3",
   })
   void aNameWithoutAHostIsOnThatOfTheNodeThatIsAsked(String asked, String text, String name) {
-    Member self = new Member(NodeName.parse(asked), "b".repeat(40));
+    ClusterMember self = new ClusterMember(NodeName.parse(asked), "b".repeat(40));
     ClusterStatus status =
         new ClusterStatus(self, Roster.NONE, false, false, Optional.empty(), List.of());
     assertThat(ClusterCommands.name(text, status)).hasToString(name);

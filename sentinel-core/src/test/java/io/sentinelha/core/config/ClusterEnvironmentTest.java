@@ -22,11 +22,11 @@ class ClusterEnvironmentTest {
       "node.name sup1@10.0.0.1\ncluster.secret correct-horse-battery\n";
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   private ClusterSettings cluster(String lines, Map<String, String> environment)
@@ -53,7 +53,8 @@ class ClusterEnvironmentTest {
 
   @Test
   void theCommandLineBeatsTheEnvironment() throws ConfigException {
-    home.withEnvironment(Map.of("SENTINEL_CLUSTER__RETRY", "2s")).with(Home.MAIN, MEMBER);
+    home.withEnvironment(Map.of("SENTINEL_CLUSTER__RETRY", "2s"))
+        .with(ConfigDirectory.MAIN, MEMBER);
 
     assertThat(home.read("--cluster.retry", "3s").server().cluster().orElseThrow().retry())
         .isEqualTo(Duration.ofSeconds(3));
@@ -162,7 +163,7 @@ class ClusterEnvironmentTest {
             "SENTINEL_GC", "x",
             "SENTINEL_PORT", "5"));
 
-    assertThat(home.readText("")).isEqualTo(new Home(folder).read());
+    assertThat(home.readText("")).isEqualTo(new ConfigDirectory(folder).read());
   }
 
   @Test
@@ -172,15 +173,15 @@ class ClusterEnvironmentTest {
             "SENTINEL_NODE_NAME", "sup2@10.0.0.2",
             "SENTINEL_CLUSTER_SECRET", "hunter2-hunter2-hunter2",
             "SENTINEL_CLUSTER__RETRY", "2s"));
-    ConfigFile with = home.with(Home.MAIN, MEMBER + Home.ORDERS).open();
+    ConfigFile with = home.with(ConfigDirectory.MAIN, MEMBER + ConfigDirectory.ORDERS).open();
     assertThat(with.save(with.config().state()).isSaved()).isTrue();
-    String written = home.text(Home.MAIN);
+    String written = home.text(ConfigDirectory.MAIN);
 
-    home.withEnvironment(Map.of()).with(Home.MAIN, MEMBER + Home.ORDERS);
+    home.withEnvironment(Map.of()).with(ConfigDirectory.MAIN, MEMBER + ConfigDirectory.ORDERS);
     ConfigFile without = home.open();
     assertThat(without.save(without.config().state()).isSaved()).isTrue();
-    assertThat(written).startsWith(MEMBER).isEqualTo(home.text(Home.MAIN));
-    assertThat(home.path(Home.MAIN + ".state.json")).doesNotExist();
+    assertThat(written).startsWith(MEMBER).isEqualTo(home.text(ConfigDirectory.MAIN));
+    assertThat(home.path(ConfigDirectory.MAIN + ".state.json")).doesNotExist();
   }
 
   @Test

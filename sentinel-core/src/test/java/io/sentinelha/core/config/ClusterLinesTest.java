@@ -6,7 +6,7 @@ import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Secret;
-import io.sentinelha.core.config.cluster.LiveSettings;
+import io.sentinelha.core.config.cluster.RuntimeClusterSettings;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.quorum.roster.NodeName;
 import java.net.URI;
@@ -30,11 +30,11 @@ class ClusterLinesTest {
   private static final String MEMBER = "node.name sup1@10.0.0.1\ncluster.secret '" + SECRET + "'\n";
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   private ClusterSettings cluster(String lines) throws ConfigException {
@@ -86,8 +86,8 @@ class ClusterLinesTest {
   void documentedDefaultsAreTheActualDefaults() throws ConfigException {
     StringBuilder lines = new StringBuilder();
     Directives.all().stream()
-        .filter(directive -> directive.isAboutCluster() && !directive.standard().isEmpty())
-        .forEach(d -> lines.append(d.name()).append(' ').append(d.standard()).append('\n'));
+        .filter(directive -> directive.isAboutCluster() && !directive.defaultValue().isEmpty())
+        .forEach(d -> lines.append(d.name()).append(' ').append(d.defaultValue()).append('\n'));
 
     assertThat(cluster(lines.toString())).isEqualTo(cluster(""));
   }
@@ -340,19 +340,19 @@ class ClusterLinesTest {
         cluster.static.seeds  sup1@10.0.0.1, sup2@10.0.0.2
         cluster.min_voters 2
         """;
-    ConfigFile file = home.with(Home.MAIN, lines + Home.ORDERS).open();
+    ConfigFile file = home.with(ConfigDirectory.MAIN, lines + ConfigDirectory.ORDERS).open();
 
     assertThat(file.save(file.config().state()).isSaved()).isTrue();
-    assertThat(home.text(Home.MAIN)).startsWith(lines + Home.ORDERS);
-    assertThat(home.path(Home.MAIN + ".state.json")).doesNotExist();
+    assertThat(home.text(ConfigDirectory.MAIN)).startsWith(lines + ConfigDirectory.ORDERS);
+    assertThat(home.path(ConfigDirectory.MAIN + ".state.json")).doesNotExist();
     assertThat(home.read().server()).isEqualTo(file.config().server());
   }
 
   @Test
   void aLineThatAnEditBreaksIsPutBack() throws Exception {
-    String lines = MEMBER + "cluster.retry 3s\n" + Home.ORDERS;
-    ConfigFile file = home.with(Home.MAIN, lines).open();
-    home.with(Home.MAIN, lines.replace("3s", "soon"));
+    String lines = MEMBER + "cluster.retry 3s\n" + ConfigDirectory.ORDERS;
+    ConfigFile file = home.with(ConfigDirectory.MAIN, lines).open();
+    home.with(ConfigDirectory.MAIN, lines.replace("3s", "soon"));
 
     assertThat(file.save(file.config().state()).isSaved()).isTrue();
     assertThat(home.read().server().cluster().orElseThrow().retry())
@@ -366,7 +366,7 @@ class ClusterLinesTest {
     Map<String, String> values =
         Map.of("cluster.autoclean", "1h", "cluster.autoclean-min-members", "5");
     ClusterSettings changed =
-        LiveSettings.change(file.config().server().cluster().orElseThrow(), values);
+        RuntimeClusterSettings.change(file.config().server().cluster().orElseThrow(), values);
 
     Map<String, List<List<String>>> lines = new HashMap<>();
     values.forEach((name, value) -> lines.put(name, List.of(List.of(value))));
@@ -383,18 +383,18 @@ class ClusterLinesTest {
   @ParameterizedTest
   @CsvSource({"1h, 1h", "90m, 1h30m", "on, 1d", "no, off", "1500ms, 1s500ms"})
   void aTimeIsShownInAFormThatCanBeSet(String given, String shown) throws ConfigException {
-    assertThat(LiveSettings.texts(cluster("cluster.autoclean " + given)))
+    assertThat(RuntimeClusterSettings.texts(cluster("cluster.autoclean " + given)))
         .containsEntry("cluster.autoclean", shown);
-    assertThat(LiveSettings.objection("cluster.autoclean", shown)).isEmpty();
+    assertThat(RuntimeClusterSettings.validate("cluster.autoclean", shown)).isEmpty();
   }
 
   @Test
   void aBadValueIsRefusedInTheSameWordsAtRunTime() {
-    assertThat(LiveSettings.objection("cluster.autoclean", "soon"))
+    assertThat(RuntimeClusterSettings.validate("cluster.autoclean", "soon"))
         .contains(
             "cluster.autoclean must be on, off or a time such as 500ms, 5s, 1m30s or 24h:"
                 + " got soon");
-    assertThat(LiveSettings.objection("cluster.name", "other"))
+    assertThat(RuntimeClusterSettings.validate("cluster.name", "other"))
         .contains("cluster.name cannot change at run time: change the file and restart");
   }
 }

@@ -17,11 +17,11 @@ class DefaultUserTest {
       "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae";
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   private DefaultUser user(String content) throws ConfigException {

@@ -34,7 +34,7 @@ class DirectivesTest {
           .as(directive.name())
           .isTrue();
       assertThat(directive.name()).isEqualTo(directive.name().toLowerCase(Locale.ROOT));
-      assertThat(directive.summary()).isNotEmpty().doesNotEndWith(".");
+      assertThat(directive.description()).isNotEmpty().doesNotEndWith(".");
     }
   }
 
@@ -51,16 +51,16 @@ class DirectivesTest {
 
   @Test
   void documentedDefaultsAreTheActualDefaults() throws ConfigException {
-    Home home = new Home(folder);
-    SentinelConfig plain = home.readText(Home.ORDERS);
-    StringBuilder lines = new StringBuilder(Home.ORDERS);
+    ConfigDirectory home = new ConfigDirectory(folder);
+    SentinelConfig plain = home.readText(ConfigDirectory.ORDERS);
+    StringBuilder lines = new StringBuilder(ConfigDirectory.ORDERS);
     for (Directive directive : Directives.all()) {
-      boolean said = !directive.standard().isEmpty() && !directive.name().equals("dir");
+      boolean said = !directive.defaultValue().isEmpty() && !directive.name().equals("dir");
       said &= !directive.isAboutCluster(); // See ClusterLinesTest.
       if (said && directive.effect() != Effect.NONE) {
         String subject = directive.scope() == Scope.PRIMARY ? "orders " : "";
         String start = directive.scope() == Scope.SERVER ? "" : "sentinel ";
-        lines.append(start + directive.name() + " " + subject + directive.standard() + "\n");
+        lines.append(start + directive.name() + " " + subject + directive.defaultValue() + "\n");
       }
     }
 
@@ -76,14 +76,14 @@ class DirectivesTest {
   void everyDirectiveInTheTableIsApplied() {
     for (Scope scope : Scope.values()) {
       for (Directive directive : Directives.of(scope)) {
-        Draft draft =
+        ConfigDraft draft =
             switch (scope) {
               case SERVER -> new ServerDraft(folder);
               case SENTINEL -> new StateDraft();
-              case PRIMARY ->
-                  new PrimaryDraft("orders", new Endpoint("127.0.0.1", 6379), 1, folder);
+              case PRIMARY -> new MasterDraft("orders", new Endpoint("127.0.0.1", 6379), 1, folder);
             };
-        Arguments ones = Arguments.ofText(Collections.nCopies(directive.minArguments(), "1"));
+        DirectiveArguments ones =
+            DirectiveArguments.ofText(Collections.nCopies(directive.minArguments(), "1"));
 
         assertThat(catchThrowable(() -> draft.apply(directive, ones)) instanceof RuntimeException)
             .as(directive.name())

@@ -103,7 +103,7 @@ final class FailingFileOps extends FileOps {
 
   @Override
   public void syncDirectory(Path directory) throws IOException {
-    at(Step.SYNC_FOLDER, directory);
+    at(Step.SYNC_DIRECTORY, directory);
     if (syncs) {
       DISK.syncDirectory(directory);
     }

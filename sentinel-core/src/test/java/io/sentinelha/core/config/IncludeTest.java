@@ -1,6 +1,6 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 class IncludeTest {
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   private long clients(String content) throws ConfigException {
@@ -40,7 +40,7 @@ class IncludeTest {
 
     SentinelConfig config =
         SentinelConfig.read(
-            ConfigSource.of("sub/s.conf").withWorkingDirectory(folder), () -> Home.ID);
+            ConfigSource.of("sub/s.conf").withWorkingDirectory(folder), () -> ConfigDirectory.ID);
 
     assertThat(config.server().clients().most()).isEqualTo(2);
   }
@@ -107,10 +107,10 @@ class IncludeTest {
   }
 
   @Test
-  void settingsOfAPrimaryMayStandInAnotherFile() throws ConfigException {
+  void settingsOfAMasterMayStandInAnotherFile() throws ConfigException {
     home.with("a.conf", "sentinel parallel-syncs orders 5\n");
 
-    assertThat(home.primary("include a.conf\n" + ORDERS).settings().parallelSyncs()).isEqualTo(5);
+    assertThat(home.master("include a.conf\n" + ORDERS).settings().parallelSyncs()).isEqualTo(5);
   }
 
   @Test
@@ -129,7 +129,7 @@ class IncludeTest {
 
   private static List<String> catchProblems(ConfigSource source) {
     try {
-      SentinelConfig.read(source, () -> Home.ID);
+      SentinelConfig.read(source, () -> ConfigDirectory.ID);
       return List.of();
     } catch (ConfigException e) {
       return e.problems().stream().map(Problem::toString).toList();
@@ -138,14 +138,15 @@ class IncludeTest {
 
   @Test
   void stdinIsReadBetweenFileAndCommandLine() throws ConfigException {
-    home.with(Home.MAIN, "maxclients 1\ntimeout 1\n");
+    home.with(ConfigDirectory.MAIN, "maxclients 1\ntimeout 1\n");
     ConfigSource source =
         home.source("--maxclients", "3", "-")
             .withStdin(
                 new ByteArrayInputStream(
                     "maxclients 2\ntimeout 2\n".getBytes(StandardCharsets.UTF_8)));
 
-    ServerSettings.Clients clients = SentinelConfig.read(source, () -> Home.ID).server().clients();
+    ServerSettings.Clients clients =
+        SentinelConfig.read(source, () -> ConfigDirectory.ID).server().clients();
 
     assertThat(clients.most()).isEqualTo(3);
     assertThat(clients.idleTimeout()).hasSeconds(2);
@@ -153,7 +154,7 @@ class IncludeTest {
 
   @Test
   void problemOnStdinIsNamed() {
-    home.with(Home.MAIN, "");
+    home.with(ConfigDirectory.MAIN, "");
     ConfigSource source =
         home.source("-")
             .withStdin(new ByteArrayInputStream("\nport x".getBytes(StandardCharsets.UTF_8)));

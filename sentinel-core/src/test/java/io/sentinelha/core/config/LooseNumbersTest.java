@@ -1,6 +1,6 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -16,11 +16,11 @@ class LooseNumbersTest {
 
   private static final String DOWN_AFTER = ORDERS + "sentinel down-after-milliseconds orders ";
 
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory(@TempDir Path folder) {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class LooseNumbersTest {
         "1.8e+06 | 1800000"
       })
   void durationUnitsAreHonored(String written, long millis) throws ConfigException {
-    assertThat(home.primary(DOWN_AFTER + written).settings().downAfterMillis()).isEqualTo(millis);
+    assertThat(home.master(DOWN_AFTER + written).settings().downAfterMillis()).isEqualTo(millis);
     assertThat(home.warnings(DOWN_AFTER + written))
         .singleElement()
         .asString()
@@ -64,8 +64,8 @@ class LooseNumbersTest {
 
   @Test
   void portsAndCountsAreForgivenToo() throws ConfigException {
-    assertThat(home.primary("sentinel monitor orders 127.0.0.1 01 2;"))
-        .isEqualTo(home.primary(ORDERS));
+    assertThat(home.master("sentinel monitor orders 127.0.0.1 01 2;"))
+        .isEqualTo(home.master(ORDERS));
   }
 
   @ParameterizedTest
@@ -86,12 +86,12 @@ class LooseNumbersTest {
 
   @Test
   void itOutlivesASave() throws ConfigException {
-    home.with(Home.MAIN, DOWN_AFTER + "30s\n");
+    home.with(ConfigDirectory.MAIN, DOWN_AFTER + "30s\n");
     ConfigFile file = home.open();
 
     file.save(file.config().state());
 
-    assertThat(home.text(Home.MAIN)).contains("sentinel myid");
+    assertThat(home.text(ConfigDirectory.MAIN)).contains("sentinel myid");
     assertThat(home.read().state().primaries().get(0).settings().downAfterMillis())
         .isEqualTo(30_000);
   }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Credentials;
@@ -14,17 +14,17 @@ import org.junit.jupiter.api.io.TempDir;
 class NamesAndValuesTest {
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   @Test
   void aPasswordIsAnyBytes() throws ConfigException {
     Credentials auth =
-        home.primary(ORDERS + "sentinel auth-pass orders p\u00e9\nsentinel auth-user orders \u00ff")
+        home.master(ORDERS + "sentinel auth-pass orders p\u00e9\nsentinel auth-user orders \u00ff")
             .settings()
             .auth();
 
@@ -37,7 +37,7 @@ class NamesAndValuesTest {
     String peer = ORDERS + "sentinel known-sentinel orders 10.0.0.1 5 ";
     for (String id : List.of("''", "\"a\\x1b\"", "z".repeat(5_000))) {
       assertThat(home.warnings(peer + id)).singleElement().asString().contains(" is ignored: ");
-      assertThat(home.primary(peer + id).peers()).isEmpty();
+      assertThat(home.master(peer + id).peers()).isEmpty();
     }
   }
 
@@ -57,7 +57,7 @@ class NamesAndValuesTest {
   }
 
   @Test
-  void aWrongPrimaryHidesNoOtherProblem() {
+  void aWrongMasterHidesNoOtherProblem() {
     assertThat(
             home.problems(
                 """

@@ -1,7 +1,7 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ID;
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ID;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Credentials;
@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.quorum.Epoch;
-import io.sentinelha.resp.lines.Words;
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,30 +27,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReadSentinelLinesTest {
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   @Test
-  void primaryHasTheDefaultsOfRedis() throws ConfigException {
-    DurableState.Primary primary = home.primary(ORDERS);
+  void masterHasTheDefaultsOfRedis() throws ConfigException {
+    DurableState.Primary master = home.master(ORDERS);
 
-    assertThat(primary.name()).isEqualTo("orders");
-    assertThat(primary.address()).isEqualTo(new Endpoint("127.0.0.1", 1));
-    assertThat(primary.settings()).isEqualTo(PrimarySettings.defaults(2));
-    assertThat(primary.configEpoch()).isEqualTo(Epoch.ZERO);
-    assertThat(primary.leaderEpoch()).isEqualTo(Epoch.ZERO);
-    assertThat(primary.replicas()).isEmpty();
-    assertThat(primary.peers()).isEmpty();
+    assertThat(master.name()).isEqualTo("orders");
+    assertThat(master.address()).isEqualTo(new Endpoint("127.0.0.1", 1));
+    assertThat(master.settings()).isEqualTo(PrimarySettings.defaults(2));
+    assertThat(master.configEpoch()).isEqualTo(Epoch.ZERO);
+    assertThat(master.leaderEpoch()).isEqualTo(Epoch.ZERO);
+    assertThat(master.replicas()).isEmpty();
+    assertThat(master.peers()).isEmpty();
   }
 
   @Test
-  void everyDirectiveOfAPrimaryIsRead() throws ConfigException {
-    DurableState.Primary primary =
-        home.primary(
+  void everyDirectiveOfAMasterIsRead() throws ConfigException {
+    DurableState.Primary master =
+        home.master(
             """
             sentinel monitor orders 10.0.0.1 6379 2
             sentinel down-after-milliseconds orders 5000
@@ -80,12 +80,12 @@ class ReadSentinelLinesTest {
             .withRebootDownAfterMillis(7)
             .withRefusedDownAfterMillis(500)
             .withGuard(new Guard(1, 4));
-    assertThat(primary.settings()).isEqualTo(expected);
-    assertThat(primary.configEpoch()).isEqualTo(new Epoch(5));
-    assertThat(primary.leaderEpoch()).isEqualTo(new Epoch(6));
-    assertThat(primary.replicas())
+    assertThat(master.settings()).isEqualTo(expected);
+    assertThat(master.configEpoch()).isEqualTo(new Epoch(5));
+    assertThat(master.leaderEpoch()).isEqualTo(new Epoch(6));
+    assertThat(master.replicas())
         .containsExactly(new Endpoint("10.0.0.2", 6379), new Endpoint("10.0.0.3", 6379));
-    assertThat(primary.peers()).containsExactly(new Peer("peer", new Endpoint("10.0.0.4", 26379)));
+    assertThat(master.peers()).containsExactly(new Peer("peer", new Endpoint("10.0.0.4", 26379)));
   }
 
   @Test
@@ -128,9 +128,9 @@ class ReadSentinelLinesTest {
   }
 
   @Test
-  void settingsMayStandBeforeTheirPrimary() throws ConfigException {
+  void settingsMayStandBeforeTheirMaster() throws ConfigException {
     assertThat(
-            home.primary("sentinel down-after-milliseconds orders 5\n" + ORDERS)
+            home.master("sentinel down-after-milliseconds orders 5\n" + ORDERS)
                 .settings()
                 .downAfterMillis())
         .isEqualTo(5);
@@ -149,30 +149,30 @@ class ReadSentinelLinesTest {
 
   @Test
   void carriageReturnsIndentationAndCommentsAreNoMatter() throws ConfigException {
-    assertThat(home.primary("# a\r\n\r\n \t # b 'c\r\n\t" + ORDERS.replace("\n", "  \r\n")).name())
+    assertThat(home.master("# a\r\n\r\n \t # b 'c\r\n\t" + ORDERS.replace("\n", "  \r\n")).name())
         .isEqualTo("orders");
   }
 
   @Test
   void addressHasOneSpelling() throws ConfigException {
-    DurableState.Primary primary =
-        home.primary(
+    DurableState.Primary master =
+        home.master(
             "sentinel monitor orders 2001:DB8::0:1 1 1\n"
                 + "sentinel known-replica orders 2001:db8:0::2 1");
 
-    assertThat(primary.address()).isEqualTo(new Endpoint("2001:db8::1", 1));
-    assertThat(primary.replicas()).containsExactly(new Endpoint("2001:db8::2", 1));
+    assertThat(master.address()).isEqualTo(new Endpoint("2001:db8::1", 1));
+    assertThat(master.replicas()).containsExactly(new Endpoint("2001:db8::2", 1));
   }
 
   @Test
-  void peerWithoutIdIsIgnoredEvenForNoPrimary() throws ConfigException {
-    assertThat(home.primary(ORDERS + "sentinel known-sentinel nobody 127.0.0.1 5").peers())
+  void peerWithoutIdIsIgnoredEvenForNoMaster() throws ConfigException {
+    assertThat(home.master(ORDERS + "sentinel known-sentinel nobody 127.0.0.1 5").peers())
         .isEmpty();
   }
 
   @Test
-  void primaryItselfIsNoneOfItsReplicas() throws ConfigException {
-    assertThat(home.primary(ORDERS + "sentinel known-replica orders 127.0.0.1 1").replicas())
+  void masterItselfIsNoneOfItsReplicas() throws ConfigException {
+    assertThat(home.master(ORDERS + "sentinel known-replica orders 127.0.0.1 1").replicas())
         .isEmpty();
   }
 
@@ -181,7 +181,7 @@ class ReadSentinelLinesTest {
     String content =
         ORDERS + "sentinel myid " + ID + "\nsentinel known-sentinel orders 10.0.0.1 1 " + ID;
 
-    assertThat(home.primary(content).peers()).isEmpty();
+    assertThat(home.master(content).peers()).isEmpty();
     assertThat(home.warnings(content))
         .containsExactly(
             "sentinel.conf:3: known-sentinel for 'orders' is ignored because it names this"
@@ -204,8 +204,7 @@ class ReadSentinelLinesTest {
   @Test
   void repeatedEpochNeverFalls() throws ConfigException {
     assertThat(
-            home.primary(
-                    ORDERS + "sentinel leader-epoch orders 7\nsentinel leader-epoch orders 3\n")
+            home.master(ORDERS + "sentinel leader-epoch orders 7\nsentinel leader-epoch orders 3\n")
                 .leaderEpoch())
         .isEqualTo(new Epoch(7));
   }
@@ -217,7 +216,7 @@ class ReadSentinelLinesTest {
             + "sentinel down-after-milliseconds orders 5\n"
             + "sentinel down-after-milliseconds orders 7\nport 1\nport 2\n";
 
-    assertThat(home.primary(content).settings().downAfterMillis()).isEqualTo(7);
+    assertThat(home.master(content).settings().downAfterMillis()).isEqualTo(7);
     assertThat(home.warnings(content))
         .containsExactlyInAnyOrder(
             "sentinel.conf:2: down-after-milliseconds has no effect: sentinel.conf:3 overrides it",
@@ -239,7 +238,7 @@ class ReadSentinelLinesTest {
   @Test
   void valkeysNameOfTheRebootRuleIsUnderstood() throws ConfigException {
     assertThat(
-            home.primary(ORDERS + "sentinel primary-reboot-down-after-period orders 5")
+            home.master(ORDERS + "sentinel primary-reboot-down-after-period orders 5")
                 .settings()
                 .rebootDownAfterMillis())
         .isEqualTo(5);
@@ -249,19 +248,18 @@ class ReadSentinelLinesTest {
   void nameMayBeQuotedAndHoldBlanksButIsWarnedOf() throws ConfigException {
     String content = "sentinel monitor \"a b\" 127.0.0.1 1 1\nsentinel auth-pass 'a b' x";
 
-    assertThat(home.primary(content).name()).isEqualTo("a b");
+    assertThat(home.master(content).name()).isEqualTo("a b");
     assertThat(home.warnings(content).get(0))
         .startsWith("sentinel.conf:1: monitor for 'a b' should have a name without spaces");
   }
 
   @Test
   void nameMayBeAnyText() throws ConfigException {
-    String utf8 = Words.toBytes("caf\u00e9");
+    String utf8 = ConfigTokens.toBytes("caf\u00e9");
 
-    assertThat(home.primary("sentinel monitor " + utf8 + " 127.0.0.1 1 1").name())
+    assertThat(home.master("sentinel monitor " + utf8 + " 127.0.0.1 1 1").name())
         .isEqualTo("caf\u00e9");
-    assertThat(home.primary("sentinel monitor a=b#c\\d 127.0.0.1 1 1").name())
-        .isEqualTo("a=b#c\\d");
+    assertThat(home.master("sentinel monitor a=b#c\\d 127.0.0.1 1 1").name()).isEqualTo("a=b#c\\d");
   }
 
   @ParameterizedTest(name = "{0} -> {1}")
@@ -464,9 +462,9 @@ class ReadSentinelLinesTest {
 
   @Test
   void fileWithPasswordsThatEverybodyCanReadIsWarnedOf() throws Exception {
-    home.with(Home.MAIN, ORDERS + "sentinel auth-pass orders x");
+    home.with(ConfigDirectory.MAIN, ORDERS + "sentinel auth-pass orders x");
     Files.setPosixFilePermissions(
-        home.path(Home.MAIN), PosixFilePermissions.fromString("rw-r--r--"));
+        home.path(ConfigDirectory.MAIN), PosixFilePermissions.fromString("rw-r--r--"));
 
     assertThat(home.read().warnings())
         .extracting(Problem::toString)

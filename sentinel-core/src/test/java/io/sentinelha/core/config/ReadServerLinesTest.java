@@ -23,11 +23,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReadServerLinesTest {
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   @Test

@@ -42,7 +42,8 @@ final class RealSentinel implements AutoCloseable {
 
   /** Starts one and waits until it runs or has given up. */
   static RealSentinel start(Path folder, List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of("redis-server", Home.MAIN, "--sentinel"));
+    List<String> command =
+        new ArrayList<>(List.of("redis-server", ConfigDirectory.MAIN, "--sentinel"));
     command.addAll(arguments);
     try {
       Path log = Files.createTempFile(folder, "real", ".log");

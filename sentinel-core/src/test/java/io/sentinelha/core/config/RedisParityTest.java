@@ -1,6 +1,6 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.DurableState;
@@ -27,9 +27,9 @@ class RedisParityTest {
   private void checkBoth(String content, boolean ours, boolean theirs) throws Exception {
     Files.writeString(folder.resolve("program"), "#!/bin/sh\n");
     folder.resolve("program").toFile().setExecutable(true);
-    Home home = new Home(folder).with("more.conf", "maxclients 7\n");
+    ConfigDirectory home = new ConfigDirectory(folder).with("more.conf", "maxclients 7\n");
     String whole = RealSentinel.listening(folder) + content.replace("{home}", folder.toString());
-    home.with(Home.MAIN, whole);
+    home.with(ConfigDirectory.MAIN, whole);
     boolean accepted;
     try {
       home.read();
@@ -99,7 +99,7 @@ class RedisParityTest {
         ORDERS + "sentinel client-reconfig-script orders {home}/program",
         ORDERS + "sentinel rename-command orders NOSUCH x",
         ORDERS + "sentinel rename-command orders CONFIG CONFIG",
-        "sentinel myid " + Home.ID,
+        "sentinel myid " + ConfigDirectory.ID,
         "sentinel announce-ip ''\nsentinel announce-port 0",
         "sentinel announce-ip \"1.2.3.4\"\nsentinel announce-port 5",
         "sentinel deny-scripts-reconfig YES",
@@ -350,7 +350,8 @@ class RedisParityTest {
   @ParameterizedTest
   @MethodSource("commandLines")
   void commandLinesAreTakenAlike(boolean accepted, List<String> arguments) {
-    Home home = new Home(folder).with(Home.MAIN, RealSentinel.listening(folder));
+    ConfigDirectory home =
+        new ConfigDirectory(folder).with(ConfigDirectory.MAIN, RealSentinel.listening(folder));
     String[] ours =
         Stream.concat(Stream.of("--sentinel"), arguments.stream()).toArray(String[]::new);
     boolean read;
@@ -374,11 +375,11 @@ class RedisParityTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void redisTakesWhatWeWrite(long seed) throws Exception {
-    Configurations drawn = new Configurations(seed, false);
+    RandomConfigurations drawn = new RandomConfigurations(seed, false);
     DurableState state = drawn.state();
-    Configurations.Layout layout = drawn.layout(state);
-    Home home = new Home(folder).with("more.conf", layout.included());
-    home.with(Home.MAIN, RealSentinel.listening(folder) + layout.main());
+    RandomConfigurations.Layout layout = drawn.layout(state);
+    ConfigDirectory home = new ConfigDirectory(folder).with("more.conf", layout.included());
+    home.with(ConfigDirectory.MAIN, RealSentinel.listening(folder) + layout.main());
     String[] arguments = layout.arguments().toArray(String[]::new);
     ConfigFile file = home.open(arguments);
     for (int i = 0; i < 3; i++) {
@@ -388,22 +389,24 @@ class RedisParityTest {
 
     try (RealSentinel real = RealSentinel.start(folder, layout.arguments())) {
       assertThat(real.accepts() || hasStateElsewhere())
-          .as("%s%n%s", home.text(Home.MAIN), real.log())
+          .as("%s%n%s", home.text(ConfigDirectory.MAIN), real.log())
           .isTrue();
     }
   }
 
   /** Lines outside the main file then refer to a removed master, which Redis cannot skip. */
   private boolean hasStateElsewhere() {
-    return Files.exists(folder.resolve(Home.MAIN + ".state.json"));
+    return Files.exists(folder.resolve(ConfigDirectory.MAIN + ".state.json"));
   }
 
   @Test
   void runTimeValuesOfOurOwnDirectivesDoNotKeepRedisFromStarting() throws Exception {
-    Home home = new Home(folder).with(Home.MAIN, RealSentinel.listening(folder) + ORDERS);
+    ConfigDirectory home =
+        new ConfigDirectory(folder)
+            .with(ConfigDirectory.MAIN, RealSentinel.listening(folder) + ORDERS);
     ConfigFile file = home.open();
     file.save(
-        States.set(
+        StateChanges.set(
             file.config().state(),
             "orders",
             s -> s.withGuard(new Guard(1, 5)).withRefusedDownAfterMillis(100)));

@@ -30,11 +30,11 @@ class RedisRoundTripTest {
       """;
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   private static void flush(RealSentinel real) {
@@ -43,9 +43,9 @@ class RedisRoundTripTest {
 
   @Test
   void oneFileServesBothInTurns() throws Exception {
-    home.with(Home.MAIN, RealSentinel.listening(folder) + WATCHED);
+    home.with(ConfigDirectory.MAIN, RealSentinel.listening(folder) + WATCHED);
     ConfigFile ours = home.open();
-    DurableState first = States.failOver(ours.config().state(), "orders", at(2), 5);
+    DurableState first = StateChanges.failOver(ours.config().state(), "orders", at(2), 5);
     assertThat(ours.save(first)).isEqualTo(new SaveResult.Saved());
 
     try (RealSentinel real = RealSentinel.start(folder, List.of())) {
@@ -61,12 +61,16 @@ class RedisRoundTripTest {
     assertThat(back.defaultUser().needsNoPassword()).isFalse();
     assertThat(back.warnings().stream().map(Problem::toString).toList())
         .allMatch(warning -> warning.contains("chmod 600"));
-    assertThat(home.text(Home.MAIN)).startsWith("port 0\n").contains("# The group of the shop.\n");
+    assertThat(home.text(ConfigDirectory.MAIN))
+        .startsWith("port 0\n")
+        .contains("# The group of the shop.\n");
 
     ConfigFile again = home.open();
     DurableState second =
-        States.set(
-            States.failOver(first, "orders", at(4), 6), "orders", s -> s.withParallelSyncs(3));
+        StateChanges.set(
+            StateChanges.failOver(first, "orders", at(4), 6),
+            "orders",
+            s -> s.withParallelSyncs(3));
     assertThat(again.save(second)).isEqualTo(new SaveResult.Saved());
 
     try (RealSentinel real = RealSentinel.start(folder, List.of())) {
@@ -96,14 +100,14 @@ class RedisRoundTripTest {
   @Test
   void fileThatRedisHasRewrittenIsReadAsItIs() throws Exception {
     home.with(
-        Home.MAIN,
+        ConfigDirectory.MAIN,
         RealSentinel.listening(folder)
             + "sentinel monitor orders 127.0.0.1 1 2\n"
             + "sentinel announce-ip 10.0.0.1\nmaxclients 500\nsupervised auto\npidfile x.pid\n");
     try (RealSentinel real = RealSentinel.start(folder, List.of("--timeout", "7"))) {
       assertThat(real.accepts()).as(real.log()).isTrue();
     }
-    assertThat(home.text(Home.MAIN))
+    assertThat(home.text(ConfigDirectory.MAIN))
         .contains("protected-mode no", "latency-tracking-info-percentiles", "user default on");
 
     SentinelConfig config = home.read();
@@ -117,10 +121,10 @@ class RedisRoundTripTest {
         .extracting(SentinelConfig.Mention::directive)
         .containsExactly("latency-tracking-info-percentiles");
 
-    String before = home.text(Home.MAIN);
+    String before = home.text(ConfigDirectory.MAIN);
     ConfigFile ours = home.open();
     ours.save(ours.config().state());
-    assertThat(home.text(Home.MAIN).lines().filter(line -> !line.isEmpty()))
+    assertThat(home.text(ConfigDirectory.MAIN).lines().filter(line -> !line.isEmpty()))
         .containsExactlyElementsOf(
             before
                 .replace("announce-ip \"10.0.0.1\"", "announce-ip 10.0.0.1")

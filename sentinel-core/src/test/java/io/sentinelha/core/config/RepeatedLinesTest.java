@@ -1,6 +1,6 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RepeatedLinesTest {
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class RepeatedLinesTest {
   @Test
   void oneReplicaMayHaveTwoSpellings() throws ConfigException {
     assertThat(
-            home.primary(
+            home.master(
                     ORDERS
                         + "sentinel known-replica orders 2001:db8::1 5\n"
                         + "sentinel known-slave orders 2001:DB8:0::1 5")
@@ -58,15 +58,15 @@ class RepeatedLinesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {ORDERS + ORDERS, ORDERS + "include more.conf", "include more.conf\n" + ORDERS})
-  void aPrimaryThatIsDefinedTwiceCanBeFailedOver(String lines) throws ConfigException {
+  void aMasterThatIsDefinedTwiceCanBeFailedOver(String lines) throws ConfigException {
     Endpoint next = new Endpoint("127.0.0.1", 2);
-    ConfigFile file = home.with("more.conf", ORDERS).with(Home.MAIN, lines).open();
+    ConfigFile file = home.with("more.conf", ORDERS).with(ConfigDirectory.MAIN, lines).open();
 
-    SaveResult saved = file.save(States.failOver(file.config().state(), "orders", next, 1));
+    SaveResult saved = file.save(StateChanges.failOver(file.config().state(), "orders", next, 1));
 
     assertThat(saved).isEqualTo(new SaveResult.Saved());
     assertThat(home.read().state().primaries())
         .singleElement()
-        .satisfies(primary -> assertThat(primary.address()).isEqualTo(next));
+        .satisfies(master -> assertThat(master.address()).isEqualTo(next));
   }
 }

@@ -1,8 +1,8 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ID;
-import static io.sentinelha.core.config.Home.MAIN;
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ID;
+import static io.sentinelha.core.config.ConfigDirectory.MAIN;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.resp.file.AtomicFile.Step;
-import io.sentinelha.resp.lines.Words;
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RewriteTest {
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   /** Writes, reads, changes, saves; checks that the result is read back as what was saved. */
@@ -83,11 +83,11 @@ class RewriteTest {
     String once = rewritten("\n\n" + ORDERS + "\n\n# End\n", RewriteTest::same);
 
     assertThat(rewritten(once, RewriteTest::same)).isEqualTo(once);
-    assertThat(once.lines().filter(Rewriter.SIGNATURE::equals)).hasSize(1);
+    assertThat(once.lines().filter(ConfigRewriter.SIGNATURE::equals)).hasSize(1);
   }
 
   @Test
-  void linesKeepTheirPlacesAndTheirPrimaries() throws ConfigException {
+  void linesKeepTheirPlacesAndTheirMasters() throws ConfigException {
     assertThat(
             rewritten(
                 """
@@ -108,8 +108,8 @@ class RewriteTest {
                 """
                     .formatted(ID),
                 state ->
-                    States.failOver(
-                        States.set(state, "billing", s -> s.withDownAfterMillis(7000)),
+                    StateChanges.failOver(
+                        StateChanges.set(state, "billing", s -> s.withDownAfterMillis(7000)),
                         "billing",
                         new Endpoint("127.0.0.1", 12),
                         2)))
@@ -148,11 +148,11 @@ class RewriteTest {
   }
 
   @Test
-  void linesOfARemovedPrimaryLeaveOneEmptyLine() throws ConfigException {
+  void linesOfARemovedMasterLeaveOneEmptyLine() throws ConfigException {
     String two =
         rewritten(ORDERS + "sentinel monitor billing 127.0.0.1 11 2\n# Keep.\n", RewriteTest::same);
 
-    assertThat(rewritten(two, state -> States.remove(state, "billing")))
+    assertThat(rewritten(two, state -> StateChanges.remove(state, "billing")))
         .isEqualTo(
             """
             sentinel monitor orders 127.0.0.1 1 2
@@ -175,7 +175,7 @@ class RewriteTest {
             rewritten(
                 ORDERS,
                 state ->
-                    States.learn(
+                    StateChanges.learn(
                         state,
                         "orders",
                         new Endpoint("2001:db8::1", 2),
@@ -192,7 +192,7 @@ class RewriteTest {
     String text =
         rewritten(
             ORDERS + "sentinel parallel-syncs orders 1\nsentinel failover-timeout orders 5\n",
-            state -> States.set(state, "orders", s -> s.withFailoverTimeoutMillis(180_000)));
+            state -> StateChanges.set(state, "orders", s -> s.withFailoverTimeoutMillis(180_000)));
 
     assertThat(text)
         .contains("sentinel parallel-syncs orders 1\n")
@@ -212,7 +212,7 @@ class RewriteTest {
                     state.currentEpoch(),
                     new DurableState.Identity(
                         "10.0.0.9", 5, Credentials.NONE.withUser("u").withPassword("p")),
-                    States.set(
+                    StateChanges.set(
                             state,
                             "orders",
                             s ->
@@ -256,7 +256,7 @@ class RewriteTest {
     assertThat(
             rewritten(
                 ORDERS + "sentinel auth-pass orders x\n",
-                state -> States.set(state, "orders", s -> s.withAuth(Credentials.NONE))))
+                state -> StateChanges.set(state, "orders", s -> s.withAuth(Credentials.NONE))))
         .doesNotContain("auth-pass");
   }
 
@@ -266,8 +266,8 @@ class RewriteTest {
         rewritten(
             ORDERS,
             state ->
-                States.set(
-                    States.add(state, "a b", new Endpoint("127.0.0.1", 9), 1),
+                StateChanges.set(
+                    StateChanges.add(state, "a b", new Endpoint("127.0.0.1", 9), 1),
                     "a b",
                     s -> s.withAuth(Credentials.NONE.withPassword("x\n\"caf\u00e9'\\"))));
 
@@ -275,16 +275,19 @@ class RewriteTest {
         .contains(ORDERS)
         .contains("sentinel monitor \"a b\" 127.0.0.1 9 1\n")
         .contains(
-            "sentinel auth-pass \"a b\" \"x\\n\\\"" + Words.toBytes("caf\u00e9") + "'\\\\\"\n");
+            "sentinel auth-pass \"a b\" \"x\\n\\\""
+                + ConfigTokens.toBytes("caf\u00e9")
+                + "'\\\\\"\n");
   }
 
   @Test
-  void newPrimaryGetsLinesOfItsOwn() throws ConfigException {
+  void newMasterGetsLinesOfItsOwn() throws ConfigException {
     String text =
         rewritten(
             ORDERS + "# About orders.\n",
             state ->
-                States.add(States.remove(state, "orders"), "new", new Endpoint("127.0.0.1", 9), 1));
+                StateChanges.add(
+                    StateChanges.remove(state, "orders"), "new", new Endpoint("127.0.0.1", 9), 1));
 
     assertThat(text).doesNotContain("orders 127").contains("# About orders.\n");
     assertThat(text.indexOf("# About")).isLessThan(text.indexOf("sentinel monitor new"));
@@ -478,7 +481,7 @@ class RewriteTest {
     ConfigFile file = home.open();
 
     SaveResult result =
-        file.save(States.add(file.config().state(), "a,b", new Endpoint("127.0.0.1", 9), 1));
+        file.save(StateChanges.add(file.config().state(), "a,b", new Endpoint("127.0.0.1", 9), 1));
 
     assertThat(result)
         .isInstanceOfSatisfying(
@@ -495,13 +498,13 @@ class RewriteTest {
     home.with(MAIN, ORDERS);
     ConfigFile file = home.open();
     Endpoint replica = new Endpoint("2001:DB8:0::1", 2);
-    Endpoint primary = new Endpoint("127.0.0.1", 1);
+    Endpoint master = new Endpoint("127.0.0.1", 1);
     DurableState odd = file.config().state();
-    odd = States.learn(odd, "orders", replica, new Peer("p", primary));
-    odd = States.learn(odd, "orders", primary, new Peer("p", replica));
-    odd = States.learn(odd, "orders", replica, new Peer(ID, replica));
+    odd = StateChanges.learn(odd, "orders", replica, new Peer("p", master));
+    odd = StateChanges.learn(odd, "orders", master, new Peer("p", replica));
+    odd = StateChanges.learn(odd, "orders", replica, new Peer(ID, replica));
     odd =
-        States.set(
+        StateChanges.set(
             odd,
             "orders",
             s -> s.withDownAfterMillis(Long.MAX_VALUE).withRenamedCommands(Map.of("acl", "x")));
@@ -523,9 +526,12 @@ class RewriteTest {
     DurableState state = file.config().state();
     Endpoint good = new Endpoint("127.0.0.1", 2);
     for (String id : List.of("", "a b", "a,b", "a\nb", "\u0000")) {
-      state = States.learn(state, "orders", new Endpoint("host/example", 1), new Peer(id, good));
+      state =
+          StateChanges.learn(state, "orders", new Endpoint("host/example", 1), new Peer(id, good));
     }
-    state = States.learn(state, "orders", good, new Peer("p", new Endpoint("::ffff:01.2.3.4", 1)));
+    state =
+        StateChanges.learn(
+            state, "orders", good, new Peer("p", new Endpoint("::ffff:01.2.3.4", 1)));
 
     assertThat(file.save(state)).isEqualTo(new SaveResult.Saved());
 

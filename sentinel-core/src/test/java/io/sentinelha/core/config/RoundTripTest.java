@@ -22,11 +22,11 @@ class RoundTripTest {
   private static final int SAVES = 6;
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   /** {@code -Dconfig.seed=8812} runs only that one. */
@@ -38,10 +38,10 @@ class RoundTripTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void whatIsSavedIsReadBack(long seed) throws ConfigException {
-    Configurations drawn = new Configurations(seed, true);
+    RandomConfigurations drawn = new RandomConfigurations(seed, true);
     DurableState state = drawn.state();
-    Configurations.Layout layout = drawn.layout(state);
-    home.with(Home.MAIN, layout.main()).with("more.conf", layout.included());
+    RandomConfigurations.Layout layout = drawn.layout(state);
+    home.with(ConfigDirectory.MAIN, layout.main()).with("more.conf", layout.included());
     String[] arguments = layout.arguments().toArray(String[]::new);
     assertThat(sorted(home.read(arguments).state())).isEqualTo(sorted(state));
 
@@ -49,9 +49,9 @@ class RoundTripTest {
     for (int i = 0; i < SAVES; i++) {
       assertThat(file.save(state)).isEqualTo(new SaveResult.Saved());
       assertThat(sorted(home.read(arguments).state())).isEqualTo(sorted(state));
-      String once = home.text(Home.MAIN);
+      String once = home.text(ConfigDirectory.MAIN);
       assertThat(file.save(state)).isEqualTo(new SaveResult.Saved());
-      assertThat(home.text(Home.MAIN)).as("a second save").isEqualTo(once);
+      assertThat(home.text(ConfigDirectory.MAIN)).as("a second save").isEqualTo(once);
       file = i % 2 == 0 ? open(arguments) : file;
       state = drawn.next(state);
     }
@@ -59,7 +59,7 @@ class RoundTripTest {
 
   @Test
   void aFailoverToAReplicaThatAnIncludedFileNamesIsSaved() throws ConfigException {
-    home.with(Home.MAIN, "include more.conf\n")
+    home.with(ConfigDirectory.MAIN, "include more.conf\n")
         .with(
             "more.conf",
             "sentinel monitor m 192.0.2.1 6379 2\nsentinel known-replica m 192.0.2.2 6379\n");
@@ -75,7 +75,7 @@ class RoundTripTest {
             List.of(old.address()),
             List.of());
 
-    assertThat(open().save(States.withPrimaries(before, List.of(moved))))
+    assertThat(open().save(StateChanges.withMasters(before, List.of(moved))))
         .isEqualTo(new SaveResult.Saved());
 
     assertThat(home.read().state().primaries()).containsExactly(moved);
@@ -83,12 +83,12 @@ class RoundTripTest {
 
   private ConfigFile open(String... arguments) throws ConfigException {
     FailingFileOps files = new FailingFileOps(() -> {}).unsynced();
-    return ConfigFile.open(home.source(arguments), () -> Home.ID, files);
+    return ConfigFile.open(home.source(arguments), () -> ConfigDirectory.ID, files);
   }
 
   /** The order of masters, replicas and peers is that of their lines and means nothing. */
   static DurableState sorted(DurableState state) {
-    List<Primary> primaries =
+    List<Primary> masters =
         state.primaries().stream()
             .map(
                 p ->
@@ -104,6 +104,6 @@ class RoundTripTest {
                         p.peers().stream().sorted(Comparator.comparing(Object::toString)).toList()))
             .sorted(Comparator.comparing(Primary::name))
             .toList();
-    return States.withPrimaries(state, primaries);
+    return StateChanges.withMasters(state, masters);
   }
 }

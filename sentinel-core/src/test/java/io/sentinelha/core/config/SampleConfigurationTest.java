@@ -17,11 +17,11 @@ class SampleConfigurationTest {
   private static final Path SAMPLE = Path.of("..", "deploy", "sentinel.conf");
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void setUp() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.sentinelha.core.config;
 
-import static io.sentinelha.core.config.Home.ID;
-import static io.sentinelha.core.config.Home.MAIN;
-import static io.sentinelha.core.config.Home.ORDERS;
+import static io.sentinelha.core.config.ConfigDirectory.ID;
+import static io.sentinelha.core.config.ConfigDirectory.MAIN;
+import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -32,11 +32,11 @@ class SaveTest {
   private static final Endpoint OTHER = new Endpoint("127.0.0.1", 2);
 
   @TempDir Path folder;
-  private Home home;
+  private ConfigDirectory home;
 
   @BeforeEach
   void createDirectory() {
-    home = new Home(folder);
+    home = new ConfigDirectory(folder);
   }
 
   private List<String> names() throws IOException {
@@ -79,7 +79,7 @@ class SaveTest {
     Files.createSymbolicLink(home.path(MAIN), home.path("middle.conf"));
     ConfigFile file = home.open();
     DurableState next =
-        States.set(file.config().state(), "orders", s -> s.withGuard(new Guard(1, 10)));
+        StateChanges.set(file.config().state(), "orders", s -> s.withGuard(new Guard(1, 10)));
 
     assertThat(file.save(next).isSaved()).isTrue();
 
@@ -131,7 +131,7 @@ class SaveTest {
     home.with(MAIN, ORDERS);
 
     List<Problem> warnings =
-        new ConfigReader(Sources.open(home.source(), new FailingFileOps(() -> {}).readOnly()))
+        new ConfigReader(ConfigInputs.open(home.source(), new FailingFileOps(() -> {}).readOnly()))
             .read(false)
             .result()
             .warnings;
@@ -180,12 +180,12 @@ class SaveTest {
     FailingFileOps files = new FailingFileOps(() -> {});
     ConfigFile file = ConfigFile.open(home.source(), () -> ID, files);
 
-    files.failAt(Step.SYNC_FOLDER);
+    files.failAt(Step.SYNC_DIRECTORY);
     SaveResult result = saveSwitch(file);
 
     assertThat(result)
         .isInstanceOfSatisfying(
-            Failed.class, failed -> assertThat(failed.step()).isEqualTo(Step.SYNC_FOLDER));
+            Failed.class, failed -> assertThat(failed.step()).isEqualTo(Step.SYNC_DIRECTORY));
     assertThat(home.read().state().currentEpoch().value()).isEqualTo(7);
     assertThat(names()).containsExactly(MAIN);
   }
@@ -208,7 +208,7 @@ class SaveTest {
   }
 
   private static SaveResult saveSwitch(ConfigFile file) {
-    return file.save(States.failOver(file.config().state(), "orders", OTHER, 7));
+    return file.save(StateChanges.failOver(file.config().state(), "orders", OTHER, 7));
   }
 
   /** A crash between two steps leaves what the observer sees then. */
@@ -220,8 +220,9 @@ class SaveTest {
     first.save(first.config().state());
     DurableState old = home.read().state();
     DurableState next =
-        States.set(
-            States.failOver(States.failOver(old, "orders", OTHER, 7), "billing", OTHER, 7),
+        StateChanges.set(
+            StateChanges.failOver(
+                StateChanges.failOver(old, "orders", OTHER, 7), "billing", OTHER, 7),
             "billing",
             s -> s.withGuard(new Guard(1, 10)));
     Set<DurableState> seen = new HashSet<>();
@@ -234,15 +235,15 @@ class SaveTest {
     assertThat(seen).contains(old, next);
     for (DurableState state : seen) {
       assertThat(state.primaries()).hasSize(2);
-      for (DurableState.Primary primary : state.primaries()) {
-        assertThat(primary).isIn(primaryOf(old, primary), primaryOf(next, primary), half(next));
+      for (DurableState.Primary master : state.primaries()) {
+        assertThat(master).isIn(masterOf(old, master), masterOf(next, master), half(next));
       }
     }
   }
 
   /** Two files cannot change at one instant: the state file may be one save ahead. */
   private static DurableState.Primary half(DurableState next) {
-    return States.set(next, "billing", s -> s).primaries().stream()
+    return StateChanges.set(next, "billing", s -> s).primaries().stream()
         .filter(p -> p.name().equals("billing"))
         .map(
             p ->
@@ -258,7 +259,7 @@ class SaveTest {
         .orElseThrow();
   }
 
-  private static DurableState.Primary primaryOf(DurableState state, DurableState.Primary like) {
+  private static DurableState.Primary masterOf(DurableState state, DurableState.Primary like) {
     return state.primaries().stream()
         .filter(p -> p.name().equals(like.name()))
         .findFirst()

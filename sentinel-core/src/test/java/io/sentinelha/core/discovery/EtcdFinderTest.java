@@ -86,7 +86,8 @@ final class EtcdFinderTest {
 
   private EtcdFinder node(String self, String cluster, Discovery.Etcd settings) {
     EtcdFinder finder =
-        new EtcdFinder(Clusters.node(self, cluster, "word", settings), settings, PATIENCE);
+        new EtcdFinder(
+            ClusterSettingsFixture.node(self, cluster, "word", settings), settings, PATIENCE);
     finders.add(finder);
     return finder;
   }
@@ -95,7 +96,7 @@ final class EtcdFinderTest {
     return node(self, "a", at(ttl, address()));
   }
 
-  private static void assertFinds(Finder finder, String names) {
+  private static void assertFinds(NodeFinder finder, String names) {
     await()
         .atMost(PATIENCE.multipliedBy(3))
         .ignoreException(IOException.class)
@@ -124,9 +125,10 @@ final class EtcdFinderTest {
     second.close();
     assertThat(first.find()).hasToString("[s1@10.0.0.1]");
 
-    JsonClient client =
-        new JsonClient(
-            new Trust(Optional.empty(), Optional.empty(), Optional.empty(), false), PATIENCE);
+    JsonHttpClient client =
+        new JsonHttpClient(
+            new HttpTlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), false),
+            PATIENCE);
     EtcdClient direct = new EtcdClient(List.of(URI.create(address())), client);
     // "sentinel/a/nodes/s3@10.0.0.3" and "s3@10.0.0.3".
     new EtcdLease(

@@ -179,7 +179,7 @@ final class KubernetesFinderTest {
     assertFails(finder, "not an Endpoints object");
     body = "";
     assertFails(finder, "not an Endpoints object");
-    body = " ".repeat(BoundedBody.MOST_BYTES + 1);
+    body = " ".repeat(BoundedBodySubscriber.MAX_BYTES + 1);
     assertFails(finder, "longer than 1 MiB");
     hangs = true;
     Discovery.Kubernetes settings = settings("https", AddressType.IP, "", false, false);
@@ -188,7 +188,7 @@ final class KubernetesFinderTest {
     assertFails(finder, "connection refused");
   }
 
-  private static void assertFails(Finder finder, String reason) {
+  private static void assertFails(NodeFinder finder, String reason) {
     assertThatThrownBy(finder::find)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("Kubernetes endpoints of prod/sup")

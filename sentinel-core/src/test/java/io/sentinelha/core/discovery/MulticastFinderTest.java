@@ -58,7 +58,7 @@ final class MulticastFinderTest {
   }
 
   private MulticastFinder start(String self) {
-    return start(Clusters.node(self, group()));
+    return start(ClusterSettingsFixture.node(self, group()));
   }
 
   private static void assertFinds(MulticastFinder finder, String... names) {
@@ -85,8 +85,10 @@ final class MulticastFinderTest {
     try (LogLines log = new LogLines()) {
       MulticastFinder ours = start("s1@10.0.0.1");
       start("s2@10.0.0.2");
-      MulticastFinder otherName = start(Clusters.node("x@10.0.0.8", "b", "word", group()));
-      MulticastFinder otherSecret = start(Clusters.node("y@10.0.0.9", "a", "guess", group()));
+      MulticastFinder otherName =
+          start(ClusterSettingsFixture.node("x@10.0.0.8", "b", "word", group()));
+      MulticastFinder otherSecret =
+          start(ClusterSettingsFixture.node("y@10.0.0.9", "a", "guess", group()));
       for (int i = 0; i < 3; i++) {
         assertThat(otherName.find()).hasToString("[x@10.0.0.8]");
         assertThat(otherSecret.find()).hasToString("[y@10.0.0.9]");
@@ -157,12 +159,12 @@ final class MulticastFinderTest {
   void repliesAreRateLimited() throws IOException {
     MulticastFinder finder = start("s1@10.0.0.1");
     assertFinds(finder, "s1@10.0.0.1");
-    Datagram.Codec codec = new Datagram.Codec("a", "word".getBytes(UTF_8));
+    DiscoveryDatagram.Codec codec = new DiscoveryDatagram.Codec("a", "word".getBytes(UTF_8));
     byte[] question =
         codec.write(
-            new Datagram(
-                Datagram.Kind.WHO_IS_THERE,
-                new Datagram.Nonce(1, 2),
+            new DiscoveryDatagram(
+                DiscoveryDatagram.Kind.QUERY,
+                new DiscoveryDatagram.Nonce(1, 2),
                 NodeName.parse("s2@10.0.0.2")));
     try (MulticastSocket stranger = stranger()) {
       for (int i = 0; i < 1_000; i++) {
@@ -174,7 +176,7 @@ final class MulticastFinderTest {
         while (true) {
           DatagramPacket heard = receive(stranger);
           byte[] bytes = Arrays.copyOf(heard.getData(), heard.getLength());
-          answers += codec.read(bytes).kind() == Datagram.Kind.I_AM ? 1 : 0;
+          answers += codec.read(bytes).kind() == DiscoveryDatagram.Kind.REPLY ? 1 : 0;
         }
       } catch (SocketTimeoutException e) {
         assertThat(answers).isBetween(1, 300); // In up to three seconds, on a slow machine.
@@ -186,7 +188,7 @@ final class MulticastFinderTest {
   void aFailedQueryReportsItsCause() {
     Discovery.Multicast elsewhere =
         new Discovery.Multicast(GROUP, List.of(port), "192.0.2.77", 0, true);
-    assertThatThrownBy(start(Clusters.node("s1@10.0.0.1", elsewhere))::find)
+    assertThatThrownBy(start(ClusterSettingsFixture.node("s1@10.0.0.1", elsewhere))::find)
         .isInstanceOf(IOException.class)
         .hasMessage(
             "cannot send a multicast query: no local interface has the address" + " 192.0.2.77");

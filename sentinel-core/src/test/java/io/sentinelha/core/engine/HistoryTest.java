@@ -9,23 +9,23 @@ import org.junit.jupiter.api.Test;
 
 final class HistoryTest {
 
-  private static final History PRIMARY = new History("new", "old", 500, 301);
+  private static final History MASTER = new History("new", "old", 500, 301);
 
   @Test
   void theSameStreamIsTheSameAtAnyOffset() {
-    assertThat(PRIMARY.kinshipOf(new History("new", "", 1, -1))).isEqualTo(SAME);
-    assertThat(PRIMARY.kinshipOf(new History("new", "", 900, -1))).isEqualTo(SAME);
+    assertThat(MASTER.kinshipOf(new History("new", "", 1, -1))).isEqualTo(SAME);
+    assertThat(MASTER.kinshipOf(new History("new", "", 900, -1))).isEqualTo(SAME);
   }
 
   @Test
   void theStreamBeforeTheForkIsAPrefixAndAfterItForeign() {
-    assertThat(PRIMARY.kinshipOf(new History("old", "", 301, -1))).isEqualTo(PRIOR);
-    assertThat(PRIMARY.kinshipOf(new History("old", "", 302, -1))).isEqualTo(FOREIGN);
+    assertThat(MASTER.kinshipOf(new History("old", "", 301, -1))).isEqualTo(PRIOR);
+    assertThat(MASTER.kinshipOf(new History("old", "", 302, -1))).isEqualTo(FOREIGN);
   }
 
   @Test
   void anyOtherStreamIsForeign() {
-    assertThat(PRIMARY.kinshipOf(new History("else", "new", 500, 501))).isEqualTo(FOREIGN);
+    assertThat(MASTER.kinshipOf(new History("else", "new", 500, 501))).isEqualTo(FOREIGN);
     assertThat(new History("a", "", 0, -1).kinshipOf(new History("b", "", 0, -1)))
         .isEqualTo(FOREIGN);
   }

@@ -23,7 +23,8 @@ final class SettingOptionsTest {
   void valuesThatCannotBeSavedAreRejected() {
     for (String command : List.of("", "a\u0085", "\udcff", "x".repeat(1_025))) {
       assertThat(refusal("rename-command", "CONFIG", command))
-          .startsWith("ERR Invalid argument '" + TextRule.brief(command) + "' for SENTINEL SET");
+          .startsWith(
+              "ERR Invalid argument '" + TextValidator.truncate(command) + "' for SENTINEL SET");
     }
     assertThat(refusal("auth-pass", "x".repeat(65_537), ""))
         .isEqualTo("ERR A value of SENTINEL SET 'auth-pass' can have 65536 bytes at most");

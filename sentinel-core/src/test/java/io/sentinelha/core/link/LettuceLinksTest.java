@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.Cause;
-import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.LinkRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -78,9 +78,9 @@ final class LettuceLinksTest {
         links.open(server.address(), COMMAND);
         links.next(Event.ChannelOpened.class);
         for (int i = 0; i < 3; i++) {
-          links.send(new Request.Info());
-          links.send(new Request.Hello(1, "payload"));
-          links.send(new Request.Ping());
+          links.send(new LinkRequest.Info());
+          links.send(new LinkRequest.Hello(1, "payload"));
+          links.send(new LinkRequest.Ping());
           links.next(Event.PingAnswered.class);
         }
         for (String command : List.of("INFO", "PUBLISH", "CLIENT")) {
@@ -116,8 +116,8 @@ final class LettuceLinksTest {
       Credentials wrong = new Credentials(Optional.empty(), Optional.of("wrong"));
       links.open(server.address(), COMMAND, Effect.Audience.DATA_NODE, wrong);
       links.next(Event.ChannelOpened.class);
-      links.send(new Request.Info());
-      links.send(new Request.Ping());
+      links.send(new LinkRequest.Info());
+      links.send(new LinkRequest.Ping());
 
       assertThat(links.next(Event.PingAnswered.class).reply())
           .isEqualTo(Event.PingReply.LOCKED_OUT);
@@ -147,7 +147,7 @@ final class LettuceLinksTest {
       links.open(server.address(), COMMAND, Effect.Audience.DATA_NODE, needless);
       links.next(Event.ChannelOpened.class);
       links.next(Event.ChannelOpened.class);
-      links.send(new Request.Ping());
+      links.send(new LinkRequest.Ping());
       links.next(Event.PingAnswered.class);
       assertThat(links.log()).isEmpty();
     }
@@ -161,7 +161,7 @@ final class LettuceLinksTest {
             new ScriptedServer(ScriptedServer.answering(heard, request -> "+PONG"))) {
       links.open(peer.address(), COMMAND, Effect.Audience.PEER, userAlone);
       links.next(Event.ChannelOpened.class);
-      links.send(new Request.Ping());
+      links.send(new LinkRequest.Ping());
       links.next(Event.PingAnswered.class);
       assertThat(heard).startsWith("AUTH " + LinksUnderTest.OWN_PASSWORD);
     }

@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
-import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.LinkRequest;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +63,11 @@ final class LinksUnderTest implements AutoCloseable {
     open(to, kind, Effect.Audience.DATA_NODE, Credentials.NONE);
   }
 
-  void send(Request request) {
+  void send(LinkRequest request) {
     send(request, Map.of());
   }
 
-  void send(Request request, Map<String, String> renamed) {
+  void send(LinkRequest request, Map<String, String> renamed) {
     long attempt = attempts.getOrDefault(ChannelKind.COMMAND, 0L);
     links.send(new Effect.Send(LINK, attempt, request, renamed));
   }

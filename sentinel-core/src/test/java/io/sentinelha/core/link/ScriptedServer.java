@@ -16,15 +16,15 @@ import java.util.function.Function;
 final class ScriptedServer implements AutoCloseable {
 
   /** What happens on a connection before it is closed. */
-  interface Manners {
+  interface Behaviour {
     void with(Socket client) throws IOException;
   }
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-  private final Manners manners;
+  private final Behaviour manners;
   private final Thread accepting;
 
-  ScriptedServer(Manners manners) throws IOException {
+  ScriptedServer(Behaviour manners) throws IOException {
     this.manners = manners;
     accepting =
         inBackground(
@@ -37,12 +37,12 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   /** Sends this text and closes the connection. */
-  static Manners saying(String words) {
+  static Behaviour saying(String words) {
     return client -> client.getOutputStream().write(words.getBytes(UTF_8));
   }
 
   /** Resets the connection without sending anything. */
-  static Manners resetting() {
+  static Behaviour resetting() {
     return client -> client.setSoLinger(true, 0);
   }
 
@@ -52,7 +52,7 @@ final class ScriptedServer implements AutoCloseable {
    * @param heard gets every request, its words joined by blanks
    * @param answer the reply to a request, without the last line end
    */
-  static Manners answering(List<String> heard, Function<String, String> answer) {
+  static Behaviour answering(List<String> heard, Function<String, String> answer) {
     return client -> {
       BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
       for (String head = in.readLine(); head != null; head = in.readLine()) {

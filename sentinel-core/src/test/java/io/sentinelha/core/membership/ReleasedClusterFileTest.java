@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
-import io.sentinelha.quorum.roster.Member;
+import io.sentinelha.quorum.roster.ClusterMember;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
 import java.io.InputStream;
@@ -30,7 +30,8 @@ final class ReleasedClusterFileTest {
 
     Roster roster = new ClusterFile(file.cluster()).read().orElseThrow().ledger().roster();
 
-    assertThat(roster.members()).containsExactly(new Member(NodeName.parse("sup1@127.0.0.1"), ID));
+    assertThat(roster.members())
+        .containsExactly(new ClusterMember(NodeName.parse("sup1@127.0.0.1"), ID));
     assertThat(roster.shared())
         .containsEntry("mymaster", "127.0.0.1 27880")
         .containsEntry("mymaster\nwrite-safety", "lossless");

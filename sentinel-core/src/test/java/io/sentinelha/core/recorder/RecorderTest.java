@@ -28,11 +28,11 @@ final class RecorderTest {
   @Test
   void aReplayHasTheSameEffectsAtEveryStep() throws IOException {
     List<String> then;
-    try (Flight flight = Flight.into(folder)) {
+    try (RecordedEngineFixture flight = RecordedEngineFixture.into(folder)) {
       flight.fly(60_000);
       then = flight.announced();
     }
-    Listing now = new Listing();
+    CollectingListener now = new CollectingListener();
     ReplayReport report = Replay.run(folder, Optional.empty(), VERSION, now);
 
     assertThat(report.difference()).isEmpty();
@@ -44,11 +44,11 @@ final class RecorderTest {
 
   @Test
   void theDirectoryStaysWithinItsLimitAndCanBeReplayed() throws IOException {
-    try (Flight flight = Flight.into(folder, 1)) {
+    try (RecordedEngineFixture flight = RecordedEngineFixture.into(folder, 1)) {
       flight.fly(12_000_000);
     }
     long size = 0;
-    for (Path file : SegmentFolder.list(folder)) {
+    for (Path file : SegmentDirectory.list(folder)) {
       size += Files.size(file);
     }
     assertThat(size).isLessThanOrEqualTo(1 << 20).isGreaterThan(1 << 19);
@@ -57,7 +57,7 @@ final class RecorderTest {
     ReplayReport report = replay();
     assertThat(report.isFaithful()).as(report.toString()).isTrue();
     assertThat(report.checkpoints()).isEqualTo(report.segments() - 1).isPositive();
-    String last = Long.toString(SegmentFolder.number(SegmentFolder.list(folder).get(5)));
+    String last = Long.toString(SegmentDirectory.number(SegmentDirectory.list(folder).get(5)));
     assertThat(Replay.run(folder, Optional.of(last), VERSION, Replay.Listener.NONE))
         .satisfies(r -> assertThat(r.isFaithful()).isTrue())
         .satisfies(r -> assertThat(r.segments()).isLessThan(report.segments()));
@@ -66,18 +66,19 @@ final class RecorderTest {
   @Test
   void filesAreForTheOwnerAlone() throws IOException {
     Path inside = folder.resolve("made/here");
-    try (Flight flight = Flight.into(inside)) {
+    try (RecordedEngineFixture flight = RecordedEngineFixture.into(inside)) {
       flight.fly(1_000);
     }
     assertThat(Files.getPosixFilePermissions(inside))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-    assertThat(Files.getPosixFilePermissions(SegmentFolder.list(inside).get(0)))
+    assertThat(Files.getPosixFilePermissions(SegmentDirectory.list(inside).get(0)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
   @Test
   void noPasswordIsEverInIt() throws IOException {
-    try (Flight flight = Flight.withPassword(folder, "pw-of-the-start")) {
+    try (RecordedEngineFixture flight =
+        RecordedEngineFixture.withPassword(folder, "pw-of-the-start")) {
       flight.fly(2_000);
       flight.feed(new Event.Set(1, "p", List.of("AUTH-PASS", "pw-of-set", "auth-user", "bob")));
       flight.feed(new Event.Set(2, "p", List.of("auth-pass", "8675309123")));
@@ -103,7 +104,7 @@ final class RecorderTest {
       flight.feed(new Event.Set(5, "p", List.of("auth-pass", "")));
       flight.fly(2_000);
     }
-    for (Path file : SegmentFolder.list(folder)) {
+    for (Path file : SegmentDirectory.list(folder)) {
       assertThat(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1))
           .contains("redacted:")
           .doesNotContain("pw-", "8675309123");
@@ -114,14 +115,14 @@ final class RecorderTest {
 
   @Test
   void aDirectoryBelongsToOneRecorder() throws IOException {
-    try (Flight flight = Flight.into(folder)) {
+    try (RecordedEngineFixture flight = RecordedEngineFixture.into(folder)) {
       flight.fly(10);
-      assertThatThrownBy(() -> Flight.into(folder))
+      assertThatThrownBy(() -> RecordedEngineFixture.into(folder))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("another supervisor records into it")
           .hasMessageContaining(folder.toString());
     }
-    try (Flight again = Flight.into(folder)) {
+    try (RecordedEngineFixture again = RecordedEngineFixture.into(folder)) {
       again.fly(1_000);
     }
     ReplayReport report = replay();
@@ -132,7 +133,7 @@ final class RecorderTest {
   @Test
   void aFileInPlaceOfTheDirectoryIsRefused() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "");
-    assertThatThrownBy(() -> Flight.into(file))
+    assertThatThrownBy(() -> RecordedEngineFixture.into(file))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(file.toString())
         .hasMessageContaining("--record needs a directory");
@@ -140,17 +141,17 @@ final class RecorderTest {
 
   @Test
   void aLimitThatCannotHoldTheStateStopsTheRecorderAndNothingElse() throws IOException {
-    try (Flight flight = Flight.withPrimaries(folder, 1, 2_000)) {
+    try (RecordedEngineFixture flight = RecordedEngineFixture.withMasters(folder, 1, 2_000)) {
       flight.fly(1_000);
       assertThat(flight.announced()).isNotEmpty();
       assertThat(flight.dropped()).isPositive();
     }
-    assertThat(SegmentFolder.list(folder)).isEmpty();
+    assertThat(SegmentDirectory.list(folder)).isEmpty();
   }
 
   @Test
   void droppedEventsAreReported() throws IOException {
-    try (Flight flight = Flight.into(folder, 1)) {
+    try (RecordedEngineFixture flight = RecordedEngineFixture.into(folder, 1)) {
       flight.fly(1_000);
       // More than a segment may hold in one record.
       flight.feed(new Event.HelloTold("x".repeat(1 << 16)));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class ReleasedRecordingTest {
 
-  private final Listing listing = new Listing();
+  private final CollectingListener listing = new CollectingListener();
 
   private static Path recording(String name) throws URISyntaxException {
     var resource = ReleasedRecordingTest.class.getResource("released/" + name);

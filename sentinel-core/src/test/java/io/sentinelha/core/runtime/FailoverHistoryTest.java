@@ -54,10 +54,10 @@ final class FailoverHistoryTest {
     return folder.resolve("s.conf.history.json");
   }
 
-  private static Account account(String primary, long epoch, Account.Outcome outcome) {
+  private static Account account(String master, long epoch, Account.Outcome outcome) {
     Endpoint from = new Endpoint("10.0.0.1", 6379);
     return new Account(
-        primary,
+        master,
         epoch,
         "a".repeat(40),
         Account.Standing.LEADER,
@@ -91,20 +91,17 @@ final class FailoverHistoryTest {
         "");
   }
 
-  private static Account account(String primary, long epoch) {
-    return account(primary, epoch, Account.Outcome.SWITCHED);
+  private static Account account(String master, long epoch) {
+    return account(master, epoch, Account.Outcome.SWITCHED);
   }
 
-  private static List<String> ids(FailoverHistory history, String primary) {
-    return history.list(primary, 1_000).stream()
-        .map(f -> f.get("id"))
-        .map(String::valueOf)
-        .toList();
+  private static List<String> ids(FailoverHistory history, String master) {
+    return history.list(master, 1_000).stream().map(f -> f.get("id")).map(String::valueOf).toList();
   }
 
   private void remember(Account... accounts) throws Exception {
     try (FailoverHistory history = open()) {
-      List.of(accounts).forEach(history::take);
+      List.of(accounts).forEach(history::submit);
     }
     awaitWriter();
   }
@@ -144,9 +141,9 @@ final class FailoverHistoryTest {
   @Test
   void aNewRecordIsReadableAtOnceAndStillSaved() throws Exception {
     try (FailoverHistory history = open()) {
-      history.take(account("orders", 1));
+      history.submit(account("orders", 1));
       assertThat(ids(history, "orders")).containsExactly("orders:1");
-      history.take(account("orders", 2));
+      history.submit(account("orders", 2));
       assertThat(ids(history, "orders")).containsExactly("orders:2", "orders:1");
     }
     awaitWriter();
@@ -172,14 +169,14 @@ final class FailoverHistoryTest {
 
     try (FailoverHistory again = open()) {
       assertThat(again.list("orders", 1).get(0)).containsEntry("outcome", "interrupted");
-      again.take(account("orders", 1));
+      again.submit(account("orders", 1));
       await()
           .atMost(PATIENCE)
           .until(() -> "switched".equals(again.list("orders", 1).get(0).get("outcome")));
       String whole = again.json("orders", Optional.empty()).orElseThrow();
       assertThat(whole.split("\"what\":\"down\"", -1)).as("both lives tell").hasSize(3);
-      again.take(account("orders", 1));
-      again.take(account("orders", 2));
+      again.submit(account("orders", 1));
+      again.submit(account("orders", 2));
       await().atMost(PATIENCE).until(() -> ids(again, "orders").contains("orders:2"));
       whole = again.json("orders", Optional.of("1")).orElseThrow();
       assertThat(whole.split("\"what\":\"down\"", -1)).as("and each once").hasSize(3);
@@ -192,7 +189,7 @@ final class FailoverHistoryTest {
     remember(account("orders", 1), account("orders", 2));
 
     try (FailoverHistory again = open()) {
-      again.take(account("orders", 1, Account.Outcome.ABORTED));
+      again.submit(account("orders", 1, Account.Outcome.ABORTED));
       await().atMost(PATIENCE).until(() -> ids(again, "orders").size() == 3);
       assertThat(ids(again, "orders"))
           .as("the older attempt keeps its place")
@@ -212,10 +209,10 @@ final class FailoverHistoryTest {
   void theOldestGoWhenThereAreTooMany() throws Exception {
     try (FailoverHistory history = open(new Bounds(3, 5, 1 << 20), Optional.empty())) {
       for (int epoch = 1; epoch <= 6; epoch++) {
-        history.take(account("orders", epoch));
+        history.submit(account("orders", epoch));
       }
       for (int epoch = 7; epoch <= 10; epoch++) {
-        history.take(account("users", epoch));
+        history.submit(account("users", epoch));
       }
       await().atMost(PATIENCE).until(() -> ids(history, "users").contains("users:10"));
       assertThat(ids(history, "users")).containsExactly("users:10", "users:9", "users:8");
@@ -227,7 +224,7 @@ final class FailoverHistoryTest {
   void theFileStaysWithinItsBytes() throws Exception {
     try (FailoverHistory history = open(new Bounds(100, 1_000, 5_000), Optional.empty())) {
       for (int epoch = 1; epoch <= 50; epoch++) {
-        history.take(account("orders", epoch));
+        history.submit(account("orders", epoch));
       }
       await().atMost(PATIENCE).until(() -> ids(history, "orders").contains("orders:50"));
       assertThat(ids(history, "orders")).isNotEmpty().hasSizeLessThan(10);
@@ -251,7 +248,7 @@ final class FailoverHistoryTest {
       Files.writeString(file(), damaged);
       try (FailoverHistory again = open()) {
         assertThat(ids(again, "orders")).isEmpty();
-        again.take(account("orders", 2));
+        again.submit(account("orders", 2));
         await().atMost(PATIENCE).until(() -> ids(again, "orders").contains("orders:2"));
       }
       awaitWriter();
@@ -284,7 +281,7 @@ final class FailoverHistoryTest {
   void theHistoryIsStoredInTheStateDirectory() throws Exception {
     Path state = Files.createDirectory(folder.resolve("state"));
     try (FailoverHistory history = open(Bounds.DEFAULT, Optional.of(state))) {
-      history.take(account("orders", 1));
+      history.submit(account("orders", 1));
       await().atMost(PATIENCE).until(() -> Files.exists(state.resolve("s.conf.history.json")));
     }
     assertThat(file()).doesNotExist();
@@ -295,7 +292,7 @@ final class FailoverHistoryTest {
     Path state = Files.createDirectory(folder.resolve("gone"));
     try (FailoverHistory history = open(Bounds.DEFAULT, Optional.of(state))) {
       Files.delete(state);
-      history.take(account("orders", 1));
+      history.submit(account("orders", 1));
       await().atMost(PATIENCE).until(() -> ids(history, "orders").contains("orders:1"));
     }
   }

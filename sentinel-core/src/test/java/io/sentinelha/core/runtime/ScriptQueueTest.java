@@ -53,7 +53,7 @@ final class ScriptQueueTest {
   void theTenthRunIsTheLast() {
     add("/a");
     long now = 0;
-    for (int run = 1; run < ScriptQueue.MOST_RUNS; run++) {
+    for (int run = 1; run < ScriptQueue.MAX_RUNS; run++) {
       assertThat(queue.ended(start(now), 1, now)).isEmpty();
       now += queue.nextTry(now);
     }
@@ -66,11 +66,13 @@ final class ScriptQueueTest {
       add("/" + i);
     }
     List<ScriptQueue.Job> first = queue.due(0);
-    assertThat(first).hasSize(ScriptQueue.MOST_AT_ONCE);
+    assertThat(first).hasSize(ScriptQueue.MAX_RUNNING);
     first.forEach(job -> queue.started(job, 7, 0));
     assertThat(queue.due(0)).isEmpty();
     queue.ended(first.get(0), 0, 0);
-    assertThat(queue.due(0)).extracting(job -> job.order().words().get(0)).containsExactly("/16");
+    assertThat(queue.due(0))
+        .extracting(job -> job.script().command().get(0))
+        .containsExactly("/16");
     assertThat(queue.waiting()).isEqualTo(4);
   }
 
@@ -78,12 +80,12 @@ final class ScriptQueueTest {
   void whenThereAreTooManyTheOldestThatWaitsIsForgotten() {
     add("/runs");
     start(0);
-    for (int i = 0; i < ScriptQueue.MOST; i++) {
+    for (int i = 0; i < ScriptQueue.MAX_QUEUED; i++) {
       add("/" + i);
     }
     assertThat(queue.pending(0))
-        .hasSize(ScriptQueue.MOST)
-        .extracting(script -> script.words().get(0))
+        .hasSize(ScriptQueue.MAX_QUEUED)
+        .extracting(script -> script.argv().get(0))
         .startsWith("/runs", "/1");
   }
 }

@@ -9,22 +9,22 @@ import java.util.Optional;
 /** Writes directly to data servers, as a pinned client does, and records each acknowledgement. */
 final class AcknowledgedWrites {
 
-  private final World world;
+  private final SimulationRun world;
   private final List<Integer> acknowledged = new ArrayList<>();
 
-  AcknowledgedWrites(World world) {
+  AcknowledgedWrites(SimulationRun world) {
     this.world = world;
   }
 
   /** Sends one write, which the server may reject or never acknowledge. */
-  void write(DataServer server) {
+  void write(SimulatedDataServer server) {
     int id = world.newWrite();
-    if (server.isRunning() && server.write(id) == DataServer.Outcome.TAKEN) {
+    if (server.isRunning() && server.write(id) == SimulatedDataServer.WriteResult.TAKEN) {
       server.whenConfirmed(() -> acknowledged.add(id));
     }
   }
 
-  void writeUntilAcknowledged(DataServer server) {
+  void writeUntilAcknowledged(SimulatedDataServer server) {
     int before = acknowledged.size();
     for (int i = 0; i < 100 && acknowledged.size() == before; i++) {
       write(server);
@@ -36,17 +36,17 @@ final class AcknowledgedWrites {
   /** Waits for the group to settle; its master must be writable and have every recorded write. */
   void assertAllSurvive() {
     world.run(30_000);
-    world.until("the group settles on one master", () -> settledMaster().isPresent(), 60_000);
-    DataServer master = settledMaster().orElseThrow();
+    world.runUntil("the group settles on one master", () -> settledMaster().isPresent(), 60_000);
+    SimulatedDataServer master = settledMaster().orElseThrow();
     writeUntilAcknowledged(master);
     assertAllAreOn(master);
   }
 
-  void assertAllAreOn(DataServer server) {
+  void assertAllAreOn(SimulatedDataServer server) {
     assertThat(missingOn(server)).as("acknowledged writes that %s lacks", server).isEmpty();
   }
 
-  List<Integer> missingOn(DataServer server) {
+  List<Integer> missingOn(SimulatedDataServer server) {
     return acknowledged.stream().filter(id -> !server.data().contains(id)).toList();
   }
 
@@ -60,14 +60,14 @@ final class AcknowledgedWrites {
     assertThat(acknowledged).as("acknowledged writes").hasSize(before);
   }
 
-  private Optional<DataServer> settledMaster() {
+  private Optional<SimulatedDataServer> settledMaster() {
     return world.servers().stream()
-        .filter(master -> master.isPrimary() && world.allName(master))
+        .filter(master -> master.isMaster() && world.allAgreeOn(master))
         .filter(master -> world.servers().stream().allMatch(s -> s == master || follows(s, master)))
         .findFirst();
   }
 
-  private static boolean follows(DataServer replica, DataServer master) {
+  private static boolean follows(SimulatedDataServer replica, SimulatedDataServer master) {
     return replica.isLinked() && replica.follows().equals(Optional.of(master.address));
   }
 }

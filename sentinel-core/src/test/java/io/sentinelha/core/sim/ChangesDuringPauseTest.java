@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.sim.DataServer.Start;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,23 +20,23 @@ final class ChangesDuringPauseTest {
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(2_000).withFailoverTimeoutMillis(10_000);
 
-  private final World world = World.of(1, 3, 2, SETTINGS);
-  private final DataServer master = world.data(1);
+  private final SimulationRun world = SimulationRun.of(1, 3, 2, SETTINGS);
+  private final SimulatedDataServer master = world.data(1);
 
   ChangesDuringPauseTest() {
-    world.addClient(PRIMARY, true, 20);
-    world.until("all know the group", world::isAcquainted, 15_000);
+    world.addClient(MASTER, true, 20);
+    world.runUntil("all know the group", world::isDiscoveryComplete, 15_000);
     world.run(13_000);
   }
 
   private void pauseFor(long millis) {
     world
         .supervisor(1)
-        .ask(id -> new Event.PauseFailovers(id, PRIMARY, millis, 0, 0, ""), reply -> {});
+        .ask(id -> new Event.PauseFailovers(id, MASTER, millis, 0, 0, ""), reply -> {});
   }
 
   /** The replicas keep the newer data, as while they wait for a full sync. */
-  private void restartMaster(Start with, long downMillis) {
+  private void restartMaster(StartupData with, long downMillis) {
     world.network.cut(master, world.data(2));
     world.network.cut(master, world.data(3));
     master.kill();
@@ -49,7 +49,7 @@ final class ChangesDuringPauseTest {
   void aMasterRestartedOnABackupStaysTheMaster(long downMillis, long resumedAfterMillis) {
     pauseFor(600_000);
     world.run(500);
-    restartMaster(Start.OLD, downMillis);
+    restartMaster(StartupData.OLD, downMillis);
     assertThat(master.data().writes()).isLessThan(world.data(2).data().writes());
     world.run(resumedAfterMillis);
     pauseFor(0);
@@ -57,7 +57,7 @@ final class ChangesDuringPauseTest {
     world.network.heal();
     world.run(15_000);
 
-    assertThat(world.allName(master)).isTrue();
+    assertThat(world.allAgreeOn(master)).isTrue();
     assertThat(world.servers())
         .allMatch(server -> server.promotions == 0 && (server == master || server.isLinked()));
   }
@@ -66,44 +66,44 @@ final class ChangesDuringPauseTest {
   void aMasterThatComesBackEmptyIsReplacedAfterThePause() {
     pauseFor(600_000);
     world.run(500);
-    restartMaster(Start.EMPTY, 100);
+    restartMaster(StartupData.EMPTY, 100);
     world.run(2_000);
     pauseFor(0);
 
-    world.until("a replica takes over", () -> !master.isPrimary(), 5_000);
+    world.runUntil("a replica takes over", () -> !master.isMaster(), 5_000);
   }
 
   @Test
   void aDetachedReplicaReplacesAMasterThatTheRestoreLeftEmpty() {
     pauseFor(600_000);
     world.run(500);
-    DataServer detached = world.data(2);
-    detached.follow(Optional.empty());
+    SimulatedDataServer detached = world.data(2);
+    detached.replicaOf(Optional.empty());
     long writes = detached.data().writes();
     master.kill();
-    master.restart(Start.EMPTY);
+    master.restart(StartupData.EMPTY);
     world.run(3_000);
     assertThat(world.data(3).data().writes()).as("it has copied the master").isLessThan(writes / 2);
 
     pauseFor(0);
     world.run(30_000);
 
-    assertThat(world.allName(detached)).isTrue();
+    assertThat(world.allAgreeOn(detached)).isTrue();
     assertThat(world.servers()).allMatch(server -> server.data().writes() >= writes);
   }
 
   @Test
   void aPauseThatIsSavedSlowlyIsNotReportedAsFailed() {
-    List<Reply> replies = new ArrayList<>();
+    List<EngineReply> replies = new ArrayList<>();
     world.supervisor(1).delayDisk(60_000);
     world
         .supervisor(1)
-        .ask(id -> new Event.PauseFailovers(id, PRIMARY, 600_000, 0, 0, ""), replies::add);
+        .ask(id -> new Event.PauseFailovers(id, MASTER, 600_000, 0, 0, ""), replies::add);
     world.run(2_500);
     assertThat(replies).as("the save is still under way").isEmpty();
 
     world.run(120_000);
-    assertThat(replies).singleElement().isNotInstanceOf(Reply.Refused.class);
+    assertThat(replies).singleElement().isNotInstanceOf(EngineReply.Refused.class);
   }
 
   @Test
@@ -112,19 +112,19 @@ final class ChangesDuringPauseTest {
     world.run(500);
     pauseFor(0);
     world.run(100);
-    restartMaster(Start.OLD, 100);
+    restartMaster(StartupData.OLD, 100);
 
-    world.until("a replica takes over", () -> !master.isPrimary(), 5_000);
+    world.runUntil("a replica takes over", () -> !master.isMaster(), 5_000);
   }
 
   @Test
   void aDetachedReplicaIsReattachedOnlyWhenThePauseEnds() {
     pauseFor(600_000);
     world.run(500);
-    world.data(2).follow(Optional.empty());
-    world.data(3).follow(Optional.of(world.data(2).address));
+    world.data(2).replicaOf(Optional.empty());
+    world.data(3).replicaOf(Optional.of(world.data(2).address));
     world.run(60_000);
-    assertThat(world.data(2).orders + world.data(3).orders).isZero();
+    assertThat(world.data(2).roleChanges + world.data(3).roleChanges).isZero();
 
     pauseFor(0);
     world.run(20_000);
@@ -136,17 +136,17 @@ final class ChangesDuringPauseTest {
   void aFailoverDuringThePauseDemotesTheOldMasterButSparesTheDetachedReplica() {
     pauseFor(600_000);
     world.run(500);
-    world.data(3).follow(Optional.empty());
+    world.data(3).replicaOf(Optional.empty());
     world.run(11_000);
     master.kill();
     world.run(3_000);
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
-    world.until("the failover ends", () -> world.allName(world.data(2)), 5_000);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), reply -> {});
+    world.runUntil("the failover ends", () -> world.allAgreeOn(world.data(2)), 5_000);
     master.restart();
     world.run(30_000);
 
     assertThat(master.follows()).contains(world.data(2).address);
-    assertThat(world.data(3).orders).isZero();
+    assertThat(world.data(3).roleChanges).isZero();
   }
 
   @Test
@@ -155,13 +155,13 @@ final class ChangesDuringPauseTest {
     group
         .world
         .supervisor(1)
-        .ask(id -> new Event.PauseFailovers(id, PRIMARY, 600_000, 0, 0, ""), reply -> {});
+        .ask(id -> new Event.PauseFailovers(id, MASTER, 600_000, 0, 0, ""), reply -> {});
     group.world.run(500);
-    group.server(3).follow(Optional.empty());
+    group.server(3).replicaOf(Optional.empty());
     group.world.run(30_000);
-    assertThat(group.server(3).isPrimary()).isTrue();
+    assertThat(group.server(3).isMaster()).isTrue();
 
     group.server(2).kill();
-    group.world.until("it is reattached", group.server(3)::isLinked, 15_000);
+    group.world.runUntil("it is reattached", group.server(3)::isLinked, 15_000);
   }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.machine.Engine;
-import io.sentinelha.core.recorder.Copies;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
+import io.sentinelha.core.recorder.EngineCopies;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,20 +28,20 @@ final class CheckpointTest {
 
   /** Runs two failovers with other faults, and returns all events with their times. */
   private static List<String> history(long seed, int exchangeEvery) {
-    World world = World.of(seed, 3, 2, SETTINGS);
+    SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS);
     List<String> history = new ArrayList<>();
-    for (Supervisor supervisor : world.supervisors()) {
+    for (SimulatedSupervisor supervisor : world.supervisors()) {
       supervisor.onNotice((who, notice) -> history.add(line(world, who, notice)));
       if (exchangeEvery > 0) {
         SplittableRandom moments = new SplittableRandom(seed);
-        supervisor.exchange(
+        supervisor.replaceEngineWith(
             engine ->
                 moments.nextInt(exchangeEvery) == 0
-                    ? Copies.of(engine, supervisor.random())
+                    ? EngineCopies.of(engine, supervisor.random())
                     : engine);
       }
     }
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000);
     world.data(1).kill();
     world.run(8_000);
@@ -53,12 +53,15 @@ final class CheckpointTest {
     world.isolate(world.supervisor(3));
     world.run(3_000);
     world.network.heal();
-    world.servers().stream().filter(s -> world.allName(s)).findFirst().ifPresent(Host::pause);
+    world.servers().stream()
+        .filter(s -> world.allAgreeOn(s))
+        .findFirst()
+        .ifPresent(SimulatedHost::pause);
     world.run(15_000);
     return history;
   }
 
-  private static String line(World world, Member who, Notice notice) {
+  private static String line(SimulationRun world, SimulatedSentinel who, Notice notice) {
     return world.scheduler.now() + " " + who.name + " " + notice.event() + " " + notice.details();
   }
 
@@ -78,33 +81,33 @@ final class CheckpointTest {
   /** Names any engine field that the checkpoint codec omits. */
   @Test
   void checkpointContainsEveryEngineField() {
-    World world = World.of(3, 3, 2, SETTINGS);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    SimulationRun world = SimulationRun.of(3, 3, 2, SETTINGS);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000);
     world.data(1).kill();
-    Supervisor leader = leader(world);
-    Engine engine = leader.engine();
-    assertThat(Twins.differences(engine, Copies.of(engine, leader.random()))).isEmpty();
+    SimulatedSupervisor leader = leader(world);
+    SupervisorEngine engine = leader.engine();
+    assertThat(EngineDiff.differences(engine, EngineCopies.of(engine, leader.random()))).isEmpty();
 
-    List<Twins.Change> changes = Twins.changes(engine);
+    List<EngineDiff.Change> changes = EngineDiff.changes(engine);
     assertThat(changes).hasSizeGreaterThan(50);
-    for (Twins.Change change : changes) {
+    for (EngineDiff.Change change : changes) {
       change.make();
-      assertThat(Twins.differences(engine, Copies.of(engine, leader.random())))
+      assertThat(EngineDiff.differences(engine, EngineCopies.of(engine, leader.random())))
           .as("%s is not in the checkpoint", change.field())
           .isEmpty();
       change.undo();
     }
   }
 
-  private static Supervisor leader(World world) {
-    List<Supervisor> leaders = new ArrayList<>();
-    world.until(
+  private static SimulatedSupervisor leader(SimulationRun world) {
+    List<SimulatedSupervisor> leaders = new ArrayList<>();
+    world.runUntil(
         "a failover is under way",
         () -> {
           leaders.clear();
           world.supervisors().stream()
-              .filter(s -> s.primary(World.PRIMARY).isFailingOver())
+              .filter(s -> s.master(SimulationRun.MASTER).isFailingOver())
               .forEach(leaders::add);
           return !leaders.isEmpty();
         },

@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Event;
@@ -20,14 +20,14 @@ final class FailbackTest {
 
   /** Crashes server 1, and returns when it replicates from its successor. */
   private static void crashAndRejoin(ZonedGroup group) {
-    DataServer first = group.server(1);
+    SimulatedDataServer first = group.server(1);
     first.kill();
-    group.world.until(
+    group.world.runUntil(
         "a failover",
-        () -> group.world.allName(group.server(2)) || group.world.allName(group.server(3)),
+        () -> group.world.allAgreeOn(group.server(2)) || group.world.allAgreeOn(group.server(3)),
         15_000);
     first.restart();
-    group.world.until("it replicates", () -> !first.isPrimary() && first.isLinked(), 30_000);
+    group.world.runUntil("it replicates", () -> !first.isMaster() && first.isLinked(), 30_000);
   }
 
   @ParameterizedTest
@@ -40,9 +40,9 @@ final class FailbackTest {
     ZonedGroup group = group("abc", isLossless, option, value);
     crashAndRejoin(group);
     List<Integer> acknowledged = new ArrayList<>();
-    group.world.addClient(PRIMARY, true, 10);
+    group.world.addClient(MASTER, true, 10);
     group.world.observe(
-        new Observer() {
+        new SimulationObserver() {
           @Override
           public void acknowledged(int write) {
             acknowledged.add(write);
@@ -79,7 +79,7 @@ final class FailbackTest {
     for (long wait : List.of(10_000L, 20_000L, 40_000L)) {
       crashAndRejoin(group);
       group.world.run(wait - 500);
-      assertThat(group.server(1).isPrimary()).isFalse();
+      assertThat(group.server(1).isMaster()).isFalse();
       group.awaitMaster(1, 4_000);
       group.world.run(3_000);
     }
@@ -94,7 +94,7 @@ final class FailbackTest {
     group.world.run(100_000);
 
     assertThat(group.count("-switchover-abort")).as("after 10, 30 and 70 s").isEqualTo(3);
-    assertThat(group.server(1).isPrimary()).isTrue();
+    assertThat(group.server(1).isMaster()).isTrue();
   }
 
   @Test
@@ -116,7 +116,7 @@ final class FailbackTest {
     ZonedGroup group = group("abc", false, "failback-zone", "b");
     long now = group.world.scheduler.now();
     group.ask(
-        group.world.supervisor(1), id -> new Event.PauseFailovers(id, PRIMARY, 30_000, now, 0, ""));
+        group.world.supervisor(1), id -> new Event.PauseFailovers(id, MASTER, 30_000, now, 0, ""));
 
     group.world.run(39_500);
     assertThat(group.count("+switchover")).isZero();

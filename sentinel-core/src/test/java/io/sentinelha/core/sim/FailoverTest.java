@@ -1,13 +1,13 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,38 +32,38 @@ final class FailoverTest {
     return LongStream.rangeClosed(1, 20);
   }
 
-  private static World acquainted(long seed, int supervisors, PrimarySettings settings) {
-    World world = World.of(seed, supervisors, 2, settings);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+  private static SimulationRun startedGroup(long seed, int supervisors, PrimarySettings settings) {
+    SimulationRun world = SimulationRun.of(seed, supervisors, 2, settings);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000 + seed % 1_000);
     return world;
   }
 
-  private static World acquainted(long seed) {
-    return acquainted(seed, 3, SETTINGS);
+  private static SimulationRun startedGroup(long seed) {
+    return startedGroup(seed, 3, SETTINGS);
   }
 
-  private static List<String> events(Member supervisor) {
+  private static List<String> events(SimulatedSentinel supervisor) {
     return supervisor.notices.stream().map(Notice::event).toList();
   }
 
-  private static boolean hasMoved(World world) {
-    return !world.allName(world.data(1))
-        && (world.allName(world.data(2)) || world.allName(world.data(3)));
+  private static boolean hasMoved(SimulationRun world) {
+    return !world.allAgreeOn(world.data(1))
+        && (world.allAgreeOn(world.data(2)) || world.allAgreeOn(world.data(3)));
   }
 
-  private static int promotions(World world) {
+  private static int promotions(SimulationRun world) {
     return world.servers().stream().mapToInt(s -> s.promotions).sum();
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aKilledPrimaryIsReplacedAtOnceWhenItIsDown(long seed) {
-    World world = acquainted(seed);
+  void aKilledMasterIsReplacedAtOnceWhenItIsDown(long seed) {
+    SimulationRun world = startedGroup(seed);
     long killed = world.scheduler.now();
 
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 1_400);
+    world.runUntil("a new master", () -> hasMoved(world), 1_400);
 
     assertThat(promotions(world)).isEqualTo(1);
     assertThat(world.scheduler.now() - killed).isLessThan(1_400);
@@ -72,20 +72,20 @@ final class FailoverTest {
   /** Its replies to hello messages do not count as heartbeats. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void aPrimaryThatCannotSaveIsReplaced(long seed) {
-    World world = acquainted(seed);
+  void aMasterThatCannotSaveIsReplaced(long seed) {
+    SimulationRun world = startedGroup(seed);
 
     world.data(1).cannotSave = true;
-    world.until("a new master", () -> hasMoved(world), 6_000);
+    world.runUntil("a new master", () -> hasMoved(world), 6_000);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void hungMasterIsReplacedAfterDownAfter(long seed) {
-    World world = acquainted(seed);
+    SimulationRun world = startedGroup(seed);
 
     world.data(1).pause();
-    world.until("a new master", () -> hasMoved(world), 1_500);
+    world.runUntil("a new master", () -> hasMoved(world), 1_500);
 
     assertThat(promotions(world)).isEqualTo(1);
   }
@@ -94,12 +94,12 @@ final class FailoverTest {
   @ValueSource(longs = {1, 2, 3})
   @Slow
   void masterWithManyReplicasIsReplacedAsQuickly(long seed) {
-    World world = World.of(seed, 3, 1_000, SETTINGS);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    SimulationRun world = SimulationRun.of(seed, 3, 1_000, SETTINGS);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000 + seed % 1_000);
 
     world.data(1).pause();
-    world.until("one is promoted", () -> promotions(world) > 0, 1_350);
+    world.runUntil("one is promoted", () -> promotions(world) > 0, 1_350);
     world.run(5_000);
 
     assertThat(promotions(world)).isEqualTo(1);
@@ -107,12 +107,12 @@ final class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aSlowDiskCostsTimeButNeverASecondPrimary(long seed) {
-    World world = acquainted(seed);
-    world.diskUpTo(150);
+  void aSlowDiskCostsTimeButNeverASecondMaster(long seed) {
+    SimulationRun world = startedGroup(seed);
+    world.setMaxDiskLatency(150);
 
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 3_000);
+    world.runUntil("a new master", () -> hasMoved(world), 3_000);
     world.run(5_000);
 
     assertThat(promotions(world)).isEqualTo(1);
@@ -122,15 +122,15 @@ final class FailoverTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Slow
-  void aPrimaryThatDiesDuringATiltIsReplacedAfterIt(long seed) {
-    World world = acquainted(seed);
+  void aMasterThatDiesDuringATiltIsReplacedAfterIt(long seed) {
+    SimulationRun world = startedGroup(seed);
     world.run(10_000); // Outlast the startup period, in which a pause does not trigger TILT.
-    world.supervisors().forEach(Supervisor::pause);
+    world.supervisors().forEach(SimulatedSupervisor::pause);
     world.run(3_000);
-    world.supervisors().forEach(Supervisor::resume);
+    world.supervisors().forEach(SimulatedSupervisor::resume);
 
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 33_000);
+    world.runUntil("a new master", () -> hasMoved(world), 33_000);
 
     assertThat(world.supervisors()).allMatch(s -> events(s).contains("+tilt"));
     assertThat(promotions(world)).isEqualTo(1);
@@ -138,11 +138,11 @@ final class FailoverTest {
 
   @Test
   void leaderPublishesEventsInTheOrderClientsExpect() {
-    World world = acquainted(7);
+    SimulationRun world = startedGroup(7);
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 5_000);
+    world.runUntil("a new master", () -> hasMoved(world), 5_000);
 
-    Supervisor leader =
+    SimulatedSupervisor leader =
         world.supervisors().stream()
             .filter(s -> events(s).contains("+elected-leader"))
             .findFirst()
@@ -165,52 +165,52 @@ final class FailoverTest {
             "+slave-reconf-done",
             "+failover-end",
             "+switch-master");
-    for (Supervisor other : world.supervisors()) {
+    for (SimulatedSupervisor other : world.supervisors()) {
       assertThat(events(other)).contains("+switch-master");
     }
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void theFormerPrimaryComesBackAsAReplica(long seed) {
-    World world = acquainted(seed);
+  void theFormerMasterComesBackAsAReplica(long seed) {
+    SimulationRun world = startedGroup(seed);
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 5_000);
+    world.runUntil("a new master", () -> hasMoved(world), 5_000);
     world.run(5_000);
 
     world.data(1).restart();
-    world.until("demoted", () -> !world.data(1).isPrimary(), 8_000);
+    world.runUntil("demoted", () -> !world.data(1).isMaster(), 8_000);
     world.run(20_000);
 
     assertThat(promotions(world)).isEqualTo(1);
-    assertThat(world.servers().stream().filter(DataServer::isPrimary)).hasSize(1);
+    assertThat(world.servers().stream().filter(SimulatedDataServer::isMaster)).hasSize(1);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void formerMasterIsDemotedOnceAndNotWhileLoading(long seed) {
-    World world = acquainted(seed);
-    DataServer former = world.data(1);
+    SimulationRun world = startedGroup(seed);
+    SimulatedDataServer former = world.data(1);
     former.kill();
-    world.until("a new master", () -> hasMoved(world), 1_400);
+    world.runUntil("a new master", () -> hasMoved(world), 1_400);
     world.run(3_000);
-    int before = former.orders;
+    int before = former.roleChanges;
 
     former.restart();
     former.loadFor(30_000);
     world.run(29_900);
-    assertThat(former.orders).isEqualTo(before);
-    world.until("it follows", () -> !former.isPrimary(), 3_000);
+    assertThat(former.roleChanges).isEqualTo(before);
+    world.runUntil("it follows", () -> !former.isMaster(), 3_000);
     world.run(20_000);
 
-    assertThat(former.orders).isEqualTo(before + 1);
+    assertThat(former.roleChanges).isEqualTo(before + 1);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   @Slow
   void failoverIsRarelyRetriedUntilAReplicaReturns(long seed) {
-    World world = acquainted(seed);
+    SimulationRun world = startedGroup(seed);
     world.data(2).kill();
     world.data(3).kill();
     world.run(5_000);
@@ -227,24 +227,24 @@ final class FailoverTest {
     world.data(2).restart();
     world.data(3).restart();
     // Includes the wait for the former master.
-    world.until("a new master", () -> hasMoved(world), 18_000);
+    world.runUntil("a new master", () -> hasMoved(world), 18_000);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aPrimaryThatMerelyHungIsDemotedWhenItWakes(long seed) {
-    World world = acquainted(seed);
+  void aMasterThatMerelyHungIsDemotedWhenItWakes(long seed) {
+    SimulationRun world = startedGroup(seed);
     world.data(1).pause();
-    world.until("a new master", () -> hasMoved(world), 5_000);
+    world.runUntil("a new master", () -> hasMoved(world), 5_000);
 
     world.data(1).resume();
-    world.until("demoted", () -> !world.data(1).isPrimary(), 5_000);
+    world.runUntil("demoted", () -> !world.data(1).isMaster(), 5_000);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void brieflyPausedSupervisorMarksNoNodeDown(long seed) {
-    World world = acquainted(seed);
+    SimulationRun world = startedGroup(seed);
     for (int i = 0; i < 5; i++) {
       world.supervisor(1).pause();
       world.run(1_200 + 150 * i);
@@ -258,36 +258,36 @@ final class FailoverTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void supervisorPartitionedWithTheMasterStartsNoFailoverAndCatchesUp(long seed) {
-    World world = acquainted(seed);
-    Supervisor alone = world.supervisor(1);
-    for (Host other : world.everybody()) {
+    SimulationRun world = startedGroup(seed);
+    SimulatedSupervisor alone = world.supervisor(1);
+    for (SimulatedHost other : world.allHosts()) {
       if (other != alone && other != world.data(1)) {
         world.network.cut(alone, other);
         world.network.cut(world.data(1), other);
       }
     }
-    world.until(
+    world.runUntil(
         "the majority moves",
         () ->
-            !world.supervisor(2).primary(PRIMARY).address().equals(world.data(1).address)
-                && !world.supervisor(3).primary(PRIMARY).address().equals(world.data(1).address),
+            !world.supervisor(2).master(MASTER).address().equals(world.data(1).address)
+                && !world.supervisor(3).master(MASTER).address().equals(world.data(1).address),
         5_000);
     world.run(10_000);
-    assertThat(alone.primary(PRIMARY).address()).isEqualTo(world.data(1).address);
+    assertThat(alone.master(MASTER).address()).isEqualTo(world.data(1).address);
     assertThat(events(alone)).doesNotContain("+try-failover");
 
     world.network.heal();
-    world.until("one master for all", () -> hasMoved(world), 20_000);
-    world.until("the former master follows", () -> !world.data(1).isPrimary(), 30_000);
+    world.runUntil("one master for all", () -> hasMoved(world), 20_000);
+    world.runUntil("the former master follows", () -> !world.data(1).isMaster(), 30_000);
     assertThat(promotions(world)).isEqualTo(1);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void anotherSupervisorFinishesWhatADeadLeaderBegan(long seed) {
-    World world = acquainted(seed);
-    List<Member> dead = new ArrayList<>();
-    for (Supervisor s : world.supervisors()) {
+    SimulationRun world = startedGroup(seed);
+    List<SimulatedSentinel> dead = new ArrayList<>();
+    for (SimulatedSupervisor s : world.supervisors()) {
       s.onNotice(
           (who, notice) -> {
             if (notice.event().equals("+elected-leader") && dead.isEmpty()) {
@@ -298,7 +298,7 @@ final class FailoverTest {
     }
 
     world.data(1).kill();
-    world.until("a new master", () -> !dead.isEmpty() && hasMoved(world), 15_000);
+    world.runUntil("a new master", () -> !dead.isEmpty() && hasMoved(world), 15_000);
 
     assertThat(dead).hasSize(1);
   }
@@ -309,30 +309,31 @@ final class FailoverTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
-  void aLeaderGivesItsFailoverUpWhenANewerConfigurationNamesTheFormerPrimary(long seed) {
-    Supervisor leader = leaderThatHearsOfTheFormerPrimary(seed, "+slave-reconf-sent");
+  void aLeaderGivesItsFailoverUpWhenANewerConfigurationNamesTheFormerMaster(long seed) {
+    SimulatedSupervisor leader = leaderThatHearsOfTheFormerMaster(seed, "+slave-reconf-sent");
 
-    assertThat(leader.primary(PRIMARY).isFailingOver()).isFalse();
-    assertThat(leader.addressOf(PRIMARY)).contains(leader.world.data(1).address);
+    assertThat(leader.master(MASTER).isFailingOver()).isFalse();
+    assertThat(leader.addressOf(MASTER)).contains(leader.world.data(1).address);
     assertThat(events(leader)).contains("+config-update-from", "+switch-master");
     leader.world.run(500);
-    assertThat(leader.addressOf(PRIMARY)).contains(leader.world.data(1).address);
+    assertThat(leader.addressOf(MASTER)).contains(leader.world.data(1).address);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void lateConfirmationDoesNotUndoANewerConfiguration(long seed) {
-    Supervisor leader = leaderThatHearsOfTheFormerPrimary(seed, "+failover-state-wait-promotion");
+    SimulatedSupervisor leader =
+        leaderThatHearsOfTheFormerMaster(seed, "+failover-state-wait-promotion");
     leader.world.run(500);
 
-    assertThat(leader.primary(PRIMARY).configEpoch().value()).isEqualTo(9);
-    assertThat(leader.addressOf(PRIMARY)).contains(leader.world.data(1).address);
+    assertThat(leader.master(MASTER).configEpoch().value()).isEqualTo(9);
+    assertThat(leader.addressOf(MASTER)).contains(leader.world.data(1).address);
   }
 
-  private static Supervisor leaderThatHearsOfTheFormerPrimary(long seed, String moment) {
-    World world = acquainted(seed);
-    List<Supervisor> leaders = new ArrayList<>();
-    for (Supervisor s : world.supervisors()) {
+  private static SimulatedSupervisor leaderThatHearsOfTheFormerMaster(long seed, String moment) {
+    SimulationRun world = startedGroup(seed);
+    List<SimulatedSupervisor> leaders = new ArrayList<>();
+    for (SimulatedSupervisor s : world.supervisors()) {
       s.onNotice(
           (who, notice) -> {
             if (notice.event().equals(moment)) {
@@ -341,20 +342,20 @@ final class FailoverTest {
           });
     }
     world.data(1).kill();
-    world.until(moment, () -> !leaders.isEmpty(), 5_000);
+    world.runUntil(moment, () -> !leaders.isEmpty(), 5_000);
     world.data(1).restart();
-    Supervisor leader = leaders.get(0);
-    Supervisor teller =
+    SimulatedSupervisor leader = leaders.get(0);
+    SimulatedSupervisor teller =
         world.supervisors().stream().filter(s -> s != leader).findFirst().orElseThrow();
     String hello =
-        teller.address.host() + ",26379," + teller.runId() + ",9," + PRIMARY + ",10.0.0.1,6379,9";
+        teller.address.host() + ",26379," + teller.runId() + ",9," + MASTER + ",10.0.0.1,6379,9";
     leader.feed(new Event.HelloTold(hello));
     return leader;
   }
 
   @Test
   void noPromotionWithoutAMajority() {
-    World world = acquainted(3);
+    SimulationRun world = startedGroup(3);
     world.supervisor(1).kill();
     world.supervisor(2).kill();
     world.data(1).kill();
@@ -366,35 +367,35 @@ final class FailoverTest {
 
   @Test
   void supervisorThatCannotSaveDoesNotLead() {
-    World world = acquainted(4);
+    SimulationRun world = startedGroup(4);
     world.members().forEach(s -> s.failDisk(true));
     world.data(1).kill();
     world.run(30_000);
     assertThat(promotions(world)).isZero();
 
     world.members().forEach(s -> s.failDisk(false));
-    world.until("a new master", () -> hasMoved(world), 60_000);
+    world.runUntil("a new master", () -> hasMoved(world), 60_000);
     assertThat(promotions(world)).isEqualTo(1);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void eligibleReplicaIsPreferredToOneWithUnrelatedData(long seed) {
-    World world = acquainted(seed);
+    SimulationRun world = startedGroup(seed);
     world.data(2).setPriority(1);
     world.data(2).makeForeign();
     world.run(3_000);
 
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 5_000);
+    world.runUntil("a new master", () -> hasMoved(world), 5_000);
 
-    assertThat(world.allName(world.data(3))).isTrue();
+    assertThat(world.allAgreeOn(world.data(3))).isTrue();
   }
 
   @Test
   void replicaWithUnrelatedDataIsNeverPromoted() {
-    World world = World.of(5, 3, 1, SETTINGS);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    SimulationRun world = SimulationRun.of(5, 3, 1, SETTINGS);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.data(2).makeForeign();
     world.run(3_000);
 
@@ -411,77 +412,78 @@ final class FailoverTest {
 
   @Test
   void refusedConnectionsShortenDetectionIfConfigured() {
-    World world =
-        acquainted(6, 3, SETTINGS.withDownAfterMillis(5_000).withRefusedDownAfterMillis(300));
+    SimulationRun world =
+        startedGroup(6, 3, SETTINGS.withDownAfterMillis(5_000).withRefusedDownAfterMillis(300));
     long killed = world.scheduler.now();
 
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 700);
+    world.runUntil("a new master", () -> hasMoved(world), 700);
 
     assertThat(world.scheduler.now() - killed).isBetween(300L, 700L);
   }
 
   @Test
   void hungMasterIsDetectedAfterTheNormalDownAfter() {
-    World world =
-        acquainted(6, 3, SETTINGS.withDownAfterMillis(5_000).withRefusedDownAfterMillis(300));
+    SimulationRun world =
+        startedGroup(6, 3, SETTINGS.withDownAfterMillis(5_000).withRefusedDownAfterMillis(300));
 
     world.data(1).pause();
     world.run(4_000);
-    assertThat(world.supervisor(1).primary(PRIMARY).node().isDown()).isFalse();
-    world.until("a new master", () -> hasMoved(world), 2_500);
+    assertThat(world.supervisor(1).master(MASTER).node().isDown()).isFalse();
+    world.runUntil("a new master", () -> hasMoved(world), 2_500);
   }
 
   @Test
-  void anOperatorMayForceAFailoverOfAHealthyPrimary() {
-    World world = acquainted(8);
-    List<Reply> replies = new ArrayList<>();
+  void anOperatorMayForceAFailoverOfAHealthyMaster() {
+    SimulationRun world = startedGroup(8);
+    List<EngineReply> replies = new ArrayList<>();
 
-    world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
-    world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
-    world.until("a new master", () -> hasMoved(world), 5_000);
+    world.supervisor(2).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
+    world.supervisor(2).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
+    world.runUntil("a new master", () -> hasMoved(world), 5_000);
 
     assertThat(replies)
-        .containsExactly(Reply.OK, new Reply.Refused("INPROG Failover already in progress"));
-    world.until("the former master follows", () -> !world.data(1).isPrimary(), 5_000);
+        .containsExactly(
+            EngineReply.OK, new EngineReply.Refused("INPROG Failover already in progress"));
+    world.runUntil("the former master follows", () -> !world.data(1).isMaster(), 5_000);
     assertThat(events(world.supervisor(2))).doesNotContain("+odown", "+sdown");
   }
 
   @Test
   void serverThatRejectsTheTransactionIsPromotedWithoutOne() {
-    World world = acquainted(9);
+    SimulationRun world = startedGroup(9);
     world.data(2).refusesTransactions = true;
     world.data(3).refusesTransactions = true;
 
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 3_000);
+    world.runUntil("a new master", () -> hasMoved(world), 3_000);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void theGuardIsSetRepairedAndGivenToThePromotedReplica(long seed) {
     Guard guard = new Guard(1, 2);
-    World world = acquainted(seed, 3, SETTINGS.withGuard(guard));
+    SimulationRun world = startedGroup(seed, 3, SETTINGS.withGuard(guard));
     assertThat(world.data(1).guard()).isEqualTo(guard);
 
     world.data(1).setGuard(Guard.OFF);
-    world.until("repaired", () -> world.data(1).guard().equals(guard), 2_000);
+    world.runUntil("repaired", () -> world.data(1).guard().equals(guard), 2_000);
     assertThat(world.supervisors().stream().anyMatch(s -> events(s).contains("+guard-fix")))
         .isTrue();
 
     List<Guard> whenTold = new ArrayList<>();
-    for (Supervisor s : world.supervisors()) {
+    for (SimulatedSupervisor s : world.supervisors()) {
       s.onNotice(
           (who, notice) -> {
             if (notice.event().equals("+switch-master")) {
-              Optional<DataServer> promoted =
+              Optional<SimulatedDataServer> promoted =
                   world.servers().stream().filter(d -> d.promotions > 0).findFirst();
               whenTold.add(promoted.orElseThrow().guard());
             }
           });
     }
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 5_000);
+    world.runUntil("a new master", () -> hasMoved(world), 5_000);
     assertThat(whenTold).hasSize(3).containsOnly(guard);
   }
 }

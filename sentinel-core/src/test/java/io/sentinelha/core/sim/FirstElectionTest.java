@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
@@ -19,16 +19,18 @@ final class FirstElectionTest {
     PrimarySettings settings =
         PrimarySettings.defaults(quorum).withDownAfterMillis(5_000).withRefusedDownAfterMillis(300);
     for (long seed = 1; seed <= 10; seed++) {
-      World world = World.of(seed, supervisors, 2, settings);
-      world.until("all supervisors know the group", world::isAcquainted, 15_000);
+      SimulationRun world = SimulationRun.of(seed, supervisors, 2, settings);
+      world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
       world.run(11_000);
       world.supervisors().forEach(supervisor -> supervisor.delayDisk(SAVE_MILLIS));
 
       world.data(1).kill();
-      world.until(
-          "a failover", () -> world.allName(world.data(2)) || world.allName(world.data(3)), 20_000);
+      world.runUntil(
+          "a failover",
+          () -> world.allAgreeOn(world.data(2)) || world.allAgreeOn(world.data(3)),
+          20_000);
 
-      assertThat(world.supervisor(1).primary(PRIMARY).configEpoch())
+      assertThat(world.supervisor(1).master(MASTER).configEpoch())
           .as("seed %d", seed)
           .isEqualTo(new Epoch(1));
     }
@@ -39,13 +41,14 @@ final class FirstElectionTest {
   @CsvSource({"3", "4", "5"})
   void aLosslessGroupGetsItsFirstViewSoonEvenIfEveryVoteIsNeeded(int supervisors) {
     for (long seed = 1; seed <= 10; seed++) {
-      World world = World.of(seed, supervisors, 2, LosslessGroup.SETTINGS.withQuorum(supervisors));
+      SimulationRun world =
+          SimulationRun.of(seed, supervisors, 2, LosslessGroup.SETTINGS.withQuorum(supervisors));
       LosslessGroup group = new LosslessGroup(world);
       world.supervisors().forEach(supervisor -> supervisor.delayDisk(SAVE_MILLIS));
-      world.until("all supervisors know the group", world::isAcquainted, 15_000);
+      world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
       group.writes.writeUntilAcknowledged(group.server(1));
 
-      world.until("the first view, seed " + seed, group.server(1)::isLeading, 3_000);
+      world.runUntil("the first view, seed " + seed, group.server(1)::isLeading, 3_000);
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.status.StatusJson;
@@ -25,18 +25,19 @@ final class ForeignHelloTest {
   private static final Endpoint OTHER_MASTER = new Endpoint("10.8.0.1", 6379);
   private static final Endpoint OTHER_SUPERVISOR = new Endpoint("10.8.1.1", 26379);
 
-  private final World world = World.of(1, 3, 1, SETTINGS);
+  private final SimulationRun world = SimulationRun.of(1, 3, 1, SETTINGS);
 
   ForeignHelloTest() {
-    world.until("all know the group", world::isAcquainted, 15_000);
+    world.runUntil("all know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000);
   }
 
   private static String hello(Endpoint master, long epoch) {
-    return new Hello(OTHER_SUPERVISOR, "f".repeat(40), epoch, PRIMARY, master, epoch).format();
+    return new HelloMessage(OTHER_SUPERVISOR, "f".repeat(40), epoch, MASTER, master, epoch)
+        .format();
   }
 
-  private void publish(DataServer server, String hello) {
+  private void publish(SimulatedDataServer server, String hello) {
     for (int i = 0; i < 3; i++) {
       server.publish(hello);
       world.run(2_000);
@@ -44,31 +45,31 @@ final class ForeignHelloTest {
   }
 
   private String status() {
-    Supervisor asked = world.supervisor(1);
+    SimulatedSupervisor asked = world.supervisor(1);
     return StatusJson.of(
         asked.view(),
-        List.of(asked.primary(PRIMARY)),
+        List.of(asked.master(MASTER)),
         asked.localNow(),
-        new StatusJson.Surroundings("test", 0, List.of()));
+        new StatusJson.ProcessFacts("test", 0, List.of()));
   }
 
   private void agreeOnMembers() {
-    List<String> ids = world.supervisors().stream().map(Supervisor::runId).toList();
+    List<String> ids = world.supervisors().stream().map(SimulatedSupervisor::runId).toList();
     Electorate members = new Electorate(1, Epoch.ZERO, ids, List.of(), 0, false);
     world.supervisors().forEach(supervisor -> supervisor.feed(new Event.Voters(members)));
   }
 
-  private DataServer addReplica(int n, DataServer master) {
+  private SimulatedDataServer addReplica(int n, SimulatedDataServer master) {
     Endpoint address = new Endpoint("10.0.0." + n, 6379);
-    DataServer added =
-        new DataServer(world, PRIMARY, PRIMARY + n, address, Optional.of(master.address));
+    SimulatedDataServer added =
+        new SimulatedDataServer(world, MASTER, MASTER + n, address, Optional.of(master.address));
     world.run(12_000);
     return added;
   }
 
-  private void failOver(DataServer from, DataServer to) {
+  private void failOver(SimulatedDataServer from, SimulatedDataServer to) {
     from.kill();
-    world.until(to + " is the master", () -> world.allName(to), 20_000);
+    world.runUntil(to + " is the master", () -> world.allAgreeOn(to), 20_000);
   }
 
   @ParameterizedTest
@@ -80,9 +81,9 @@ final class ForeignHelloTest {
     publish(world.data(1), hello(OTHER_MASTER, 5));
     world.run(30_000);
 
-    assertThat(world.allName(world.data(1))).isTrue();
-    assertThat(world.data(1).isPrimary()).isTrue();
-    assertThat(world.supervisor(1).peersOf(PRIMARY)).isEqualTo(2);
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
+    assertThat(world.data(1).isMaster()).isTrue();
+    assertThat(world.supervisor(1).peersOf(MASTER)).isEqualTo(2);
     assertThat(world.supervisor(1).view().currentEpoch()).isEqualTo(Epoch.ZERO);
     assertThat(world.supervisor(1).notices)
         .extracting(Notice::event)
@@ -98,26 +99,27 @@ final class ForeignHelloTest {
     world.data(1).kill();
     publish(world.data(2), hello(OTHER_MASTER, 5));
 
-    assertThat(world.allName(world.data(2))).isTrue();
+    assertThat(world.allAgreeOn(world.data(2))).isTrue();
   }
 
   @Test
   void aReplicaThatWasMovedToAnotherGroupProvesNothing() {
-    world.data(2).follow(Optional.of(OTHER_MASTER));
+    world.data(2).replicaOf(Optional.of(OTHER_MASTER));
     publish(world.data(2), hello(OTHER_MASTER, 5));
 
-    assertThat(world.allName(world.data(1))).isTrue();
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
   }
 
   @Test
   void onePeerThatNowMonitorsAnotherGroupIsNotFollowedEvenWhenTheMasterFailsLater() {
-    Supervisor moved = world.supervisor(3);
+    SimulatedSupervisor moved = world.supervisor(3);
     moved.kill();
-    String hello = new Hello(moved.address, moved.runId(), 5, PRIMARY, OTHER_MASTER, 5).format();
+    String hello =
+        new HelloMessage(moved.address, moved.runId(), 5, MASTER, OTHER_MASTER, 5).format();
     for (int i = 0; i < 4; i++) {
       publish(world.data(1), hello);
     }
-    assertThat(world.allName(world.data(1))).isTrue();
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
 
     failOver(world.data(1), world.data(2));
   }
@@ -127,17 +129,17 @@ final class ForeignHelloTest {
     agreeOnMembers();
     publish(world.data(1), hello(world.data(2).address, 5));
 
-    assertThat(world.allName(world.data(1))).isTrue();
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
     assertThat(status()).contains("neither a cluster member");
   }
 
   /** Supervisor 3 misses three failovers, after which none of the nodes that it knew is left. */
-  private DataServer replaceAllNodes() {
+  private SimulatedDataServer replaceAllNodes() {
     world.supervisor(3).kill();
     failOver(world.data(1), world.data(2));
-    DataServer third = addReplica(3, world.data(2));
+    SimulatedDataServer third = addReplica(3, world.data(2));
     failOver(world.data(2), third);
-    DataServer fourth = addReplica(4, third);
+    SimulatedDataServer fourth = addReplica(4, third);
     failOver(third, fourth);
     return fourth;
   }
@@ -145,7 +147,7 @@ final class ForeignHelloTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aSupervisorCatchesUpFromOnePeerWhenAllItsNodesAreGone(boolean hasLostItsState) {
-    DataServer master = replaceAllNodes();
+    SimulatedDataServer master = replaceAllNodes();
     world.supervisor(2).kill();
     if (hasLostItsState) {
       world.supervisor(3).restartWithFirstState();
@@ -153,28 +155,28 @@ final class ForeignHelloTest {
       world.supervisor(3).restart();
     }
 
-    world.until("it has caught up", () -> world.allName(master), 5_000);
+    world.runUntil("it has caught up", () -> world.allAgreeOn(master), 5_000);
   }
 
   @Test
   void mostPeersOutweighAnOldMasterThatOnlyThisSupervisorReaches() {
-    DataServer master = replaceAllNodes();
+    SimulatedDataServer master = replaceAllNodes();
     world.network.cut(world.supervisor(1), world.data(1));
     world.network.cut(world.supervisor(2), world.data(1));
     world.data(1).restart();
     world.supervisor(3).restart();
 
-    world.until("it has caught up", () -> world.allName(master), 5_000);
+    world.runUntil("it has caught up", () -> world.allAgreeOn(master), 5_000);
   }
 
   @Test
   void aMasterThatReplicatesFromTheNamedServerProvesTheFailover() {
-    DataServer master = replaceAllNodes();
+    SimulatedDataServer master = replaceAllNodes();
     world.data(1).restart();
-    world.until("the old master is a replica", world.data(1)::isLinked, 20_000);
+    world.runUntil("the old master is a replica", world.data(1)::isLinked, 20_000);
     world.supervisor(2).kill();
     world.supervisor(3).restartWithFirstState();
 
-    world.until("it has caught up", () -> world.allName(master), 5_000);
+    world.runUntil("it has caught up", () -> world.allAgreeOn(master), 5_000);
   }
 }

@@ -1,14 +1,14 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.status.StatusJson;
@@ -33,82 +33,82 @@ final class GrayFailureTest {
   /** One ping period, down-after-milliseconds, and an election. */
   private static final long USUAL_FAILOVER_MILLIS = 1_500;
 
-  private static World group(int replicas, PrimarySettings settings) {
-    World world = World.of(5, 3, replicas, settings);
-    world.addClient(PRIMARY, true, 50);
+  private static SimulationRun group(int replicas, PrimarySettings settings) {
+    SimulationRun world = SimulationRun.of(5, 3, replicas, settings);
+    world.addClient(MASTER, true, 50);
     world.run(15_000);
     return world;
   }
 
-  private static void cutSupervisors(World world) {
+  private static void cutSupervisors(SimulationRun world) {
     world.members().forEach(member -> world.network.cut(member, world.data(1)));
   }
 
-  private static void cutReplicas(World world) {
+  private static void cutReplicas(SimulationRun world) {
     world.servers().stream().skip(1).forEach(replica -> world.network.cut(replica, world.data(1)));
   }
 
-  private static int promotions(World world) {
+  private static int promotions(SimulationRun world) {
     return world.servers().stream().mapToInt(server -> server.promotions).sum();
   }
 
-  private static void awaitPromotion(World world, long millis) {
-    world.until("a replica is promoted", () -> promotions(world) > 0, millis);
+  private static void awaitPromotion(SimulationRun world, long millis) {
+    world.runUntil("a replica is promoted", () -> promotions(world) > 0, millis);
   }
 
-  private static void awaitWrite(World world, long millis) {
+  private static void awaitWrite(SimulationRun world, long millis) {
     long since = world.scheduler.now();
-    world.until("a write succeeds", () -> world.clients().get(0).servedAt() > since, millis);
+    world.runUntil("a write succeeds", () -> world.clients().get(0).servedAt() > since, millis);
   }
 
-  private static List<String> events(World world) {
+  private static List<String> events(SimulationRun world) {
     return world.supervisors().stream()
         .flatMap(s -> s.notices.stream())
         .map(Notice::event)
         .toList();
   }
 
-  private static void command(World world, LongFunction<Event> command) {
-    List<Reply> replies = new ArrayList<>();
+  private static void command(SimulationRun world, LongFunction<Event> command) {
+    List<EngineReply> replies = new ArrayList<>();
     world.supervisor(1).ask(command, replies::add);
-    world.until("the supervisor replies", () -> !replies.isEmpty(), 5_000);
-    assertThat(replies).containsExactly(Reply.OK);
+    world.runUntil("the supervisor replies", () -> !replies.isEmpty(), 5_000);
+    assertThat(replies).containsExactly(EngineReply.OK);
   }
 
   private static Event switchover(long id) {
-    return new Event.Switchover(id, PRIMARY, Optional.empty(), 2_000);
+    return new Event.Switchover(id, MASTER, Optional.empty(), 2_000);
   }
 
   // The supervisors lose the master.
 
   @Test
   void theFailoverIsPostponedUntilFailoverTimeoutWhileReplicasReceiveWrites() {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     cutSupervisors(world);
     world.run(TIMEOUT_MILLIS);
 
     assertThat(events(world)).doesNotContain("+try-failover");
-    Supervisor supervisor = world.supervisor(1);
+    SimulatedSupervisor supervisor = world.supervisor(1);
     assertThat(supervisor.notices)
         .filteredOn(notice -> notice.event().equals("+failover-held-back"))
         .singleElement()
         .matches(notice -> notice.details().contains(Restraint.REPLICAS_RECEIVE_WRITES));
-    assertThat(supervisor.primary(PRIMARY).outage())
+    assertThat(supervisor.master(MASTER).outage())
         .extracting(Account.Moment::details)
         .contains(Restraint.REPLICAS_RECEIVE_WRITES);
     String status =
         StatusJson.of(
             supervisor.view(),
-            List.of(supervisor.primary(PRIMARY)),
+            List.of(supervisor.master(MASTER)),
             supervisor.localNow(),
-            new StatusJson.Surroundings("", 0, List.of()));
+            new StatusJson.ProcessFacts("", 0, List.of()));
     assertThat(status).contains("postponed for at most another 1 s", "sentinel failover p");
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);
   }
 
   @Test
   void aPartitionThatHealsInTimeCausesNoFailover() {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     cutSupervisors(world);
     world.run(TIMEOUT_MILLIS / 2);
     world.network.heal();
@@ -119,7 +119,7 @@ final class GrayFailureTest {
 
   @Test
   void thePostponementEndsWhenTheMasterHangs() {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     cutSupervisors(world);
     world.run(5_000);
     assertThat(promotions(world)).isZero();
@@ -131,7 +131,7 @@ final class GrayFailureTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theLastWritesOfAMasterThatHangsOrDiesPostponeNothing(boolean hangs) {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     if (hangs) {
       world.data(1).pause();
     } else {
@@ -144,7 +144,7 @@ final class GrayFailureTest {
 
   @Test
   void replicationPingsPostponeNothing() {
-    World world = group(2, PLAIN.withDownAfterMillis(10_000));
+    SimulationRun world = group(2, PLAIN.withDownAfterMillis(10_000));
     world.isolate(world.clients().get(0));
     cutSupervisors(world);
     awaitPromotion(world, 10_000 + USUAL_FAILOVER_MILLIS);
@@ -154,9 +154,9 @@ final class GrayFailureTest {
 
   @Test
   void theDirectiveTurnsThePostponementOff() {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     List<String> option = List.of("postpone-failover-on-writes", "no");
-    world.supervisors().forEach(s -> s.ask(id -> new Event.Set(id, PRIMARY, option), reply -> {}));
+    world.supervisors().forEach(s -> s.ask(id -> new Event.Set(id, MASTER, option), reply -> {}));
     cutSupervisors(world);
 
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);
@@ -164,7 +164,7 @@ final class GrayFailureTest {
 
   @Test
   void aLosslessGroupDoesNotPostpone() {
-    World world = group(2, PLAIN.withWriteSafety(WriteSafety.LOSSLESS));
+    SimulationRun world = group(2, PLAIN.withWriteSafety(WriteSafety.LOSSLESS));
     cutSupervisors(world);
 
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);
@@ -172,7 +172,7 @@ final class GrayFailureTest {
 
   @Test
   void supervisorsThatPostponeVoteForASwitchover() {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     world.supervisors().stream().skip(1).forEach(s -> world.network.cut(s, world.data(1)));
     world.run(5_000);
     assertThat(promotions(world)).isZero();
@@ -186,17 +186,17 @@ final class GrayFailureTest {
   @ParameterizedTest
   @ValueSource(longs = {200, 1_000})
   void aGuardedMasterThatIsCutOffFromItsReplicasIsReplaced(long downAfter) {
-    World world = group(2, GUARDED.withDownAfterMillis(downAfter));
-    world.replicate(3_000, 300, 1_000);
+    SimulationRun world = group(2, GUARDED.withDownAfterMillis(downAfter));
+    world.configureReplication(3_000, 300, 1_000);
     cutReplicas(world);
     awaitPromotion(world, 10_000);
     awaitWrite(world, 2_000);
     world.run(5 * TIMEOUT_MILLIS);
 
     assertThat(promotions(world)).isOne();
-    assertThat(world.data(1).isPrimary()).isFalse();
+    assertThat(world.data(1).isMaster()).isFalse();
     assertThat(events(world)).contains("+master-isolated");
-    assertThat(world.supervisor(1).accounts)
+    assertThat(world.supervisor(1).failoverRecords)
         .last()
         .extracting(Account::cause)
         .isEqualTo(Account.Cause.ISOLATED);
@@ -204,7 +204,7 @@ final class GrayFailureTest {
 
   @Test
   void theRoleMovesOnlyOnceIfNoServerReachesAnother() {
-    World world = group(3, GUARDED);
+    SimulationRun world = group(3, GUARDED);
     world.servers().forEach(a -> world.servers().forEach(b -> world.network.cut(a, b)));
     world.run(5 * TIMEOUT_MILLIS);
 
@@ -213,7 +213,7 @@ final class GrayFailureTest {
 
   @Test
   void theNextIsolatedMasterIsReplacedOnlyAfterFailoverTimeout() {
-    World world = group(2, GUARDED);
+    SimulationRun world = group(2, GUARDED);
     world.data(2).setPriority(1);
     cutReplicas(world);
     awaitPromotion(world, 10_000);
@@ -229,7 +229,7 @@ final class GrayFailureTest {
 
   @Test
   void theOnlyReplicaIsNotPromotedBecauseItWouldRefuseWritesToo() {
-    World world = group(1, GUARDED);
+    SimulationRun world = group(1, GUARDED);
     cutReplicas(world);
     world.run(TIMEOUT_MILLIS);
 
@@ -238,10 +238,10 @@ final class GrayFailureTest {
 
   @Test
   void replicasThatHangAndWakeAreNoReasonToFailOver() {
-    World world = group(2, GUARDED);
-    world.servers().stream().skip(1).forEach(Host::pause);
+    SimulationRun world = group(2, GUARDED);
+    world.servers().stream().skip(1).forEach(SimulatedHost::pause);
     world.run(TIMEOUT_MILLIS);
-    world.servers().forEach(Host::resume);
+    world.servers().forEach(SimulatedHost::resume);
     world.run(TIMEOUT_MILLIS);
 
     assertThat(events(world)).contains("+guard-unsatisfied").doesNotContain("+odown");
@@ -249,12 +249,12 @@ final class GrayFailureTest {
 
   @Test
   void writesThatNoGuardHasBoundedAreNotGivenUp() {
-    World world = group(2, PLAIN.withGuard(new Guard(0, 3)));
-    world.replicate(60_000, 300, 1_000);
+    SimulationRun world = group(2, PLAIN.withGuard(new Guard(0, 3)));
+    world.configureReplication(60_000, 300, 1_000);
     cutReplicas(world);
     world.run(TIMEOUT_MILLIS);
     List<String> option = List.of("write-safety", "guarded");
-    world.supervisors().forEach(s -> s.ask(id -> new Event.Set(id, PRIMARY, option), reply -> {}));
+    world.supervisors().forEach(s -> s.ask(id -> new Event.Set(id, MASTER, option), reply -> {}));
     world.run(TIMEOUT_MILLIS);
 
     assertThat(events(world)).contains("+guard-unsatisfied").doesNotContain("+sdown");
@@ -262,21 +262,21 @@ final class GrayFailureTest {
 
   @Test
   void duringAPauseAnIsolatedMasterIsReplacedByAFailoverButNeverByASwitchover() {
-    World world = group(2, GUARDED);
+    SimulationRun world = group(2, GUARDED);
     world
         .supervisor(1)
-        .ask(id -> new Event.PauseFailovers(id, PRIMARY, 600_000, 0, 0, ""), reply -> {});
+        .ask(id -> new Event.PauseFailovers(id, MASTER, 600_000, 0, 0, ""), reply -> {});
     cutReplicas(world);
     world.run(60_000);
     assertThat(events(world)).contains("+guard-unsatisfied").doesNotContain("+sdown");
 
-    List<Reply> replies = new ArrayList<>();
+    List<EngineReply> replies = new ArrayList<>();
     world.supervisor(1).ask(GrayFailureTest::switchover, replies::add);
     world.run(3_000);
     assertThat(replies).singleElement().asString().contains("'sentinel failover' replaces it");
     assertThat(promotions(world)).isZero();
 
-    command(world, id -> new Event.ForceFailover(id, PRIMARY));
+    command(world, id -> new Event.ForceFailover(id, MASTER));
     awaitWrite(world, 3_000);
   }
 
@@ -284,11 +284,11 @@ final class GrayFailureTest {
 
   @Test
   void aPendingFailoverIsAbortedBeforeTheDemotion() {
-    World world = group(2, PLAIN);
+    SimulationRun world = group(2, PLAIN);
     world.data(2).pause();
     world.data(1).beginFailover();
 
-    world.until("the former master replicates", () -> world.data(1).isLinked(), 30_000);
+    world.runUntil("the former master replicates", () -> world.data(1).isLinked(), 30_000);
     assertThat(world.data(1).follows()).contains(world.data(3).address);
     assertThat(events(world)).contains("+abort-pending-failover");
   }

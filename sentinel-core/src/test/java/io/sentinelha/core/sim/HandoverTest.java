@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -23,61 +23,61 @@ final class HandoverTest {
   private static final int WRITE_EVERY_MILLIS = 5;
 
   private final List<Integer> acknowledged = new ArrayList<>();
-  private final List<Reply> replies = new ArrayList<>();
+  private final List<EngineReply> replies = new ArrayList<>();
 
   static LongStream seeds() {
     return LongStream.rangeClosed(1, 30);
   }
 
-  private World busy(long seed) {
-    World world = World.of(seed, 3, 2, SETTINGS);
+  private SimulationRun busy(long seed) {
+    SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS);
     world.observe(
-        new Observer() {
+        new SimulationObserver() {
           @Override
           public void acknowledged(int write) {
             acknowledged.add(write);
           }
         });
     for (int i = 0; i < WRITERS; i++) {
-      world.addClient(PRIMARY, true, WRITE_EVERY_MILLIS);
+      world.addClient(MASTER, true, WRITE_EVERY_MILLIS);
     }
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000 + seed % 1_000);
     return world;
   }
 
-  private static boolean hasMoved(World world) {
-    return world.allName(world.data(2)) || world.allName(world.data(3));
+  private static boolean hasMoved(SimulationRun world) {
+    return world.allAgreeOn(world.data(2)) || world.allAgreeOn(world.data(3));
   }
 
-  private void order(World world) {
-    world.supervisor(1).ask(id -> new Event.HandOver(id, PRIMARY), replies::add);
+  private void requestHandover(SimulationRun world) {
+    world.supervisor(1).ask(id -> new Event.HandOver(id, MASTER), replies::add);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void noAcknowledgedWriteIsLostAndWritesContinue(long seed) {
-    World world = busy(seed);
-    order(world);
-    world.until("a new master", () -> hasMoved(world), 2_000);
+    SimulationRun world = busy(seed);
+    requestHandover(world);
+    world.runUntil("a new master", () -> hasMoved(world), 2_000);
     int before = acknowledged.size();
     world.run(5_000);
 
-    assertThat(replies).containsExactly(Reply.OK);
+    assertThat(replies).containsExactly(EngineReply.OK);
     assertThat(acknowledged.size()).isGreaterThan(before + 100);
-    DataServer primary = world.data(2).isPrimary() ? world.data(2) : world.data(3);
-    assertThat(world.data(1).isPrimary()).isFalse();
-    assertThat(acknowledged).allMatch(primary.data()::contains);
+    SimulatedDataServer master = world.data(2).isMaster() ? world.data(2) : world.data(3);
+    assertThat(world.data(1).isMaster()).isFalse();
+    assertThat(acknowledged).allMatch(master.data()::contains);
   }
 
   @Test
   void laggingReplicaIsNotPromotedAndWritesContinue() {
-    World world = busy(1);
+    SimulationRun world = busy(1);
     world.data(2).setPriority(1);
     world.run(11_000); // Wait for the next INFO.
     world.network.cut(world.data(1), world.data(2));
     world.run(100);
-    order(world);
+    requestHandover(world);
     world.run(3_000);
 
     assertThat(world.supervisor(1).notices.stream().map(Notice::event))
@@ -85,53 +85,53 @@ final class HandoverTest {
         .doesNotContain("+try-failover");
     int before = acknowledged.size();
     world.run(2_000);
-    assertThat(world.data(1).isPrimary()).isTrue();
+    assertThat(world.data(1).isMaster()).isTrue();
     assertThat(acknowledged.size()).isGreaterThan(before + 100);
   }
 
   @Test
   void failoverStartsAtOnceIfWritesAreNotPaused() {
-    World world = busy(1);
+    SimulationRun world = busy(1);
     List<String> option = List.of("failover-pauses-writes", "no");
-    world.supervisor(1).ask(id -> new Event.Set(id, PRIMARY, option), replies::add);
+    world.supervisor(1).ask(id -> new Event.Set(id, MASTER, option), replies::add);
     world.run(100);
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
-    assertThat(world.supervisor(1).isFailingOver(PRIMARY)).isTrue();
-    world.until("a new master", () -> hasMoved(world), 2_000);
-    assertThat(replies).containsExactly(Reply.OK, Reply.OK);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
+    assertThat(world.supervisor(1).isFailingOver(MASTER)).isTrue();
+    world.runUntil("a new master", () -> hasMoved(world), 2_000);
+    assertThat(replies).containsExactly(EngineReply.OK, EngineReply.OK);
   }
 
   @Test
   void masterThatDiesDuringTheHandoverIsFailedOver() {
-    World world = busy(2);
-    order(world);
+    SimulationRun world = busy(2);
+    requestHandover(world);
     world.data(1).kill();
-    world.until("a new master", () -> hasMoved(world), 3_000);
+    world.runUntil("a new master", () -> hasMoved(world), 3_000);
 
     assertThat(replies).hasSize(1);
-    assertThat(world.data(2).isPrimary() || world.data(3).isPrimary()).isTrue();
+    assertThat(world.data(2).isMaster() || world.data(3).isMaster()).isTrue();
   }
 
   @Test
   void aPingThatIsUnderWayDoesNotMakeAFailoverSkipThePause() {
-    World world = busy(1);
-    while (world.supervisor(1).primary(PRIMARY).node().link().unansweredSince() < 0) {
+    SimulationRun world = busy(1);
+    while (world.supervisor(1).master(MASTER).node().link().unansweredSince() < 0) {
       world.run(1);
     }
 
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
     world.run(5_000);
 
     assertThat(hasMoved(world)).isTrue();
     assertThat(acknowledged)
-        .allMatch(world.data(world.data(2).isPrimary() ? 2 : 3).data()::contains);
+        .allMatch(world.data(world.data(2).isMaster() ? 2 : 3).data()::contains);
   }
 
   @Test
-  void aPrimaryThatStallsForAMomentIsStillPaused() {
-    World world = busy(1);
+  void aMasterThatStallsForAMomentIsStillPaused() {
+    SimulationRun world = busy(1);
     world.data(1).pause();
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
     world.run(350);
     assertThat(world.supervisor(1).notices.stream().map(Notice::event))
         .doesNotContain("+try-failover");
@@ -140,6 +140,6 @@ final class HandoverTest {
 
     assertThat(hasMoved(world)).isTrue();
     assertThat(acknowledged)
-        .allMatch(world.data(world.data(2).isPrimary() ? 2 : 3).data()::contains);
+        .allMatch(world.data(world.data(2).isMaster() ? 2 : 3).data()::contains);
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Account;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class LosslessReportsTest {
 
   private final LosslessGroup group = LosslessGroup.of(3);
-  private final World world = group.world;
+  private final SimulationRun world = group.world;
 
   @BeforeEach
   void start() {
@@ -24,23 +24,23 @@ final class LosslessReportsTest {
   }
 
   private Forecast.Outcome forecast() {
-    return WhatIf.of(world.supervisor(1).view(), PRIMARY, world.scheduler.now())
+    return WhatIf.of(world.supervisor(1).view(), MASTER, world.scheduler.now())
         .orElseThrow()
         .outcome();
   }
 
   private String status() {
-    Supervisor one = world.supervisor(1);
+    SimulatedSupervisor one = world.supervisor(1);
     return StatusJson.of(
         one.view(),
-        List.of(one.primary(PRIMARY)),
+        List.of(one.master(MASTER)),
         world.scheduler.now(),
-        new StatusJson.Surroundings("", 0, List.of()));
+        new StatusJson.ProcessFacts("", 0, List.of()));
   }
 
   private Account leadersLastRecord() {
     return world.supervisors().stream()
-        .flatMap(supervisor -> supervisor.accounts.stream())
+        .flatMap(supervisor -> supervisor.failoverRecords.stream())
         .filter(account -> account.standing() == Account.Standing.LEADER)
         .reduce((one, other) -> other.epoch() >= one.epoch() ? other : one)
         .orElseThrow();

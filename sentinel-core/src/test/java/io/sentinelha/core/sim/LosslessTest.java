@@ -3,7 +3,7 @@ package io.sentinelha.core.sim;
 import static io.sentinelha.core.sim.LosslessGroup.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.quorum.view.Term;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LosslessTest {
 
   private final LosslessGroup group = LosslessGroup.of(3);
-  private final World world = group.world;
+  private final SimulationRun world = group.world;
   private final AcknowledgedWrites writes = group.writes;
-  private final DataServer first = group.server(1);
-  private final DataServer second = group.server(2);
-  private final DataServer third = group.server(3);
+  private final SimulatedDataServer first = group.server(1);
+  private final SimulatedDataServer second = group.server(2);
+  private final SimulatedDataServer third = group.server(3);
 
   @Test
   void oneReplicaIsNotEnoughWhileTheOtherMayHaveMore() {
@@ -56,9 +56,10 @@ final class LosslessTest {
 
     third.participant.promise(new Term(500, 1));
 
-    world.until("a later term", () -> third.participant.state().promised().epoch() > 500, 15_000);
+    world.runUntil(
+        "a later term", () -> third.participant.state().promised().epoch() > 500, 15_000);
     group.assertRecovers();
-    assertThat(world.allName(first)).isTrue();
+    assertThat(world.allAgreeOn(first)).isTrue();
   }
 
   @Test
@@ -91,8 +92,8 @@ final class LosslessTest {
     assertThat(group.events()).containsOnlyOnce("+failover-unsafe");
     writes.assertNoneIsAcknowledgedFor(3_000);
 
-    first.restart(DataServer.Start.EMPTY);
-    second.restart(DataServer.Start.EMPTY);
+    first.restart(SimulatedDataServer.StartupData.EMPTY);
+    second.restart(SimulatedDataServer.StartupData.EMPTY);
     group.awaitFullReplicaSet();
     writes.writeUntilAcknowledged(third);
     writes.assertAllAreOn(third);
@@ -108,7 +109,7 @@ final class LosslessTest {
     }
     writes.write(first);
 
-    assertThat(group.switchOver(Optional.of(third))).isEqualTo(Reply.OK);
+    assertThat(group.switchOver(Optional.of(third))).isEqualTo(EngineReply.OK);
 
     group.awaitMaster(third, 3_000);
     writes.writeUntilAcknowledged(third);
@@ -124,7 +125,8 @@ final class LosslessTest {
 
     assertThat(four.switchOver(Optional.empty()))
         .isInstanceOfSatisfying(
-            Reply.Refused.class, refused -> assertThat(refused.text()).contains("Too few servers"));
+            EngineReply.Refused.class,
+            refused -> assertThat(refused.text()).contains("Too few servers"));
 
     four.writes.writeUntilAcknowledged(four.server(1));
     assertThat(four.events()).doesNotContain("+try-failover");
@@ -145,7 +147,7 @@ final class LosslessTest {
 
     writes.assertAllAreOn(third);
     assertThat(group.events()).containsOnlyOnce("+slave-catch-up");
-    world.until("the source replicates from it", second::isLinked, 3_000);
+    world.runUntil("the source replicates from it", second::isLinked, 3_000);
     group.assertRecovers();
   }
 
@@ -158,7 +160,7 @@ final class LosslessTest {
     assertThat(third.promotions).isZero();
     assertThat(group.events()).contains("+slave-catch-up", "-failover-abort-unsafe");
 
-    world.network.mend(second, third);
+    world.network.restore(second, third);
     group.awaitMaster(third, 60_000);
     group.assertRecovers();
   }
@@ -206,10 +208,11 @@ final class LosslessTest {
 
   @Test
   void withStockReplicasOneIsNotEnoughWhileTheOtherMayHaveMore() {
-    LosslessGroup stock = new LosslessGroup(World.of(7, 3, 0, SETTINGS));
-    DataServer away = stock.addServer();
-    DataServer left = stock.addServer();
-    stock.world.until("all supervisors know the group", stock.world::isAcquainted, 15_000);
+    LosslessGroup stock = new LosslessGroup(SimulationRun.of(7, 3, 0, SETTINGS));
+    SimulatedDataServer away = stock.addServer();
+    SimulatedDataServer left = stock.addServer();
+    stock.world.runUntil(
+        "all supervisors know the group", stock.world::isDiscoveryComplete, 15_000);
     stock.world.run(3_000);
     away.powerOff();
     stock.server(1).powerOff();
@@ -219,6 +222,6 @@ final class LosslessTest {
     assertThat(stock.events()).contains("-failover-abort-unsafe");
 
     away.restart();
-    stock.world.until("a promotion", () -> away.isPrimary() || left.isPrimary(), 60_000);
+    stock.world.runUntil("a promotion", () -> away.isMaster() || left.isMaster(), 60_000);
   }
 }

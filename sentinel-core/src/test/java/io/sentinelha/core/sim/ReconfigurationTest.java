@@ -14,28 +14,28 @@ final class ReconfigurationTest {
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(5_000);
 
   /** A group whose leader has announced the new master and is waiting for a hung replica. */
-  private static World waiting(int supervisors, PrimarySettings settings) {
-    World world = World.of(11, supervisors, 2, settings);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+  private static SimulationRun waiting(int supervisors, PrimarySettings settings) {
+    SimulationRun world = SimulationRun.of(11, supervisors, 2, settings);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000);
     world.data(2).setPriority(1);
     world.run(11_000);
     world.data(3).pause();
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, World.PRIMARY), reply -> {});
-    world.until("promoted", () -> world.data(2).isPrimary(), 5_000);
-    world.until("the leader announces it", () -> names(world, world.data(2)), 5_000);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, SimulationRun.MASTER), reply -> {});
+    world.runUntil("promoted", () -> world.data(2).isMaster(), 5_000);
+    world.runUntil("the leader announces it", () -> names(world, world.data(2)), 5_000);
     return world;
   }
 
-  private static boolean names(World world, DataServer server) {
+  private static boolean names(SimulationRun world, SimulatedDataServer server) {
     return world.supervisors().stream()
-        .allMatch(s -> s.primary(World.PRIMARY).address().equals(server.address));
+        .allMatch(s -> s.master(SimulationRun.MASTER).address().equals(server.address));
   }
 
   @Test
   void aResetMeanwhileKeepsTheNewAddress() {
-    World world = waiting(2, SETTINGS.withFailoverTimeoutMillis(60_000));
-    world.supervisor(1).ask(id -> new Event.Reset(id, List.of(World.PRIMARY)), reply -> {});
+    SimulationRun world = waiting(2, SETTINGS.withFailoverTimeoutMillis(60_000));
+    world.supervisor(1).ask(id -> new Event.Reset(id, List.of(SimulationRun.MASTER)), reply -> {});
     world.run(1_000);
 
     assertThat(names(world, world.data(2))).isTrue();
@@ -44,12 +44,12 @@ final class ReconfigurationTest {
   }
 
   @Test
-  void aNewPrimaryThatDiesMeanwhileIsFailedOverOnceTheTimeIsUp() {
-    World world = waiting(1, SETTINGS.withQuorum(1));
+  void aNewMasterThatDiesMeanwhileIsFailedOverOnceTheTimeIsUp() {
+    SimulationRun world = waiting(1, SETTINGS.withQuorum(1));
     world.data(2).kill();
     world.data(3).resume();
 
-    world.until(
-        "another master", () -> world.data(1).isPrimary() || world.data(3).isPrimary(), 20_000);
+    world.runUntil(
+        "another master", () -> world.data(1).isMaster() || world.data(3).isMaster(), 20_000);
   }
 }

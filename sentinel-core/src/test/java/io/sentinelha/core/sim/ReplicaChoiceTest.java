@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.sim.DataServer.SyncFault;
-import io.sentinelha.core.sim.check.LossWindow;
+import io.sentinelha.core.sim.SimulatedDataServer.SyncFault;
+import io.sentinelha.core.sim.check.LossWindowChecker;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.WhatIf;
 import org.junit.jupiter.api.Test;
@@ -18,19 +18,19 @@ final class ReplicaChoiceTest {
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(5_000).withFailoverTimeoutMillis(60_000);
 
-  private static World group(int replicas, PrimarySettings settings) {
-    World world = World.of(1, 3, replicas, settings);
-    world.observe(new LossWindow(world));
-    world.replicate(60_000, 300, 1_000);
-    world.addClient(World.PRIMARY, true, 200);
-    world.until("the supervisors have met", world::isAcquainted, 30_000);
+  private static SimulationRun group(int replicas, PrimarySettings settings) {
+    SimulationRun world = SimulationRun.of(1, 3, replicas, settings);
+    world.observe(new LossWindowChecker(world));
+    world.configureReplication(60_000, 300, 1_000);
+    world.addClient(SimulationRun.MASTER, true, 200);
+    world.runUntil("the supervisors have met", world::isDiscoveryComplete, 30_000);
     world.run(12_000);
     return world;
   }
 
-  private static Forecast whatIf(World world) {
-    Supervisor asked = world.supervisor(1);
-    return WhatIf.of(asked.view(), World.PRIMARY, asked.localNow()).orElseThrow();
+  private static Forecast whatIf(SimulationRun world) {
+    SimulatedSupervisor asked = world.supervisor(1);
+    return WhatIf.of(asked.view(), SimulationRun.MASTER, asked.localNow()).orElseThrow();
   }
 
   @ParameterizedTest
@@ -40,15 +40,15 @@ final class ReplicaChoiceTest {
     "ENDLESS, false, its full sync is unfinished"
   })
   void aMasterThatIsDownForSecondsKeepsItsData(SyncFault fault, boolean upgraded, String reason) {
-    World world = group(1, SETTINGS);
-    DataServer master = world.data(1);
+    SimulationRun world = group(1, SETTINGS);
+    SimulatedDataServer master = world.data(1);
     world.data(2).failSyncs(fault);
     if (upgraded) {
       master.kill();
       master.restart();
     }
     world.run(12_000);
-    PrimaryView status = world.supervisor(1).primary(World.PRIMARY);
+    PrimaryView status = world.supervisor(1).master(SimulationRun.MASTER);
     String exclusion = status.eligibilityOf(status.replicas().get(0)).exclusion().orElse("");
     assertThat(exclusion).startsWith(reason);
     assertThat(status.promotable()).isZero();
@@ -60,40 +60,40 @@ final class ReplicaChoiceTest {
     master.restart();
     world.run(20_000);
 
-    assertThat(world.allName(master)).isTrue();
+    assertThat(world.allAgreeOn(master)).isTrue();
     assertThat(master.data().writes()).isGreaterThan(writes);
   }
 
   @ParameterizedTest
   @CsvSource({"UNLOADABLE, false", "ENDLESS, true"})
   void onlyAReplicaWithDataReplacesAMasterThatStaysAway(SyncFault fault, boolean isPromoted) {
-    World world = group(1, SETTINGS);
+    SimulationRun world = group(1, SETTINGS);
     world.data(2).failSyncs(fault);
     world.run(12_000);
     world.data(1).kill();
     world.run(55_000);
-    assertThat(world.data(2).isPrimary()).isFalse();
+    assertThat(world.data(2).isMaster()).isFalse();
     world.run(20_000);
-    assertThat(world.data(2).isPrimary()).isEqualTo(isPromoted);
+    assertThat(world.data(2).isMaster()).isEqualTo(isPromoted);
   }
 
   @Test
   void supervisorsThatNeverSawTheMasterDoNotPromoteAFlushedReplica() {
-    World world = group(1, SETTINGS);
+    SimulationRun world = group(1, SETTINGS);
     world.data(2).failSyncs(SyncFault.UNLOADABLE);
     world.run(3_000);
     world.data(1).kill();
-    world.members().forEach(Member::kill);
-    world.members().forEach(Member::restart);
+    world.members().forEach(SimulatedSentinel::kill);
+    world.members().forEach(SimulatedSentinel::restart);
     world.run(30_000);
-    assertThat(world.data(2).isPrimary()).isFalse();
+    assertThat(world.data(2).isMaster()).isFalse();
   }
 
   /** The partitioned replica reports its link as up all the time. */
   @ParameterizedTest
   @CsvSource({"5000, 2000, 2", "5000, 30000, 3", "60000, 30000, 2"})
   void priorityCountsOnlyWithinTheLagLimit(long limit, long partitionedMillis, int promoted) {
-    World world = group(2, SETTINGS.withPriorityMaxLagMillis(limit));
+    SimulationRun world = group(2, SETTINGS.withPriorityMaxLagMillis(limit));
     world.data(2).setPriority(1);
     world.run(11_000);
     world.network.cut(world.data(1), world.data(2));
@@ -102,6 +102,6 @@ final class ReplicaChoiceTest {
 
     world.data(1).kill();
 
-    world.until("the failover", () -> world.allName(world.data(promoted)), 10_000);
+    world.runUntil("the failover", () -> world.allAgreeOn(world.data(promoted)), 10_000);
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.LinkRequest;
 import java.util.Optional;
 
 /**
@@ -10,14 +10,14 @@ final class ReplicaFence {
 
   private static final Optional<String> STALE = Optional.of("STALEEPOCH");
 
-  private final DataServer me;
+  private final SimulatedDataServer me;
 
   /** The highest epoch of a fence so far. */
   private long epoch;
 
   private boolean isUp;
 
-  ReplicaFence(DataServer me) {
+  ReplicaFence(SimulatedDataServer me) {
     this.me = me;
   }
 
@@ -30,7 +30,7 @@ final class ReplicaFence {
   }
 
   boolean isUpIn(long asked) {
-    return isUp && epoch == asked && !me.isPrimary() && !me.isLoading();
+    return isUp && epoch == asked && !me.isMaster() && !me.isLoading();
   }
 
   void lift() {
@@ -38,26 +38,26 @@ final class ReplicaFence {
   }
 
   /** The error for a role change, if the fence forbids it. */
-  Optional<String> refusal(Request.ChangeRole order) {
-    boolean isOver = isUp && order.epoch().orElse(epoch) < epoch;
+  Optional<String> rejection(LinkRequest.ChangeRole command) {
+    boolean isOver = isUp && command.epoch().orElse(epoch) < epoch;
     return isOver ? STALE : Optional.empty();
   }
 
   /** Returns the error, if any. */
-  Optional<String> obey(Request.FenceReplica order) {
-    if (me.isPrimary() || me.isLoading()) {
+  Optional<String> apply(LinkRequest.FenceReplica command) {
+    if (me.isMaster() || me.isLoading()) {
       return Optional.of("NOTREPLICA");
     }
     boolean isOver =
-        order.up()
-            ? order.epoch() < epoch || (order.epoch() == epoch && !isUp)
-            : isUp && order.epoch() < epoch;
+        command.fenced()
+            ? command.epoch() < epoch || (command.epoch() == epoch && !isUp)
+            : isUp && command.epoch() < epoch;
     if (isOver) {
       return STALE;
     }
-    isUp = order.up();
+    isUp = command.fenced();
     if (isUp) {
-      epoch = order.epoch();
+      epoch = command.epoch();
       me.replication().stopFollowing();
     } else {
       me.replication().connect();
@@ -65,13 +65,13 @@ final class ReplicaFence {
     return Optional.empty();
   }
 
-  Optional<String> demote(Request.Demote order) {
-    if (me.isPrimary() && !me.isLoading()) {
-      if (order.epoch() <= epoch) {
+  Optional<String> demote(LinkRequest.Demote command) {
+    if (me.isMaster() && !me.isLoading()) {
+      if (command.epoch() <= epoch) {
         return STALE;
       }
-      me.follow(Optional.of(order.primary()));
+      me.replicaOf(Optional.of(command.master()));
     }
-    return obey(new Request.FenceReplica(order.epoch(), true));
+    return apply(new LinkRequest.FenceReplica(command.epoch(), true));
   }
 }

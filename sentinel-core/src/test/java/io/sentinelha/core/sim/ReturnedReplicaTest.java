@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 final class ReturnedReplicaTest {
 
   private final LosslessGroup group = LosslessGroup.of(3).start();
-  private final World world = group.world;
+  private final SimulationRun world = group.world;
   private final AcknowledgedWrites writes = group.writes;
-  private final DataServer master = world.data(1);
-  private final DataServer stale = world.data(2);
-  private final DataServer returned = world.data(3);
+  private final SimulatedDataServer master = world.data(1);
+  private final SimulatedDataServer stale = world.data(2);
+  private final SimulatedDataServer returned = world.data(3);
 
   @Test
   void aLoneReplicaIsNotPromotedWhileTheOtherMayHaveConfirmedLaterWrites() {
@@ -24,7 +24,7 @@ final class ReturnedReplicaTest {
     world.isolate(world.supervisor(1));
     world.isolate(world.supervisor(2));
     returned.restart();
-    world.until("the returned replica is connected", returned::isLinked, 10_000);
+    world.runUntil("the returned replica is connected", returned::isLinked, 10_000);
     writes.writeUntilAcknowledged(master);
     returned.powerOff();
     world.supervisor(3).powerOff();

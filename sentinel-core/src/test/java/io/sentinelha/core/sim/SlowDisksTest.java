@@ -12,13 +12,16 @@ final class SlowDisksTest {
   @ParameterizedTest
   @CsvSource({"1, 1200", "2, 1200", "3, 1200", "4, 2500", "5, 2500"})
   void deadMasterIsReplacedDespiteSlowSaves(long seed, long saveMillis) {
-    World world = World.of(seed, 3, 2, PrimarySettings.defaults(2).withDownAfterMillis(5_000));
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    SimulationRun world =
+        SimulationRun.of(seed, 3, 2, PrimarySettings.defaults(2).withDownAfterMillis(5_000));
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(11_000);
     world.supervisors().forEach(supervisor -> supervisor.delayDisk(saveMillis));
     world.data(1).kill();
     world.run(60_000);
 
-    assertThat(world.servers()).filteredOn(DataServer::isAlive).anyMatch(world::allName);
+    assertThat(world.servers())
+        .filteredOn(SimulatedDataServer::isAlive)
+        .anyMatch(world::allAgreeOn);
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.DurableState;
@@ -17,15 +17,16 @@ final class SupersededFailoverTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void noAcknowledgedWriteIsLostWhenTheOlderConfigurationArrivesFirst(long seed) {
-    LosslessGroup group = new LosslessGroup(World.of(seed, 3, 2, LosslessGroup.SETTINGS)).start();
-    World world = group.world;
+    LosslessGroup group =
+        new LosslessGroup(SimulationRun.of(seed, 3, 2, LosslessGroup.SETTINGS)).start();
+    SimulationRun world = group.world;
     AcknowledgedWrites writes = group.writes;
-    DataServer master = group.server(1);
+    SimulatedDataServer master = group.server(1);
 
     LeaderPartitions partitions = new LeaderPartitions(world);
     world.observe(partitions);
     world.isolate(master);
-    world.until("two leaders have been partitioned", () -> partitions.count == 2, 60_000);
+    world.runUntil("two leaders have been partitioned", () -> partitions.count == 2, 60_000);
     for (int i = 0; i < 200; i++) {
       world.servers().forEach(writes::write);
       world.run(100);
@@ -37,45 +38,46 @@ final class SupersededFailoverTest {
   }
 
   /** Partitions each of two leaders, with the master that it names, when it saves its result. */
-  private static final class LeaderPartitions implements Observer {
-    private final World world;
+  private static final class LeaderPartitions implements SimulationObserver {
+    private final SimulationRun world;
     private long newestEpoch;
     private int count;
     private boolean wasOlderConfigurationAdopted;
 
-    LeaderPartitions(World world) {
+    LeaderPartitions(SimulationRun world) {
       this.world = world;
-      this.newestEpoch = world.supervisor(1).promises(PRIMARY).configEpoch();
+      this.newestEpoch = world.supervisor(1).persistedState(MASTER).configEpoch();
     }
 
     @Override
-    public void saved(Member leader, DurableState before, DurableState after) {
-      long epoch = leader.promises(PRIMARY).configEpoch();
+    public void saved(SimulatedSentinel leader, DurableState before, DurableState after) {
+      long epoch = leader.persistedState(MASTER).configEpoch();
       wasOlderConfigurationAdopted |=
           count == 2
               && epoch > before.primaries().get(0).configEpoch().value()
               && epoch < newestEpoch
-              && leader.promises(PRIMARY).leaderEpoch() >= newestEpoch;
+              && leader.persistedState(MASTER).leaderEpoch() >= newestEpoch;
       if (count < 2 && epoch > newestEpoch) {
         newestEpoch = epoch;
         count++;
-        DataServer named = world.server(leader.promises(PRIMARY).address()).orElseThrow();
+        SimulatedDataServer named =
+            world.server(leader.persistedState(MASTER).address()).orElseThrow();
         partition(List.of(leader, named));
       }
     }
 
-    private void partition(List<Host> minority) {
-      for (Host a : world.everybody()) {
-        for (Host b : world.everybody()) {
+    private void partition(List<SimulatedHost> minority) {
+      for (SimulatedHost a : world.allHosts()) {
+        for (SimulatedHost b : world.allHosts()) {
           if (minority.contains(a) != minority.contains(b)) {
-            world.network.cutWay(a, b);
+            world.network.cutOneWay(a, b);
           }
         }
       }
-      for (Host a : world.everybody()) {
-        for (Host b : world.everybody()) {
+      for (SimulatedHost a : world.allHosts()) {
+        for (SimulatedHost b : world.allHosts()) {
           if (minority.contains(a) == minority.contains(b)) {
-            world.network.mendWay(a, b);
+            world.network.restoreOneWay(a, b);
           }
         }
       }

@@ -1,15 +1,15 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,7 +38,7 @@ final class SwitchoverTest {
   private static final int WRITE_EVERY_MILLIS = 5;
 
   private final List<Integer> acknowledged = new ArrayList<>();
-  private final List<Reply> replies = new ArrayList<>();
+  private final List<EngineReply> replies = new ArrayList<>();
   private long lastWrite;
   private long longestPause;
 
@@ -46,16 +46,16 @@ final class SwitchoverTest {
     return LongStream.rangeClosed(1, 30);
   }
 
-  private World busy(long seed) {
-    World world = World.of(seed, 3, 2, SETTINGS);
+  private SimulationRun busy(long seed) {
+    SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS);
     for (int i = 0; i < WRITERS; i++) {
-      world.addClient(PRIMARY, true, WRITE_EVERY_MILLIS);
+      world.addClient(MASTER, true, WRITE_EVERY_MILLIS);
     }
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000 + seed % 1_000);
     lastWrite = world.scheduler.now();
     world.observe(
-        new Observer() {
+        new SimulationObserver() {
           @Override
           public void acknowledged(int write) {
             acknowledged.add(write);
@@ -66,27 +66,27 @@ final class SwitchoverTest {
     return world;
   }
 
-  private void order(World world, Optional<Endpoint> to) {
+  private void requestSwitchover(SimulationRun world, Optional<Endpoint> to) {
     world
         .supervisor(1)
-        .ask(id -> new Event.Switchover(id, PRIMARY, to, TIMEOUT_MILLIS), replies::add);
+        .ask(id -> new Event.Switchover(id, MASTER, to, TIMEOUT_MILLIS), replies::add);
   }
 
-  private static List<DataServer> primaries(World world) {
-    return world.dataOf(PRIMARY).stream().filter(s -> s.isAlive() && s.isPrimary()).toList();
+  private static List<SimulatedDataServer> masters(SimulationRun world) {
+    return world.dataOf(MASTER).stream().filter(s -> s.isAlive() && s.isMaster()).toList();
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void theReplicaThatWasAskedForTakesOverWithEveryWrite(long seed) {
-    World world = busy(seed);
-    DataServer wanted = world.data(2 + (int) (seed % 2));
-    order(world, Optional.of(wanted.address));
-    world.until("it is the master", () -> world.allName(wanted), 2_000);
+    SimulationRun world = busy(seed);
+    SimulatedDataServer wanted = world.data(2 + (int) (seed % 2));
+    requestSwitchover(world, Optional.of(wanted.address));
+    world.runUntil("it is the master", () -> world.allAgreeOn(wanted), 2_000);
     world.run(3_000);
 
-    assertThat(replies).containsExactly(Reply.OK);
-    assertThat(primaries(world)).containsExactly(wanted);
+    assertThat(replies).containsExactly(EngineReply.OK);
+    assertThat(masters(world)).containsExactly(wanted);
     BitSet kept = new BitSet();
     wanted.data().mark(kept);
     assertThat(acknowledged).allMatch(kept::get);
@@ -97,40 +97,40 @@ final class SwitchoverTest {
   /** Nothing remains to be reconfigured once the former master is demoted. */
   @Test
   void switchoverWithOneReplicaIsAnswered() {
-    World world = World.of(1, 3, 1, SETTINGS);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    SimulationRun world = SimulationRun.of(1, 3, 1, SETTINGS);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(3_000);
-    order(world, Optional.empty());
+    requestSwitchover(world, Optional.empty());
     world.run(5_000);
 
-    assertThat(primaries(world)).containsExactly(world.data(2));
-    assertThat(replies).containsExactly(Reply.OK);
+    assertThat(masters(world)).containsExactly(world.data(2));
+    assertThat(replies).containsExactly(EngineReply.OK);
   }
 
-  private static List<String> events(World world) {
+  private static List<String> events(SimulationRun world) {
     return world.supervisor(1).notices.stream().map(Notice::event).toList();
   }
 
   @Test
   void withoutAMajorityNothingHappens() {
-    World world = busy(1);
+    SimulationRun world = busy(1);
     world.supervisor(2).kill();
     world.supervisor(3).kill();
-    order(world, Optional.empty());
+    requestSwitchover(world, Optional.empty());
     world.run(4_000);
 
     assertThat(replies).hasSize(1);
     assertThat(replies.get(0)).asString().contains("ABORTED", "the master still accepts writes");
-    assertThat(primaries(world)).containsExactly(world.data(1));
+    assertThat(masters(world)).containsExactly(world.data(1));
     assertThat(longestPause).isLessThan(100);
   }
 
   @Test
   void abortDoesNotClaimThatADeadMasterAcceptsWrites() {
-    World world = busy(1);
+    SimulationRun world = busy(1);
     world.supervisor(2).pause();
     world.supervisor(3).pause();
-    order(world, Optional.empty());
+    requestSwitchover(world, Optional.empty());
     world.run(100);
     world.data(1).kill();
     world.run(4_000);
@@ -140,11 +140,11 @@ final class SwitchoverTest {
 
   @Test
   void ineligibleTargetIsRejectedAtOnce() {
-    World world = busy(1);
-    order(world, Optional.of(world.data(1).address));
+    SimulationRun world = busy(1);
+    requestSwitchover(world, Optional.of(world.data(1).address));
     world.data(2).setPriority(0);
     world.run(11_000); // Wait for the next INFO.
-    order(world, Optional.of(world.data(2).address));
+    requestSwitchover(world, Optional.of(world.data(2).address));
     world.run(100);
 
     assertThat(replies).hasSize(2).allMatch(reply -> reply.toString().contains("NOGOODSLAVE"));
@@ -153,9 +153,9 @@ final class SwitchoverTest {
 
   @Test
   void pendingRequestIsAnsweredWhenTheMasterIsRemoved() {
-    World world = busy(1);
-    order(world, Optional.empty());
-    world.supervisor(1).ask(id -> new Event.Remove(id, PRIMARY), reply -> {});
+    SimulationRun world = busy(1);
+    requestSwitchover(world, Optional.empty());
+    world.supervisor(1).ask(id -> new Event.Remove(id, MASTER), reply -> {});
     world.run(3_000);
     assertThat(replies).hasSize(1);
     assertThat(replies.get(0).toString()).contains("no longer monitored");
@@ -165,22 +165,22 @@ final class SwitchoverTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void targetThatDiesRightAfterPromotionIsRecordedAsAMaster(long seed) {
-    World world = busy(seed);
-    DataServer target = world.data(2);
+    SimulationRun world = busy(seed);
+    SimulatedDataServer target = world.data(2);
     world.network.cut(world.data(3), target);
-    order(world, Optional.of(target.address));
-    world.until("it is answered", () -> !replies.isEmpty(), 2_000);
+    requestSwitchover(world, Optional.of(target.address));
+    world.runUntil("it is answered", () -> !replies.isEmpty(), 2_000);
     target.kill();
     world.run(20_000);
 
     Map<Long, Account> last = new TreeMap<>();
-    world.supervisor(1).accounts.forEach(account -> last.put(account.epoch(), account));
+    world.supervisor(1).failoverRecords.forEach(account -> last.put(account.epoch(), account));
     assertThat(last.values())
         .filteredOn(account -> account.outcome() == Account.Outcome.SWITCHED)
         .extracting(Account::from, account -> account.to().orElseThrow())
         .containsExactly(
             tuple(world.data(1).address, target.address),
-            tuple(target.address, primaries(world).get(0).address));
+            tuple(target.address, masters(world).get(0).address));
     assertThat(last.values())
         .filteredOn(account -> account.from().equals(target.address))
         .flatExtracting(account -> account.loss().stream().toList())
@@ -203,14 +203,14 @@ final class SwitchoverTest {
     LEADER_RESTARTS,
     LEADER_IS_CUT_FROM_PEERS;
 
-    private static void hang(World world, Host host) {
+    private static void hang(SimulationRun world, SimulatedHost host) {
       host.pause();
       world.scheduler.in(FAULT_MILLIS, host::resume);
     }
 
-    void strike(World world) {
-      DataServer target = world.data(2);
-      Supervisor leader = world.supervisor(1);
+    void strike(SimulationRun world) {
+      SimulatedDataServer target = world.data(2);
+      SimulatedSupervisor leader = world.supervisor(1);
       switch (this) {
         case TARGET_DIES -> target.kill();
         case PRIMARY_HANGS -> hang(world, world.data(1));
@@ -248,8 +248,8 @@ final class SwitchoverTest {
       acknowledged.clear();
       replies.clear();
       longestPause = 0;
-      World world = busy(2L * moment + 1);
-      order(world, Optional.of(world.data(2).address));
+      SimulationRun world = busy(2L * moment + 1);
+      requestSwitchover(world, Optional.of(world.data(2).address));
       world.run(moment);
       boolean wasPromoted = events(world).contains("+selected-slave");
       fault.strike(world);
@@ -258,7 +258,7 @@ final class SwitchoverTest {
       world.run(15_000);
 
       String when = fault + " after " + moment + " ms";
-      assertThat(primaries(world)).as(when).hasSize(1);
+      assertThat(masters(world)).as(when).hasSize(1);
       assertThat(world.scheduler.now() - lastWrite).as(when).isLessThan(100);
       // A target that fails after its promotion is a failed master, which needs a full failover.
       if (!wasPromoted || (fault != Fault.TARGET_DIES && fault != Fault.TARGET_HANGS)) {
@@ -270,7 +270,7 @@ final class SwitchoverTest {
       // If the master dies before writes are paused, its unreplicated writes are lost.
       if (fault != Fault.PRIMARY_DIES || wasPromoted) {
         BitSet kept = new BitSet();
-        primaries(world).get(0).data().mark(kept);
+        masters(world).get(0).data().mark(kept);
         assertThat(acknowledged.stream().filter(write -> !kept.get(write))).as(when).isEmpty();
       }
     }

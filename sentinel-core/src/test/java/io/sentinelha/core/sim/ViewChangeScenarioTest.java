@@ -1,14 +1,14 @@
 package io.sentinelha.core.sim;
 
 import static io.sentinelha.core.sim.LosslessGroup.SETTINGS;
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
-import io.sentinelha.core.sim.DataServer.Start;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
@@ -24,13 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ViewChangeScenarioTest {
 
   private final LosslessGroup group = LosslessGroup.of(3);
-  private final World world = group.world;
+  private final SimulationRun world = group.world;
   private final AcknowledgedWrites writes = group.writes;
-  private final DataServer first = group.server(1);
-  private final DataServer second = group.server(2);
-  private final DataServer third = group.server(3);
+  private final SimulatedDataServer first = group.server(1);
+  private final SimulatedDataServer second = group.server(2);
+  private final SimulatedDataServer third = group.server(3);
 
-  private static Term promised(DataServer server) {
+  private static Term promised(SimulatedDataServer server) {
     return server.participant.state().promised();
   }
 
@@ -50,13 +50,13 @@ final class ViewChangeScenarioTest {
   @CsvSource({"LOSSLESS, false", "LINEARIZABLE, true"})
   void everyServerGetsTheSettingsOfTheLevel(WriteSafety level, boolean syncReads) {
     PrimarySettings settings = SETTINGS.withWriteSafety(level);
-    LosslessGroup other = new LosslessGroup(World.of(7, 3, 2, settings));
+    LosslessGroup other = new LosslessGroup(SimulationRun.of(7, 3, 2, settings));
     other.world.servers().forEach(server -> server.setGuard(Guard.OFF));
 
     other.start();
 
     assertThat(other.world.servers())
-        .extracting(DataServer::guard)
+        .extracting(SimulatedDataServer::guard)
         .containsOnly(new Guard(1, 3, 1, syncReads));
   }
 
@@ -78,7 +78,7 @@ final class ViewChangeScenarioTest {
   void aMasterThatOnlyItsReplicasCannotReachIsReplacedWithoutLoss() {
     second.setPriority(1);
     group.start();
-    for (DataServer replica : List.of(second, third)) {
+    for (SimulatedDataServer replica : List.of(second, third)) {
       world.network.cut(first, replica);
       world.network.cut(replica, first);
     }
@@ -93,7 +93,7 @@ final class ViewChangeScenarioTest {
   private void pauseFailovers() {
     world
         .supervisor(1)
-        .ask(id -> new Event.PauseFailovers(id, PRIMARY, 60_000, 0, 0, "upgrade"), reply -> {});
+        .ask(id -> new Event.PauseFailovers(id, MASTER, 60_000, 0, 0, "upgrade"), reply -> {});
     world.run(1_000);
   }
 
@@ -113,7 +113,7 @@ final class ViewChangeScenarioTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OLD", "EMPTY"})
-  void whileFailoversArePausedAMasterThatLostWritesNeitherResumesNorIsReplaced(Start with) {
+  void whileFailoversArePausedAMasterThatLostWritesNeitherResumesNorIsReplaced(StartupData with) {
     group.start();
     pauseFailovers();
     writes.writeUntilAcknowledged(first);
@@ -134,8 +134,8 @@ final class ViewChangeScenarioTest {
     group.start();
     Term before = promised(first);
     first.pause();
-    Supervisor leader = group.awaitEvent("+elected-leader");
-    world.until(
+    SimulatedSupervisor leader = group.awaitEvent("+elected-leader");
+    world.runUntil(
         "the leader's requests have arrived",
         () -> afterLead ? second.isLeading() : promised(second).isAfter(before),
         1_000);
@@ -146,7 +146,7 @@ final class ViewChangeScenarioTest {
       first.resume();
     }
 
-    DataServer master = masterReturns && !afterLead ? first : second;
+    SimulatedDataServer master = masterReturns && !afterLead ? first : second;
     group.awaitMaster(master, 5_000);
 
     writes.writeUntilAcknowledged(master);
@@ -160,12 +160,12 @@ final class ViewChangeScenarioTest {
     Term established = promised(first);
     world.supervisors().forEach(supervisor -> world.network.cut(supervisor, first));
     world.supervisors().forEach(supervisor -> world.network.cut(supervisor, second));
-    world.until("one server has promised", () -> promised(third).isAfter(established), 10_000);
+    world.runUntil("one server has promised", () -> promised(third).isAfter(established), 10_000);
     Term abandoned = promised(third);
     third.kill();
-    world.supervisors().forEach(Supervisor::kill);
+    world.supervisors().forEach(SimulatedSupervisor::kill);
     world.network.heal();
-    world.supervisors().forEach(Supervisor::restartWithFirstState);
+    world.supervisors().forEach(SimulatedSupervisor::restartWithFirstState);
     world.run(5_000);
     first.kill();
     first.restart();
@@ -186,9 +186,9 @@ final class ViewChangeScenarioTest {
     group.awaitMaster(second, 5_000);
     writes.writeUntilAcknowledged(second);
 
-    world.supervisors().forEach(Supervisor::kill);
+    world.supervisors().forEach(SimulatedSupervisor::kill);
     world.network.heal();
-    world.supervisors().forEach(Supervisor::restartWithFirstState);
+    world.supervisors().forEach(SimulatedSupervisor::restartWithFirstState);
     for (int i = 0; i < 100; i++) {
       world.servers().forEach(writes::write);
       world.run(100);
@@ -201,11 +201,11 @@ final class ViewChangeScenarioTest {
   @CsvSource({"3, 1", "3, 2", "2, 1", "2, 2"})
   void aServerThatLostItsDiskIsReplacedInTheReplicaSet(int servers, int lost) {
     LosslessGroup other = LosslessGroup.of(servers).start();
-    DataServer server = other.server(lost);
+    SimulatedDataServer server = other.server(lost);
     String formerId = server.participant.state().id();
     server.kill();
 
-    server.restart(Start.EMPTY);
+    server.restart(StartupData.EMPTY);
 
     other.awaitFullReplicaSet();
     assertThat(server.participant.state().view().orElseThrow().hasMember(formerId)).isFalse();
@@ -226,15 +226,16 @@ final class ViewChangeScenarioTest {
   void afterAllMachinesRebootedWithOldFilesTheGroupWaitsForAllServers() {
     group.start().writeWithout(first, second);
     world.run(6_000); // Every server saves.
-    world.servers().forEach(DataServer::powerOff);
+    world.servers().forEach(SimulatedDataServer::powerOff);
     world.network.heal();
-    first.restart(Start.OLD);
-    second.restart(Start.OLD);
+    first.restart(StartupData.OLD);
+    second.restart(StartupData.OLD);
 
     writes.assertNoneIsAcknowledgedFor(20_000);
 
-    third.restart(Start.OLD);
-    world.until("a master", () -> world.servers().stream().anyMatch(DataServer::isLeading), 4_000);
+    third.restart(StartupData.OLD);
+    world.runUntil(
+        "a master", () -> world.servers().stream().anyMatch(SimulatedDataServer::isLeading), 4_000);
     group.assertRecovers();
   }
 
@@ -242,17 +243,17 @@ final class ViewChangeScenarioTest {
   @Test
   void afterTheOtherMembersWereReplacedAForcedFailoverGoesOnWithoutTheLastOne() {
     group.start();
-    world.servers().forEach(DataServer::kill);
+    world.servers().forEach(SimulatedDataServer::kill);
     world.run(3_000);
-    first.restart(Start.EMPTY);
-    second.restart(Start.EMPTY);
-    second.follow(Optional.of(first.address));
+    first.restart(StartupData.EMPTY);
+    second.restart(StartupData.EMPTY);
+    second.replicaOf(Optional.of(first.address));
     world.run(20_000);
-    assertThat(world.servers()).noneMatch(DataServer::isLeading);
+    assertThat(world.servers()).noneMatch(SimulatedDataServer::isLeading);
 
     group.forceFailover();
 
-    world.until("a master", () -> first.isLeading() || second.isLeading(), 4_000);
+    world.runUntil("a master", () -> first.isLeading() || second.isLeading(), 4_000);
     assertThat(group.events()).contains("+failover-unsafe");
   }
 
@@ -262,7 +263,7 @@ final class ViewChangeScenarioTest {
   void whileAServerMakesNoPromisesFailoversUseFences(String oldServers) {
     oldServers.chars().forEach(n -> group.server(n - '0').participant.isOldRelease = true);
     third.setPriority(1);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(5_000);
     group.writeWithout(first, third);
     second.powerOff();
@@ -272,7 +273,8 @@ final class ViewChangeScenarioTest {
 
     second.restart();
 
-    world.until("the replica with the last write is master", () -> world.allName(second), 10_000);
+    world.runUntil(
+        "the replica with the last write is master", () -> world.allAgreeOn(second), 10_000);
     assertThat(List.of(second, third)).allMatch(server -> server.fence.epoch() > 0);
     group.assertRecovers();
     assertThat(world.servers()).allMatch(server -> promised(server).equals(Term.NONE));
@@ -289,11 +291,11 @@ final class ViewChangeScenarioTest {
     group.start();
     View own = third.participant.state().view().orElseThrow();
     third.kill();
-    third.restart(Start.FOREIGN);
-    third.follow(Optional.empty());
+    third.restart(StartupData.FOREIGN);
+    third.replicaOf(Optional.empty());
     third.participant.leadAnotherGroup(own.era() + 1);
     ServerState foreign = third.participant.state();
-    int orders = third.orders;
+    int orders = third.roleChanges;
     world.run(supervisorsSawItFirst ? 15_000 : 0);
 
     first.kill();
@@ -303,13 +305,14 @@ final class ViewChangeScenarioTest {
     writes.writeUntilAcknowledged(first);
     world.run(30_000);
     assertThat(third.participant.state()).isEqualTo(foreign);
-    assertThat(third.orders).isEqualTo(orders);
+    assertThat(third.roleChanges).isEqualTo(orders);
   }
 
   @Test
   void aGroupOfThirtyServersPromotesTheOnlyReplicaWithTheLastWrite() {
     LosslessGroup large = LosslessGroup.of(30).start();
-    DataServer[] others = large.world.servers().subList(1, 29).toArray(DataServer[]::new);
+    SimulatedDataServer[] others =
+        large.world.servers().subList(1, 29).toArray(SimulatedDataServer[]::new);
     large.writeWithout(large.server(1), others);
 
     large.server(1).kill();

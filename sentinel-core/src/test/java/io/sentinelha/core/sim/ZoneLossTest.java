@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,8 +39,9 @@ final class ZoneLossTest {
 
     for (Forecast forecast : forecasts) {
       assertThat(forecast.outcome()).isEqualTo(outcome);
-      DataServer master = forecast.promoted().flatMap(group.world::server).orElse(group.server(1));
-      assertThat(group.world.allName(master)).as("%s", forecast).isTrue();
+      SimulatedDataServer master =
+          forecast.promoted().flatMap(group.world::server).orElse(group.server(1));
+      assertThat(group.world.allAgreeOn(master)).as("%s", forecast).isTrue();
     }
     assertThat(group.count("+promoted-slave")).isEqualTo(outcome == Outcome.PROMOTION ? 1 : 0);
   }
@@ -58,7 +59,7 @@ final class ZoneLossTest {
 
     assertThat(forecast.outcome()).isEqualTo(Outcome.WRITES_REFUSED);
     assertThat(forecast.headline()).startsWith(headline);
-    assertThat(group.world.supervisor(3).primary(PRIMARY).guardUnsatisfied()).isTrue();
+    assertThat(group.world.supervisor(3).master(MASTER).guardUnsatisfied()).isTrue();
   }
 
   @Test
@@ -107,14 +108,11 @@ final class ZoneLossTest {
   }
 
   private static JsonNode status(ZonedGroup group) throws IOException {
-    Supervisor first = group.world.supervisor(1);
-    var around = new StatusJson.Surroundings("", 0, List.of());
+    SimulatedSupervisor first = group.world.supervisor(1);
+    var around = new StatusJson.ProcessFacts("", 0, List.of());
     return new ObjectMapper()
         .readTree(
             StatusJson.of(
-                first.view(),
-                List.of(first.primary(PRIMARY)),
-                group.world.scheduler.now(),
-                around));
+                first.view(), List.of(first.master(MASTER)), group.world.scheduler.now(), around));
   }
 }

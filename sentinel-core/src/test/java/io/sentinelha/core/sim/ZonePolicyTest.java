@@ -1,10 +1,10 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.WhatIf;
 import java.util.Optional;
@@ -26,10 +26,10 @@ final class ZonePolicyTest {
   }
 
   private static Forecast whatIf(ZonedGroup group) {
-    Supervisor asked = group.world.supervisor(1);
-    asked.feed(new Event.Refresh(PRIMARY, 0));
+    SimulatedSupervisor asked = group.world.supervisor(1);
+    asked.feed(new Event.Refresh(MASTER, 0));
     group.world.run(100);
-    return WhatIf.of(asked.view(), PRIMARY, group.world.scheduler.now()).orElseThrow();
+    return WhatIf.of(asked.view(), MASTER, group.world.scheduler.now()).orElseThrow();
   }
 
   @ParameterizedTest
@@ -49,7 +49,7 @@ final class ZonePolicyTest {
     Forecast forecast = group.forecast(group.world.supervisor(2), "a");
     assertThat(forecast.outcome()).isEqualTo(Forecast.Outcome.NO_GOOD_REPLICA);
     assertThat(forecast.replicas())
-        .extracting(Forecast.Candidate::reason)
+        .extracting(Forecast.ReplicaForecast::reason)
         .contains("zone-policy is require: it is in zone b, the master in zone a");
 
     group.lose("a");
@@ -64,16 +64,16 @@ final class ZonePolicyTest {
   @CsvSource({"prefer, true", "require, false"})
   void aLaggingReplicaIsNotPromotedForItsZone(String policy, boolean leavesZone) {
     ZonedGroup group = group(policy, false).set("priority-max-lag", "1000");
-    group.world.replicate(1_500, 300, 1_000);
-    group.world.addClient(PRIMARY, true, 50);
+    group.world.configureReplication(1_500, 300, 1_000);
+    group.world.addClient(MASTER, true, 50);
     group.world.network.cut(group.server(1), group.server(2));
     group.world.run(7_000);
 
     group.server(1).kill();
     group.world.run(10_000);
 
-    assertThat(group.server(2).isPrimary()).isFalse();
-    assertThat(group.server(3).isPrimary()).isEqualTo(leavesZone);
+    assertThat(group.server(2).isMaster()).isFalse();
+    assertThat(group.server(3).isMaster()).isEqualTo(leavesZone);
   }
 
   @ParameterizedTest
@@ -99,7 +99,7 @@ final class ZonePolicyTest {
 
     group.server(1).kill();
 
-    group.world.until("server 3 is promoted", group.server(3)::isPrimary, 3_000);
+    group.world.runUntil("server 3 is promoted", group.server(3)::isMaster, 3_000);
     lossless.assertRecovers();
   }
 
@@ -107,10 +107,10 @@ final class ZonePolicyTest {
   @ValueSource(booleans = {false, true})
   void aSwitchoverFollowsThePolicyUnlessItNamesAReplica(boolean isLossless) {
     ZonedGroup group = group("require", isLossless);
-    Supervisor asked = group.world.supervisor(1);
+    SimulatedSupervisor asked = group.world.supervisor(1);
 
-    assertThat(group.ask(asked, id -> new Event.Switchover(id, PRIMARY, Optional.empty(), 5_000)))
-        .isEqualTo(Reply.OK);
+    assertThat(group.ask(asked, id -> new Event.Switchover(id, MASTER, Optional.empty(), 5_000)))
+        .isEqualTo(EngineReply.OK);
     group.awaitMaster(2, 5_000);
     group.world.run(5_000);
 
@@ -118,8 +118,8 @@ final class ZonePolicyTest {
             group.ask(
                 asked,
                 id ->
-                    new Event.Switchover(id, PRIMARY, Optional.of(group.server(3).address), 5_000)))
-        .isEqualTo(Reply.OK);
+                    new Event.Switchover(id, MASTER, Optional.of(group.server(3).address), 5_000)))
+        .isEqualTo(EngineReply.OK);
     group.awaitMaster(3, 5_000);
   }
 }

@@ -1,13 +1,13 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.ZoneLoss;
 import io.sentinelha.quorum.Epoch;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** A running group whose servers and supervisors are in zones, for scripted scenarios. */
 final class ZonedGroup {
 
-  final World world = new World(11);
+  final SimulationRun world = new SimulationRun(11);
 
   /**
    * Starts the group.
@@ -35,7 +35,7 @@ final class ZonedGroup {
                 .withDownAfterMillis(1_000)
                 .withFailoverTimeoutMillis(10_000);
     world.writesInfoText = true;
-    world.addGroup(PRIMARY, servers.length() - 1);
+    world.addGroup(MASTER, servers.length() - 1);
     for (int i = 0; i < servers.length(); i++) {
       server(i + 1).zone = zone(servers, i);
     }
@@ -45,7 +45,7 @@ final class ZonedGroup {
     if (isLossless) {
       new LosslessGroup(world).start();
     } else {
-      world.until("all supervisors know the group", world::isAcquainted, 15_000);
+      world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
       world.run(3_000);
     }
   }
@@ -57,30 +57,32 @@ final class ZonedGroup {
   private void addSupervisor(String zone, PrimarySettings settings) {
     var watched =
         new DurableState.Primary(
-            PRIMARY, server(1).address, Epoch.ZERO, Epoch.ZERO, settings, List.of(), List.of());
+            MASTER, server(1).address, Epoch.ZERO, Epoch.ZERO, settings, List.of(), List.of());
     var identity = new DurableState.Identity("", 0, Credentials.NONE, false, false, zone);
     var disk = new DurableState(world.newId(), Epoch.ZERO, identity, List.of(watched));
     String name = "s" + (world.members().size() + 1);
-    world.begin(new Supervisor(world, name, world.nextMemberAddress(), disk, world.chance()));
+    world.begin(
+        new SimulatedSupervisor(world, name, world.nextMemberAddress(), disk, world.newRandom()));
   }
 
-  DataServer server(int n) {
+  SimulatedDataServer server(int n) {
     return world.data(n);
   }
 
   /** Sends SENTINEL SET to all running supervisors. */
   ZonedGroup set(String... options) {
-    for (Supervisor supervisor : world.supervisors().stream().filter(Host::isRunning).toList()) {
-      assertThat(ask(supervisor, id -> new Event.Set(id, PRIMARY, List.of(options))))
-          .isEqualTo(Reply.OK);
+    for (SimulatedSupervisor supervisor :
+        world.supervisors().stream().filter(SimulatedHost::isRunning).toList()) {
+      assertThat(ask(supervisor, id -> new Event.Set(id, MASTER, List.of(options))))
+          .isEqualTo(EngineReply.OK);
     }
     return this;
   }
 
-  Reply ask(Supervisor supervisor, LongFunction<Event> request) {
-    List<Reply> replies = new ArrayList<>();
+  EngineReply ask(SimulatedSupervisor supervisor, LongFunction<Event> request) {
+    List<EngineReply> replies = new ArrayList<>();
     supervisor.ask(request, replies::add);
-    world.until("the request is answered", () -> !replies.isEmpty(), 20_000);
+    world.runUntil("the request is answered", () -> !replies.isEmpty(), 20_000);
     return replies.get(0);
   }
 
@@ -91,22 +93,23 @@ final class ZonedGroup {
   }
 
   /** Refreshes INFO and forecasts the loss of a zone, as SENTINEL WHATIF does. */
-  Forecast forecast(Supervisor by, String lostZone) {
-    by.feed(new Event.Refresh(PRIMARY, 0));
+  Forecast forecast(SimulatedSupervisor by, String lostZone) {
+    by.feed(new Event.Refresh(MASTER, 0));
     world.run(100);
-    return new ZoneLoss(by.view(), by.primary(PRIMARY), lostZone, world.scheduler.now()).forecast();
+    return new ZoneLoss(by.view(), by.master(MASTER), lostZone, world.scheduler.now()).forecast();
   }
 
   /** Stops all hosts of a zone; their connections get no answer and no reset. */
   void lose(String zone) {
-    Stream.<Host>concat(
+    Stream.<SimulatedHost>concat(
             world.servers().stream().filter(server -> server.zone.equals(zone)),
             world.supervisors().stream().filter(s -> s.disk().identity().zone().equals(zone)))
-        .forEach(Host::pause);
+        .forEach(SimulatedHost::pause);
   }
 
   void awaitMaster(int server, long millis) {
-    world.until("server " + server + " is the master", () -> world.allName(server(server)), millis);
+    world.runUntil(
+        "server " + server + " is the master", () -> world.allAgreeOn(server(server)), millis);
   }
 
   /** How often the supervisors have logged an event, in total. */

@@ -3,10 +3,10 @@ package io.sentinelha.core.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Term;
@@ -26,7 +26,8 @@ final class LosslessFindingsTest {
       new ReplicaSet(
           1,
           List.of(
-              new Member("a", Subject.PRIMARY.toString()), new Member("b", REPLICA.toString())));
+              new Member("a", EngineFixture.MASTER.toString()),
+              new Member("b", REPLICA.toString())));
   private static final String BUNDLED = "\r\natomicvar_api:java";
   private static final String PROMISED =
       BUNDLED
@@ -36,18 +37,20 @@ final class LosslessFindingsTest {
           + new View(1, TERM, 0, List.of(SET));
   private static final String LEADING = PROMISED + "\r\nreplication_leading:1";
 
-  private final Subject subject = Subject.fresh();
+  private final EngineFixture subject = EngineFixture.fresh();
 
   private PrimaryView group(String level, String masterInfo, String replicaInfo) {
     List<String> options = List.of("write-safety", level);
-    assertThat(subject.ask(id -> new Event.Set(id, Subject.NAME, options))).contains(Reply.OK);
-    subject.connect(Subject.PRIMARY);
-    subject.tell(
-        Subject.PRIMARY,
+    assertThat(subject.ask(id -> new Event.Set(id, EngineFixture.NAME, options)))
+        .contains(EngineReply.OK);
+    subject.connect(EngineFixture.MASTER);
+    subject.answerInfo(
+        EngineFixture.MASTER,
         "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0" + masterInfo);
     subject.connect(REPLICA);
-    subject.tell(REPLICA, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379" + replicaInfo);
-    return subject.primary();
+    subject.answerInfo(
+        REPLICA, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379" + replicaInfo);
+    return subject.master();
   }
 
   private static String durability(String value) {
@@ -111,8 +114,8 @@ final class LosslessFindingsTest {
 
   @Test
   void nothingIsReportedBeforeTheMastersFirstInfo() {
-    subject.ask(id -> new Event.Set(id, Subject.NAME, List.of("write-safety", "lossless")));
+    subject.ask(id -> new Event.Set(id, EngineFixture.NAME, List.of("write-safety", "lossless")));
 
-    assertThat(LosslessFindings.weakSpots(subject.primary())).isEmpty();
+    assertThat(LosslessFindings.weakSpots(subject.master())).isEmpty();
   }
 }

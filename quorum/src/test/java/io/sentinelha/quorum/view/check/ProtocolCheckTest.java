@@ -57,7 +57,8 @@ final class ProtocolCheckTest {
 
   @ParameterizedTest
   @EnumSource
-  void theCheckCatchesTheMutation(Mutation mutation, @TempDir Path directory) throws Exception {
+  void theCheckCatchesTheMutation(ProtocolMutation mutation, @TempDir Path directory)
+      throws Exception {
     assertThat(ProtocolMutant.check(mutation, directory)).containsPattern("^(G1|two masters)");
   }
 }

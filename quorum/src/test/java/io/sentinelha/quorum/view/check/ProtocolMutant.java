@@ -18,10 +18,12 @@ final class ProtocolMutant {
   private ProtocolMutant() {}
 
   /** The violation that the check finds, or the empty string. */
-  static String check(Mutation mutation, Path directory)
+  static String check(ProtocolMutation mutation, Path directory)
       throws IOException, ReflectiveOperationException, URISyntaxException {
     compile(mutation, directory);
-    URL[] path = {directory.toUri().toURL(), location(View.class), location(Mutation.class)};
+    URL[] path = {
+      directory.toUri().toURL(), location(View.class), location(ProtocolMutation.class)
+    };
     try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
       Method run =
           loader.loadClass(ProtocolMutant.class.getName()).getDeclaredMethod("run", String.class);
@@ -32,10 +34,12 @@ final class ProtocolMutant {
 
   /** Called by reflection, in the class loader that has the mutated class. */
   static String run(String mutation) {
-    return ModelChecker.checkSafety(Mutation.valueOf(mutation).bounds()).violation().orElse("");
+    return ModelChecker.checkSafety(ProtocolMutation.valueOf(mutation).bounds())
+        .violation()
+        .orElse("");
   }
 
-  private static void compile(Mutation mutation, Path directory)
+  private static void compile(ProtocolMutation mutation, Path directory)
       throws IOException, URISyntaxException {
     String name = mutation.type + ".java";
     String source = Files.readString(SOURCES.resolve(name));

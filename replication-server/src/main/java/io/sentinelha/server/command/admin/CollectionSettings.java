@@ -1,8 +1,8 @@
 package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.collection.EncodingLimits;
 
 /**
  * Registers the directives that limit compact encodings, such as {@code set-max-intset-entries}.
@@ -22,12 +22,12 @@ public final class CollectionSettings {
     return LongSetting.of(name, value, 0, Long.MAX_VALUE);
   }
 
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     for (LongSetting setting :
         new LongSetting[] {hashEntries, hashValue, zsetEntries, zsetValue, listSize}) {
       setting.alias(setting.name().replace("listpack", "ziplist"));
     }
-    Forms forms = registry.engine().forms();
+    EncodingLimits forms = registry.engine().encodingLimits();
     for (LongSetting setting :
         new LongSetting[] {hashEntries, hashValue, setIntegers, zsetEntries, zsetValue, listSize}) {
       setting.onChange(() -> apply(forms));
@@ -36,7 +36,7 @@ public final class CollectionSettings {
     apply(forms);
   }
 
-  private void apply(Forms forms) {
+  private void apply(EncodingLimits forms) {
     forms.hash(hashEntries.value(), hashValue.value());
     forms.set(setIntegers.value());
     forms.zset(zsetEntries.value(), zsetValue.value());

@@ -5,14 +5,14 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.command.Help;
+import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.loop.Transport;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,22 +27,22 @@ import org.slf4j.LoggerFactory;
 final class ConfigCommands {
   private static final Logger log = LoggerFactory.getLogger(ConfigCommands.class);
 
-  private final TextSetting guardedToo =
+  private final TextSetting protectedConfigs =
       TextSetting.oneOf("enable-protected-configs", "no", "yes", "no", "local");
 
-  void register(Registry registry) {
-    registry.setting(guardedToo.fixed());
+  void register(DataCommandRegistry registry) {
+    registry.setting(protectedConfigs.fixed());
     registry
         .on("config|get", ConfigCommands::get)
         .on("config|set", this::set)
         .on("config|resetstat", ConfigCommands::resetStat)
         .on("config|rewrite", ConfigCommands::rewrite)
-        .on("config|help", call -> Help.write(call, "CONFIG"));
+        .on("config|help", call -> SubcommandHelp.write(call, "CONFIG"));
   }
 
-  private static void get(Call call) {
+  private static void get(DataCall call) {
     Settings settings = call.engine().settings();
-    Set<String> told = new LinkedHashSet<>();
+    Set<String> matched = new LinkedHashSet<>();
     for (int i = 2; i < call.args().count(); i++) {
       Glob glob = Glob.ignoringCase(call.args().value(i));
       String asked = call.args().text(i);
@@ -52,19 +52,19 @@ final class ConfigCommands {
                   Objects.requireNonNull(settings.find(name)).isHidden()
                       ? name.equalsIgnoreCase(asked)
                       : glob.matches(Bytes.utf8(name)))
-          .forEach(told::add);
+          .forEach(matched::add);
     }
-    told.removeIf(name -> !Objects.requireNonNull(settings.find(name)).isShown());
-    call.reply().map(told.size());
-    for (String name : told) {
+    matched.removeIf(name -> !Objects.requireNonNull(settings.find(name)).isShown());
+    call.reply().map(matched.size());
+    for (String name : matched) {
       Setting setting = settings.find(name);
       call.reply().bulk(name).bulk(ByteText.toBytes(setting == null ? "" : setting.get()));
     }
   }
 
   /** Evaluates a {@code yes}, {@code no} or {@code local} setting for the calling client. */
-  static boolean isAllowed(Call call, String whom) {
-    return whom.equals("yes") || (whom.equals("local") && isLocal(call.client().transport()));
+  static boolean isAllowed(DataCall call, String policy) {
+    return policy.equals("yes") || (policy.equals("local") && isLocal(call.client().transport()));
   }
 
   private static boolean isLocal(Transport transport) {
@@ -72,7 +72,7 @@ final class ConfigCommands {
     return transport.isUnix() || remote.startsWith("127.") || remote.startsWith("[::1]:");
   }
 
-  private void set(Call call) {
+  private void set(DataCall call) {
     Args args = call.args();
     if (args.count() % 2 != 0) {
       throw CommandError.SYNTAX;
@@ -89,7 +89,7 @@ final class ConfigCommands {
       if (setting.isFixed()) {
         throw failed(name, "can't set immutable config");
       }
-      if (setting.isGuarded() && !isAllowed(call, guardedToo.value())) {
+      if (setting.isGuarded() && !isAllowed(call, protectedConfigs.value())) {
         throw failed(name, "can't set protected config");
       }
       if (!seen.add(setting)) {
@@ -113,13 +113,13 @@ final class ConfigCommands {
             + reason);
   }
 
-  private static void resetStat(Call call) {
+  private static void resetStat(DataCall call) {
     call.engine().resetStats();
     call.engine().memory().resetPeak();
     call.reply().ok();
   }
 
-  private static void rewrite(Call call) {
+  private static void rewrite(DataCall call) {
     ConfigStore file = call.engine().configFile();
     if (file.path().isEmpty()) {
       throw CommandError.of("ERR The server is running without a config file");

@@ -2,23 +2,23 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.command.Help;
+import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Handler;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandHandler;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements DEBUG. Other families add subcommands with {@link Registry#debug}. */
+/** Implements DEBUG. Other families add subcommands with {@link DataCommandRegistry#debug}. */
 final class DebugCommands {
   private static final Logger log = LoggerFactory.getLogger(DebugCommands.class);
 
   private final TextSetting enabled =
       TextSetting.oneOf("enable-debug-command", "no", "yes", "no", "local");
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry.setting(enabled.fixed());
     registry.on("debug", this::debug);
     registry
@@ -28,7 +28,7 @@ final class DebugCommands {
         .debug("log", DebugCommands::log);
   }
 
-  private void debug(Call call) {
+  private void debug(DataCall call) {
     if (!ConfigCommands.isAllowed(call, enabled.value())) {
       throw CommandError.of(
           "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\","
@@ -36,7 +36,7 @@ final class DebugCommands {
               + " the configuration file, and then restart the server.");
     }
     String word = call.args().text(1);
-    Handler found = call.engine().debugger(word.toLowerCase(Locale.ROOT));
+    DataCommandHandler found = call.engine().debugHandler(word.toLowerCase(Locale.ROOT));
     if (found == null) {
       throw CommandError.of(
           "ERR unknown subcommand or wrong number of arguments for '"
@@ -46,13 +46,13 @@ final class DebugCommands {
     found.run(call);
   }
 
-  private static void requireArgument(Call call) {
+  private static void requireArgument(DataCall call) {
     if (call.args().count() != 3) {
-      throw Help.wrongSubcommand(call.args(), "DEBUG");
+      throw SubcommandHelp.wrongSubcommand(call.args(), "DEBUG");
     }
   }
 
-  private static void sleep(Call call) {
+  private static void sleep(DataCall call) {
     requireArgument(call);
     double seconds;
     try {
@@ -68,18 +68,18 @@ final class DebugCommands {
     call.reply().ok();
   }
 
-  private static void error(Call call) {
+  private static void error(DataCall call) {
     requireArgument(call);
     call.reply().error(call.args().bytes(2));
   }
 
-  private static void log(Call call) {
+  private static void log(DataCall call) {
     requireArgument(call);
     log.warn("DEBUG LOG: {}", call.args().text(2));
     call.reply().ok();
   }
 
-  private static void setActiveExpire(Call call) {
+  private static void setActiveExpire(DataCall call) {
     requireArgument(call);
     Args args = call.args();
     call.engine().keys().activeExpiry(!args.is(2, "0"));

@@ -1,7 +1,7 @@
 package io.sentinelha.server.command.admin;
 
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.observe.InfoLines;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.observe.InfoFieldProvider;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.util.Locale;
@@ -11,21 +11,21 @@ import java.util.function.BiConsumer;
  * Writes the Memory section of INFO. The allocator fields describe the arenas and the Java heap:
  * "allocated" is used memory and "active" is committed memory.
  */
-final class InfoMemory implements InfoLines {
+final class InfoMemory implements InfoFieldProvider {
 
-  private final Engine engine;
+  private final DataEngine engine;
 
-  InfoMemory(Engine engine) {
+  InfoMemory(DataEngine engine) {
     this.engine = engine;
   }
 
   @Override
   public void write(BiConsumer<String, Object> line) {
     MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-    long pages = engine.memory().pages().held();
+    long pages = engine.memory().pages().allocatedBytes();
     long allocated = heap.getUsed() + pages;
     long active = heap.getCommitted() + pages;
-    long resident = engine.observed().machine().residentBytes();
+    long resident = engine.diagnostics().hostUsage().residentBytes();
     long used = engine.usedMemory();
     long peak = engine.memory().peak();
     long data = engine.memory().data();
@@ -40,12 +40,12 @@ final class InfoMemory implements InfoLines {
     line.accept("allocator_allocated", allocated);
     line.accept("allocator_active", active);
     line.accept("allocator_resident", active);
-    bytes(line, "total_system_memory", engine.observed().machine().totalBytes());
+    bytes(line, "total_system_memory", engine.diagnostics().hostUsage().totalBytes());
     bytes(line, "used_memory_lua", 0);
     bytes(line, "used_memory_scripts", 0);
     line.accept("number_of_libraries", engine.databases().libraries().size());
     bytes(line, "maxmemory", engine.eviction().limit());
-    line.accept("maxmemory_policy", engine.eviction().policy().word());
+    line.accept("maxmemory_policy", engine.eviction().policy().configName());
     line.accept("allocator_frag_ratio", ratio(active, allocated));
     line.accept("allocator_frag_bytes", active - allocated);
     line.accept("allocator_rss_ratio", "1.00");
@@ -54,7 +54,7 @@ final class InfoMemory implements InfoLines {
     line.accept("rss_overhead_bytes", resident - active);
     line.accept("mem_fragmentation_ratio", ratio(resident, used));
     line.accept("mem_fragmentation_bytes", resident - used);
-    line.accept("mem_clients_slaves", engine.clients().feedBytes());
+    line.accept("mem_clients_slaves", engine.clients().replicaBytes());
     line.accept("mem_clients_normal", engine.memory().clients());
     line.accept("mem_cluster_links", 0);
     line.accept("mem_allocator", "jvm");

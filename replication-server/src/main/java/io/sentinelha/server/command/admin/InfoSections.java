@@ -1,12 +1,12 @@
 package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.server.Client;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
-import io.sentinelha.server.observe.InfoLines;
-import io.sentinelha.server.observe.Machine.CpuTime;
+import io.sentinelha.server.observe.HostUsage.CpuTime;
+import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.store.Items;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -16,8 +16,8 @@ final class InfoSections {
   /** Keys sampled for {@code avg_ttl}. */
   private static final int SAMPLES = 32;
 
-  void register(Registry registry) {
-    Engine engine = registry.engine();
+  void register(DataCommandRegistry registry) {
+    DataEngine engine = registry.engine();
     TextSetting zone =
         registry.setting(TextSetting.phrase("availability-zone", "", InfoSections::checkZone));
     registry
@@ -26,8 +26,8 @@ final class InfoSections {
         .info("Memory", new InfoMemory(engine))
         .info("Stats", new InfoStats(engine))
         .info("CPU", cpu(engine))
-        .info("Commandstats", InfoCommands.counts(engine))
-        .info("Latencystats", InfoCommands.latencies(registry))
+        .info("Commandstats", InfoCommandStats.counts(engine))
+        .info("Latencystats", InfoCommandStats.latencies(registry))
         .info("Stats", engine.invalidations()::info)
         .info("Errorstats", errorStats(engine))
         .info("Cluster", line -> line.accept("cluster_enabled", 0))
@@ -45,10 +45,10 @@ final class InfoSections {
     return name;
   }
 
-  private static InfoLines server(Engine engine, TextSetting zone) {
+  private static InfoFieldProvider server(DataEngine engine, TextSetting zone) {
     return line -> {
       long uptime = (engine.now() - engine.startedMillis()) / 1000;
-      line.accept("redis_version", Engine.REDIS_VERSION);
+      line.accept("redis_version", DataEngine.REDIS_VERSION);
       line.accept("redis_git_sha1", "00000000");
       line.accept("redis_git_dirty", 0);
       line.accept("redis_build_id", "0");
@@ -81,20 +81,20 @@ final class InfoSections {
       if (!zone.value().isEmpty()) {
         line.accept("availability_zone", zone.value());
       }
-      if (engine.ending().isPending()) {
-        line.accept("shutdown_in_milliseconds", engine.ending().millisLeft());
+      if (engine.shutdown().isPending()) {
+        line.accept("shutdown_in_milliseconds", engine.shutdown().millisLeft());
       }
       line.accept("java_version", Runtime.version());
     };
   }
 
-  private static InfoLines clients(Engine engine) {
+  private static InfoFieldProvider clients(DataEngine engine) {
     return line -> {
       long longestIn = 0;
       long longestOut = 0;
       int replicas = 0;
-      for (Client client : engine.clients().all()) {
-        replicas += client.feed() == null ? 0 : 1;
+      for (ServerClient client : engine.clients().all()) {
+        replicas += client.replicaFeed() == null ? 0 : 1;
         longestIn =
             Math.max(longestIn, client.transport().queryBytes() + client.transport().queryFree());
         longestOut = Math.max(longestOut, client.transport().outputBytes());
@@ -108,7 +108,7 @@ final class InfoSections {
       line.accept(
           "blocked_clients",
           engine.blocking().count()
-              + engine.clients().all().stream().filter(Client::isPaused).count());
+              + engine.clients().all().stream().filter(ServerClient::isPaused).count());
       line.accept("tracking_clients", engine.invalidations().clients());
       line.accept("clients_in_timeout_table", 0);
     };
@@ -128,10 +128,10 @@ final class InfoSections {
         : String.format(Locale.ROOT, "%.2f%c", value, units.charAt(unit));
   }
 
-  private static InfoLines cpu(Engine engine) {
+  private static InfoFieldProvider cpu(DataEngine engine) {
     return line -> {
-      CpuTime all = engine.observed().machine().process();
-      CpuTime thread = engine.observed().machine().thread();
+      CpuTime all = engine.diagnostics().hostUsage().process();
+      CpuTime thread = engine.diagnostics().hostUsage().thread();
       seconds(line, "used_cpu_sys", all.system());
       seconds(line, "used_cpu_user", all.user());
       seconds(line, "used_cpu_sys_children", 0);
@@ -146,7 +146,7 @@ final class InfoSections {
         field, String.format(Locale.ROOT, "%d.%06d", micros / 1_000_000, micros % 1_000_000));
   }
 
-  private static InfoLines errorStats(Engine engine) {
+  private static InfoFieldProvider errorStats(DataEngine engine) {
     return line ->
         engine
             .stats()
@@ -154,7 +154,7 @@ final class InfoSections {
             .forEach((kind, count) -> line.accept("errorstat_" + kind, "count=" + count));
   }
 
-  private static InfoLines keyspace(Engine engine) {
+  private static InfoFieldProvider keyspace(DataEngine engine) {
     return line -> {
       for (Database db : engine.databases()) {
         long keys = db.keys().size();
@@ -167,7 +167,7 @@ final class InfoSections {
   }
 
   /** The average TTL of a random sample of keys. */
-  private static long averageMillis(Engine engine, Database db) {
+  private static long averageMillis(DataEngine engine, Database db) {
     long sum = 0;
     int count = 0;
     for (int i = 0; i < SAMPLES; i++) {

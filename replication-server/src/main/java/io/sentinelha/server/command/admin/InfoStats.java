@@ -1,19 +1,19 @@
 package io.sentinelha.server.command.admin;
 
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.DataStats;
-import io.sentinelha.server.observe.InfoLines;
-import io.sentinelha.server.observe.Rates;
-import io.sentinelha.server.observe.Rates.Counter;
+import io.sentinelha.server.observe.InfoFieldProvider;
+import io.sentinelha.server.observe.InstantaneousRates;
+import io.sentinelha.server.observe.InstantaneousRates.Counter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /** Writes the Stats section of INFO. */
-final class InfoStats implements InfoLines {
+final class InfoStats implements InfoFieldProvider {
 
   /** Redis counters that are always 0 here. Monitoring tools still expect them. */
-  private static final List<String> NEVER =
+  private static final List<String> ALWAYS_ZERO =
       List.of(
           "total_eviction_exceeded_time",
           "current_eviction_exceeded_time",
@@ -32,16 +32,16 @@ final class InfoStats implements InfoLines {
           "reply_buffer_shrinks",
           "reply_buffer_expands");
 
-  private final Engine engine;
+  private final DataEngine engine;
 
-  InfoStats(Engine engine) {
+  InfoStats(DataEngine engine) {
     this.engine = engine;
   }
 
   @Override
   public void write(BiConsumer<String, Object> line) {
     DataStats stats = engine.stats();
-    Rates rates = engine.observed().rates();
+    InstantaneousRates rates = engine.diagnostics().rates();
     line.accept("total_connections_received", stats.connections);
     line.accept("total_commands_processed", stats.commands);
     line.accept("instantaneous_ops_per_sec", Math.round(rates.perSecond(Counter.COMMANDS)));
@@ -62,7 +62,7 @@ final class InfoStats implements InfoLines {
     line.accept("sync_partial_err", stats.partialSyncsRefused);
     line.accept("expired_keys", stats.expired);
     line.accept("expired_stale_perc", "0.00");
-    line.accept("expired_time_cap_reached_count", stats.expiryCutShort);
+    line.accept("expired_time_cap_reached_count", stats.expiryTimeCapReached);
     line.accept("expire_cycle_cpu_milliseconds", stats.expiryNanos / 1_000_000);
     line.accept("evicted_keys", stats.evicted);
     line.accept("evicted_clients", stats.evictedClients);
@@ -72,7 +72,7 @@ final class InfoStats implements InfoLines {
     line.accept("total_error_replies", stats.errors);
     line.accept("total_reads_processed", stats.reads);
     line.accept("total_writes_processed", stats.writes);
-    NEVER.forEach(field -> line.accept(field, 0));
+    ALWAYS_ZERO.forEach(field -> line.accept(field, 0));
   }
 
   private static String kilobytes(double perSecond) {

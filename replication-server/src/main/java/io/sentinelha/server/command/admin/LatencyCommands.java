@@ -2,13 +2,13 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.command.Help;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.stats.Histogram;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.server.stats.LatencyHistogram;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.observe.LatencyMonitor;
 import io.sentinelha.server.observe.LatencyMonitor.Sample;
 import io.sentinelha.server.observe.LatencyMonitor.Series;
@@ -24,7 +24,7 @@ final class LatencyCommands {
   /** The first histogram bucket in nanoseconds. Each following bucket doubles it. */
   private static final long FIRST_STEP = 1024;
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
         .on("latency|latest", LatencyCommands::latest)
         .on("latency|history", LatencyCommands::history)
@@ -32,12 +32,12 @@ final class LatencyCommands {
         .on("latency|graph", LatencyCommands::graph)
         .on("latency|doctor", LatencyCommands::doctor)
         .on("latency|histogram", LatencyCommands::histogram)
-        .on("latency|help", call -> Help.write(call, "LATENCY"));
+        .on("latency|help", call -> SubcommandHelp.write(call, "LATENCY"));
   }
 
-  private static void latest(Call call) {
-    Map<String, Series> events = call.engine().observed().latency().events();
-    Reply reply = call.reply().array(events.size());
+  private static void latest(DataCall call) {
+    Map<String, Series> events = call.engine().diagnostics().latency().events();
+    ReplyBuffer reply = call.reply().array(events.size());
     events.forEach(
         (name, series) -> {
           reply.array(4).bulk(name).integer(series.latest().seconds());
@@ -45,29 +45,29 @@ final class LatencyCommands {
         });
   }
 
-  private static void history(Call call) {
-    Series series = call.engine().observed().latency().event(call.args().text(2));
+  private static void history(DataCall call) {
+    Series series = call.engine().diagnostics().latency().event(call.args().text(2));
     List<Sample> samples = series == null ? List.of() : series.samples();
-    Reply reply = call.reply().array(samples.size());
+    ReplyBuffer reply = call.reply().array(samples.size());
     samples.forEach(s -> reply.array(2).integer(s.seconds()).integer(s.millis()));
   }
 
-  private static void reset(Call call) {
-    List<String> names = Arguments.texts(call.args(), 2);
-    call.reply().integer(call.engine().observed().latency().reset(names));
+  private static void reset(DataCall call) {
+    List<String> names = CommandArguments.texts(call.args(), 2);
+    call.reply().integer(call.engine().diagnostics().latency().reset(names));
   }
 
-  private static void graph(Call call) {
+  private static void graph(DataCall call) {
     String name = call.args().text(2);
-    Series series = call.engine().observed().latency().event(name);
+    Series series = call.engine().diagnostics().latency().event(name);
     if (series == null) {
       throw CommandError.of("ERR No samples available for event '" + name + "'");
     }
     call.reply().verbatim("txt", LatencyGraph.of(name, series, call.now() / 1000));
   }
 
-  private static void doctor(Call call) {
-    LatencyMonitor latency = call.engine().observed().latency();
+  private static void doctor(DataCall call) {
+    LatencyMonitor latency = call.engine().diagnostics().latency();
     StringBuilder text = new StringBuilder();
     if (!latency.isOn()) {
       text.append("Latency monitoring is disabled. Enable it with")
@@ -95,7 +95,7 @@ final class LatencyCommands {
             series.longest()));
   }
 
-  private static void histogram(Call call) {
+  private static void histogram(DataCall call) {
     Args args = call.args();
     Set<Command> wanted = new LinkedHashSet<>();
     if (args.count() == 2) {
@@ -108,9 +108,9 @@ final class LatencyCommands {
       }
     }
     wanted.removeIf(command -> command.stats().latencies() == null);
-    Reply reply = call.reply().map(wanted.size());
+    ReplyBuffer reply = call.reply().map(wanted.size());
     for (Command command : wanted) {
-      Histogram latencies = command.stats().latencies();
+      LatencyHistogram latencies = command.stats().latencies();
       if (latencies != null) {
         write(reply.bulk(command.fullName()), latencies);
       }
@@ -122,13 +122,13 @@ final class LatencyCommands {
     all.addAll(command.subcommands());
   }
 
-  private static void write(Reply reply, Histogram latencies) {
+  private static void write(ReplyBuffer reply, LatencyHistogram latencies) {
     List<long[]> steps = new ArrayList<>();
     long before = 0;
     for (long step = FIRST_STEP; before < latencies.total(); step *= 2) {
       long count = latencies.upTo(step);
       if (count > before) {
-        steps.add(new long[] {Histogram.highestLike(step) / 1000, count});
+        steps.add(new long[] {LatencyHistogram.bucketUpperBound(step) / 1000, count});
         before = count;
       }
     }

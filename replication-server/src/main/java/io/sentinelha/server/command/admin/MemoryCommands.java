@@ -2,11 +2,11 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.command.Help;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.store.Items;
 import java.lang.management.ManagementFactory;
@@ -21,19 +21,19 @@ final class MemoryCommands {
   private static final int SLOT = 8;
 
   /** MEMORY DOCTOR makes no diagnosis below this usage. */
-  private static final long LITTLE = 5 << 20;
+  private static final long MIN_BYTES_FOR_DOCTOR = 5 << 20;
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
         .on("memory|usage", MemoryCommands::usage)
         .on("memory|stats", MemoryCommands::stats)
         .on("memory|doctor", MemoryCommands::doctor)
         .on("memory|malloc-stats", MemoryCommands::heap)
         .on("memory|purge", call -> call.reply().ok())
-        .on("memory|help", call -> Help.write(call, "MEMORY"));
+        .on("memory|help", call -> SubcommandHelp.write(call, "MEMORY"));
   }
 
-  private static void usage(Call call) {
+  private static void usage(DataCall call) {
     Args args = call.args();
     for (int i = 3; i < args.count(); i += 2) {
       if (!args.is(i, "SAMPLES") || i + 1 >= args.count() || args.number(i + 1) < 0) {
@@ -48,16 +48,16 @@ final class MemoryCommands {
     }
   }
 
-  private static void stats(Call call) {
-    Engine engine = call.engine();
+  private static void stats(DataCall call) {
+    DataEngine engine = call.engine();
     List<Database> used = engine.databases().stream().filter(db -> db.keys().size() > 0).toList();
     long total = engine.usedMemory();
     long peak = engine.memory().peak();
     long keys = used.stream().mapToLong(db -> db.keys().size()).sum();
     long data = engine.memory().data();
     MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-    long resident = engine.observed().machine().residentBytes();
-    Reply reply = call.reply();
+    long resident = engine.diagnostics().hostUsage().residentBytes();
+    ReplyBuffer reply = call.reply();
     reply.map(16L + used.size());
     reply.bulk("peak.allocated").integer(peak);
     reply.bulk("total.allocated").integer(total);
@@ -83,8 +83,8 @@ final class MemoryCommands {
     reply.bulk("fragmentation").dbl(total == 0 ? 0 : (double) resident / total);
   }
 
-  private static void doctor(Call call) {
-    Engine engine = call.engine();
+  private static void doctor(DataCall call) {
+    DataEngine engine = call.engine();
     long used = engine.usedMemory();
     List<String> found = new ArrayList<>();
     if (engine.memory().peak() > used + used / 2) {
@@ -92,18 +92,18 @@ final class MemoryCommands {
           "Peak memory usage was much higher than current usage. The JVM returns memory to the"
               + " operating system only after garbage collection.");
     }
-    long most = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getMax();
-    if (engine.eviction().limit() > most / 10 * 9) {
+    long maxHeap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getMax();
+    if (engine.eviction().limit() > maxHeap / 10 * 9) {
       found.add(
           "maxmemory is near or above the maximum Java heap size ("
-              + InfoSections.human(most)
+              + InfoSections.human(maxHeap)
               + "): the heap would fill up first. Raise -Xmx or lower maxmemory.");
     }
     if (engine.memory().clients() > used / 2) {
       found.add("Client buffers use most of the memory. Run CLIENT LIST to find the largest.");
     }
     String text;
-    if (used < LITTLE) {
+    if (used < MIN_BYTES_FOR_DOCTOR) {
       text = "This server uses too little memory for a diagnosis.\n";
     } else if (found.isEmpty()) {
       text = "No memory problems were found.\n";
@@ -113,7 +113,7 @@ final class MemoryCommands {
     call.reply().verbatim("txt", text);
   }
 
-  private static void heap(Call call) {
+  private static void heap(DataCall call) {
     MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
     call.reply()
         .verbatim(

@@ -4,16 +4,16 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.command.PubSubCommands;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.PubSub;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 
 /**
  * Implements PUBLISH and SPUBLISH, which are replicated, and registers the other Pub/Sub commands.
  */
 public final class PublishCommands implements CommandFamily {
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(PublishCommands.class, "pubsub.txt")
         .on("publish", PublishCommands::publish)
@@ -29,7 +29,7 @@ public final class PublishCommands implements CommandFamily {
         });
   }
 
-  private static void publish(Call call) {
+  private static void publish(DataCall call) {
     if (call.client().attachment(LinkRole.class) == LinkRole.FILE) {
       call.reply().integer(0); // It was delivered before the restart.
       return;

@@ -1,15 +1,15 @@
 package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 
 /** Implements MULTI, EXEC, DISCARD, WATCH and UNWATCH. */
 public final class TransactionCommands implements CommandFamily {
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(TransactionCommands.class, "transactions.txt")
         .on("multi", TransactionCommands::multi)
@@ -19,12 +19,12 @@ public final class TransactionCommands implements CommandFamily {
         .on("unwatch", TransactionCommands::unwatch);
   }
 
-  private static void multi(Call call) {
+  private static void multi(DataCall call) {
     call.engine().transactions().begin(call.client());
     call.reply().ok();
   }
 
-  private static void discard(Call call) {
+  private static void discard(DataCall call) {
     if (!call.client().isInTransaction()) {
       throw CommandError.of("ERR DISCARD without MULTI");
     }
@@ -32,8 +32,8 @@ public final class TransactionCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  private static void watch(Call call) {
-    Client client = call.client();
+  private static void watch(DataCall call) {
+    ServerClient client = call.client();
     if (client.isInTransaction()) {
       throw CommandError.of("ERR WATCH inside MULTI is not allowed");
     }
@@ -45,7 +45,7 @@ public final class TransactionCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  private static void unwatch(Call call) {
+  private static void unwatch(DataCall call) {
     call.engine().transactions().unwatch(call.client());
     call.reply().ok();
   }

@@ -2,9 +2,9 @@ package io.sentinelha.server.command.base;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.Value;
-import io.sentinelha.server.store.collection.Text;
+import io.sentinelha.server.store.collection.ElementView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
 /** The cursor parsing, matching and reply that HSCAN, SSCAN and ZSCAN share. */
 public final class ElementScan {
 
-  private final List<byte[]> told = new ArrayList<>();
-  private final Growth growth;
+  private final List<byte[]> results = new ArrayList<>();
+  private final ResultSizeGuard growth;
   private final ScanOptions options;
 
   /** Performs one scan step on a collection. */
   @FunctionalInterface
   public interface Walk<V> {
     /** Returns the next cursor. */
-    long walk(ElementScan scan, V value, long from, long most);
+    long walk(ElementScan scan, V value, long from, long count);
   }
 
-  private ElementScan(Call call) {
-    this.growth = new Growth(call);
+  private ElementScan(DataCall call) {
+    this.growth = new ResultSizeGuard(call);
     this.options = ScanOptions.parse(call.args(), 3, false);
   }
 
   /** As Redis does, reads the cursor before the key, and the options only if the key exists. */
-  public static <V extends Value> void run(Call call, Class<V> type, Walk<V> walk) {
+  public static <V extends Value> void run(DataCall call, Class<V> type, Walk<V> walk) {
     long cursor = ScanOptions.cursor(call.args(), 2);
     V value = call.read(1, type);
     if (value == null) {
@@ -38,21 +38,21 @@ public final class ElementScan {
     }
     ElementScan scan = new ElementScan(call);
     long next = walk.walk(scan, value, cursor & 0xffffffffL, scan.options.count());
-    call.reply().array(2).bulk(next).array(scan.told.size());
-    scan.told.forEach(element -> call.reply().bulk(element));
+    call.reply().array(2).bulk(next).array(scan.results.size());
+    scan.results.forEach(element -> call.reply().bulk(element));
   }
 
-  public boolean wants(Text element) {
+  public boolean matches(ElementView element) {
     @Nullable Glob glob = options.glob();
     return glob == null || glob.matches(Bytes.of(element.toArray()));
   }
 
-  public void add(Text element) {
+  public void add(ElementView element) {
     add(element.toArray());
   }
 
   public void add(byte[] element) {
-    growth.keeps(element.length);
-    told.add(element);
+    growth.retain(element.length);
+    results.add(element);
   }
 }

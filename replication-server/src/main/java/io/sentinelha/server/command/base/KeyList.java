@@ -3,8 +3,8 @@ package io.sentinelha.server.command.base;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.ValueType;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
  * The {@code numkeys key ...} arguments of LMPOP, ZMPOP and their blocking forms.
  *
  * @param first the index of the first key
- * @param behind the index after the last key
+ * @param end the index after the last key
  */
-public record KeyList(int first, int behind) {
+public record KeyList(int first, int end) {
 
   private static final CommandError NO_KEYS =
       CommandError.of("ERR numkeys should be greater than 0");
@@ -24,7 +24,7 @@ public record KeyList(int first, int behind) {
 
   /** Reads the key count from the argument at this index. */
   public static KeyList counted(Args args, int number) {
-    long count = Arguments.atLeast(1, args, number, NO_KEYS);
+    long count = CommandArguments.atLeast(1, args, number, NO_KEYS);
     if (count > args.count()) {
       throw CommandError.SYNTAX;
     }
@@ -32,29 +32,29 @@ public record KeyList(int first, int behind) {
   }
 
   /** Returns the index after the keys; a syntax error if no argument follows them. */
-  public int requireBehind(Args args) {
-    if (behind >= args.count()) {
+  public int requireArgumentAfterKeys(Args args) {
+    if (end >= args.count()) {
       throw CommandError.SYNTAX;
     }
-    return behind;
+    return end;
   }
 
   /** Parses the COUNT option after the direction argument; 1 by default. */
   public long count(Args args) {
     long count = 1;
-    boolean told = false;
-    for (int i = behind + 1; i < args.count(); i += 2) {
-      if (told || i + 1 == args.count() || !args.is(i, "COUNT")) {
+    boolean isGiven = false;
+    for (int i = end + 1; i < args.count(); i += 2) {
+      if (isGiven || i + 1 == args.count() || !args.is(i, "COUNT")) {
         throw CommandError.SYNTAX;
       }
-      count = Arguments.atLeast(1, args, i + 1, NO_COUNT);
-      told = true;
+      count = CommandArguments.atLeast(1, args, i + 1, NO_COUNT);
+      isGiven = true;
     }
     return count;
   }
 
   public List<Bytes> names(Args args) {
-    return between(args, first, behind);
+    return between(args, first, end);
   }
 
   public static List<Bytes> between(Args args, int from, int to) {
@@ -62,9 +62,9 @@ public record KeyList(int first, int behind) {
   }
 
   /** Blocks the client on these keys, or replies nil where blocking is not allowed. */
-  public static void block(Call call, List<Bytes> keys, ValueType type, long millis) {
-    if (call.mayWait()) {
-      call.block(keys, type, false, millis, Reply::nilArray);
+  public static void block(DataCall call, List<Bytes> keys, ValueType type, long millis) {
+    if (call.mayBlock()) {
+      call.block(keys, type, false, millis, ReplyBuffer::nilArray);
     } else {
       call.reply().nilArray();
     }

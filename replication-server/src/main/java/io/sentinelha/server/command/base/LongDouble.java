@@ -21,12 +21,12 @@ public final class LongDouble {
 
   private static final LongDouble INFINITE = new LongDouble(BigDecimal.ZERO, false);
   private static final int MANTISSA_BITS = 64;
-  private static final int LONGEST = 5 * 1024;
+  private static final int MAX_LENGTH = 5 * 1024;
 
   /** Largest and smallest decimal exponents. */
-  private static final int MOST_EXPONENT = 4932;
+  private static final int MAX_EXPONENT = 4932;
 
-  private static final int LEAST_EXPONENT = -4951;
+  private static final int MIN_EXPONENT = -4951;
 
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,9})?");
@@ -44,7 +44,7 @@ public final class LongDouble {
 
   /** Reads a number, as C's strtold does. */
   public static LongDouble parse(Slice text) {
-    if (text.length() == 0 || text.length() >= LONGEST) {
+    if (text.length() == 0 || text.length() >= MAX_LENGTH) {
       throw CommandError.NOT_A_FLOAT;
     }
     String digits = new String(text.array(), text.start(), text.length(), ISO_8859_1);
@@ -56,7 +56,7 @@ public final class LongDouble {
       return ZERO;
     }
     long exponent = (long) exact.precision() - exact.scale() - 1;
-    if (exponent > MOST_EXPONENT || exponent < LEAST_EXPONENT) {
+    if (exponent > MAX_EXPONENT || exponent < MIN_EXPONENT) {
       throw CommandError.NOT_A_FLOAT;
     }
     return new LongDouble(rounded(exact), true);
@@ -86,7 +86,7 @@ public final class LongDouble {
       return INFINITE;
     }
     BigDecimal sum = rounded(value.add(other.value));
-    boolean fits = sum.precision() - sum.scale() - 1 <= MOST_EXPONENT;
+    boolean fits = sum.precision() - sum.scale() - 1 <= MAX_EXPONENT;
     return fits ? new LongDouble(sum, true) : INFINITE;
   }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 
@@ -17,33 +17,33 @@ import io.sentinelha.server.store.ValueType;
  * @param high the other end
  */
 public record MultiKeyPops<V extends Value>(
-    Class<V> kind, ValueType type, int width, End low, End high, Taker<V> taker) {
+    Class<V> kind, ValueType type, int width, End low, End high, Popper<V> popper) {
   /**
    * One end of a collection.
    *
-   * @param word its keyword in a request
+   * @param keyword its keyword in a request
    * @param command the pop command that is propagated to replicas and the AOF
    */
-  public record End(String word, String command) {}
+  public record End(String keyword, String command) {}
 
   /** Removes elements, writes them to the reply, and signals the change of the key. */
   @FunctionalInterface
-  public interface Taker<V> {
+  public interface Popper<V> {
     /** With {@code nested}, an element of several values is an array of its own. */
-    void take(Call call, int key, V value, boolean fromHigh, long count, boolean nested);
+    void take(DataCall call, int key, V value, boolean fromHigh, long count, boolean nested);
   }
 
   /** BLPOP key ... timeout. */
-  public void popOneOrBlock(Call call, boolean fromHigh) {
+  public void popOneOrBlock(DataCall call, boolean fromHigh) {
     Args args = call.args();
     int last = args.count() - 1;
-    long millis = Arguments.timeout(args, last, call.now());
+    long millis = CommandArguments.timeout(args, last, call.now());
     for (int key = 1; key < last; key++) {
-      V value = call.serves(key) ? call.write(key, kind) : null;
+      V value = call.mayUseKey(key) ? call.write(key, kind) : null;
       if (value != null) {
         byte[] name = args.bytes(key);
         call.reply().array(1 + width).bulk(name);
-        taker.take(call, key, value, fromHigh, 1, false);
+        popper.take(call, key, value, fromHigh, 1, false);
         call.propagate(command(fromHigh), name);
         return;
       }
@@ -52,35 +52,35 @@ public record MultiKeyPops<V extends Value>(
   }
 
   /** LMPOP numkeys key ... end [COUNT count]. */
-  public void popSeveral(Call call) {
+  public void popSeveral(DataCall call) {
     if (!tryPop(call, KeyList.counted(call.args(), 1))) {
       call.reply().nilArray();
     }
   }
 
   /** BLMPOP timeout numkeys key ... end [COUNT count]. */
-  public void popSeveralOrBlock(Call call) {
+  public void popSeveralOrBlock(DataCall call) {
     Args args = call.args();
     KeyList keys = KeyList.counted(args, 2);
     isHigh(args, keys); // Redis reports an invalid timeout after any other error.
     keys.count(args);
-    long millis = Arguments.timeout(args, 1, call.now());
+    long millis = CommandArguments.timeout(args, 1, call.now());
     if (!tryPop(call, keys)) {
       KeyList.block(call, keys.names(args), type, millis);
     }
   }
 
-  private boolean tryPop(Call call, KeyList keys) {
+  private boolean tryPop(DataCall call, KeyList keys) {
     Args args = call.args();
     boolean fromHigh = isHigh(args, keys);
-    long most = keys.count(args);
-    for (int key = keys.first(); key < keys.behind(); key++) {
-      V value = call.serves(key) ? call.write(key, kind) : null;
+    long limit = keys.count(args);
+    for (int key = keys.first(); key < keys.end(); key++) {
+      V value = call.mayUseKey(key) ? call.write(key, kind) : null;
       if (value != null) {
         byte[] name = args.bytes(key);
-        long count = Math.min(most, value.size());
+        long count = Math.min(limit, value.size());
         call.reply().array(2).bulk(name).array(count);
-        taker.take(call, key, value, fromHigh, count, true);
+        popper.take(call, key, value, fromHigh, count, true);
         call.propagate(command(fromHigh), name, Numbers.text(count));
         return true;
       }
@@ -89,7 +89,8 @@ public record MultiKeyPops<V extends Value>(
   }
 
   private boolean isHigh(Args args, KeyList keys) {
-    return Arguments.isFirstOf(args, keys.requireBehind(args), high.word(), low.word());
+    return CommandArguments.isFirstOf(
+        args, keys.requireArgumentAfterKeys(args), high.keyword(), low.keyword());
   }
 
   private byte[] command(boolean fromHigh) {

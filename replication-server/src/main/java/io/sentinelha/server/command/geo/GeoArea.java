@@ -61,7 +61,7 @@ record GeoArea(double longitude, double latitude, double width, double height) {
       steps--;
       middle = GeoGrid.encode(longitude, latitude, steps);
     }
-    double[] square = GeoGrid.square(middle, steps);
+    double[] square = GeoGrid.cellBounds(middle, steps);
     boolean south = steps < 2 || square[1] >= bounds[1];
     boolean north = steps < 2 || square[3] <= bounds[3];
     boolean west = steps < 2 || square[0] >= bounds[0];
@@ -104,9 +104,9 @@ record GeoArea(double longitude, double latitude, double width, double height) {
   }
 
   private static boolean covers(double[] bounds, long middle, int steps) {
-    return GeoGrid.square(GeoGrid.neighbour(middle, steps, 0, 1), steps)[3] >= bounds[3]
-        && GeoGrid.square(GeoGrid.neighbour(middle, steps, 0, -1), steps)[1] <= bounds[1]
-        && GeoGrid.square(GeoGrid.neighbour(middle, steps, 1, 0), steps)[2] >= bounds[2]
-        && GeoGrid.square(GeoGrid.neighbour(middle, steps, -1, 0), steps)[0] <= bounds[0];
+    return GeoGrid.cellBounds(GeoGrid.neighbour(middle, steps, 0, 1), steps)[3] >= bounds[3]
+        && GeoGrid.cellBounds(GeoGrid.neighbour(middle, steps, 0, -1), steps)[1] <= bounds[1]
+        && GeoGrid.cellBounds(GeoGrid.neighbour(middle, steps, 1, 0), steps)[2] >= bounds[2]
+        && GeoGrid.cellBounds(GeoGrid.neighbour(middle, steps, -1, 0), steps)[0] <= bounds[0];
   }
 }

@@ -6,14 +6,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Floats;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.FloatParser;
 import io.sentinelha.server.command.base.LongDouble;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
 import java.math.BigDecimal;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class GeoCommands implements CommandFamily {
   private static final byte[] ZADD = "zadd".getBytes(ISO_8859_1);
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(GeoCommands.class, "geo.txt")
         .on("geoadd", GeoCommands::add)
@@ -39,8 +39,8 @@ public final class GeoCommands implements CommandFamily {
 
   /** Longitude and latitude from two arguments. */
   static double[] place(Args args, int at) {
-    double x = Floats.strict(args.slice(at), CommandError.NOT_A_FLOAT);
-    double y = Floats.strict(args.slice(at + 1), CommandError.NOT_A_FLOAT);
+    double x = FloatParser.strict(args.slice(at), CommandError.NOT_A_FLOAT);
+    double y = FloatParser.strict(args.slice(at + 1), CommandError.NOT_A_FLOAT);
     if (!GeoGrid.isInside(x, y)) {
       throw CommandError.of(
           "ERR invalid longitude,latitude pair " + sixDigits(x) + "," + sixDigits(y));
@@ -71,14 +71,14 @@ public final class GeoCommands implements CommandFamily {
   }
 
   /** Writes a distance with four decimals. */
-  static void distance(Reply reply, double value) {
+  static void distance(ReplyBuffer reply, double value) {
     long scaled = (long) Math.rint(value * 10_000);
     String digits = String.format(Locale.ROOT, "%05d", scaled);
     int point = digits.length() - 4;
     reply.bulk(digits.substring(0, point) + "." + digits.substring(point));
   }
 
-  static void place(Reply reply, double[] place) {
+  static void place(ReplyBuffer reply, double[] place) {
     reply.array(2);
     for (double each : place) {
       byte[] text = LongDouble.of(each).text().getBytes(ISO_8859_1);
@@ -90,7 +90,7 @@ public final class GeoCommands implements CommandFamily {
     }
   }
 
-  private static void add(Call call) {
+  private static void add(DataCall call) {
     Args args = call.args();
     boolean onlyNew = false;
     boolean onlyOld = false;
@@ -111,21 +111,21 @@ public final class GeoCommands implements CommandFamily {
     if (count % 3 != 0 || (onlyNew && onlyOld)) {
       throw CommandError.SYNTAX;
     }
-    List<byte[]> instead = Arguments.copies(args, 0, at);
-    instead.set(0, ZADD);
+    List<byte[]> rewritten = CommandArguments.copies(args, 0, at);
+    rewritten.set(0, ZADD);
     long[] scores = new long[count / 3];
     for (int i = 0; i < scores.length; i++) {
       double[] place = place(args, at + 3 * i);
       scores[i] = GeoGrid.encode(place[0], place[1], GeoGrid.STEPS);
-      instead.add(Numbers.text(scores[i]));
-      instead.add(args.bytes(at + 3 * i + 2));
+      rewritten.add(Numbers.text(scores[i]));
+      rewritten.add(args.bytes(at + 3 * i + 2));
     }
     if (scores.length == 0) {
       throw CommandError.SYNTAX;
     }
     ZsetValue set = call.write(1, ZsetValue.class);
     if (set == null && !onlyOld) {
-      set = new ZsetValue(call.engine().forms());
+      set = new ZsetValue(call.engine().encodingLimits());
       call.add(1, set);
     }
     int added = 0;
@@ -144,7 +144,7 @@ public final class GeoCommands implements CommandFamily {
     if (added + updated > 0) {
       call.changed(1, ZSET, "zadd", (long) added + updated);
       call.engine().keys().ready(call.db(), args.bytes(1));
-      call.propagate(instead.toArray(byte[][]::new));
+      call.propagate(rewritten.toArray(byte[][]::new));
     }
     call.reply().integer(countChanged ? added + updated : added);
   }
@@ -153,15 +153,16 @@ public final class GeoCommands implements CommandFamily {
     return set == null ? Double.NaN : set.score(member);
   }
 
-  private static void hash(Call call) {
-    replyPerMember(call, Reply::nil, score -> call.reply().bulk(GeoGrid.text(score)));
+  private static void hash(DataCall call) {
+    replyPerMember(call, ReplyBuffer::nil, score -> call.reply().bulk(GeoGrid.text(score)));
   }
 
-  private static void position(Call call) {
-    replyPerMember(call, Reply::nilArray, score -> place(call.reply(), GeoGrid.place(score)));
+  private static void position(DataCall call) {
+    replyPerMember(call, ReplyBuffer::nilArray, score -> place(call.reply(), GeoGrid.place(score)));
   }
 
-  private static void replyPerMember(Call call, Consumer<Reply> missing, DoubleConsumer found) {
+  private static void replyPerMember(
+      DataCall call, Consumer<ReplyBuffer> missing, DoubleConsumer found) {
     ZsetValue set = call.read(1, ZsetValue.class);
     int count = call.args().count();
     call.reply().array(count - 2L);
@@ -175,7 +176,7 @@ public final class GeoCommands implements CommandFamily {
     }
   }
 
-  private static void distance(Call call) {
+  private static void distance(DataCall call) {
     Args args = call.args();
     double unit = 1;
     if (args.count() == 5) {

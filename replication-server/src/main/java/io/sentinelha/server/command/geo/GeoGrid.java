@@ -8,10 +8,10 @@ final class GeoGrid {
 
   static final int STEPS = 26;
   static final double EARTH_RADIUS = 6372797.560856;
-  static final double MOST_LONGITUDE = 180;
+  static final double MAX_LONGITUDE = 180;
 
   /** The grid is square in Mercator's projection, which does not reach the poles. */
-  static final double MOST_LATITUDE = 85.05112878;
+  static final double MAX_LATITUDE = 85.05112878;
 
   private static final double RADIANS = Math.PI / 180.0;
   private static final long LATITUDES = 0x5555555555555555L;
@@ -22,17 +22,17 @@ final class GeoGrid {
   private GeoGrid() {}
 
   static boolean isInside(double longitude, double latitude) {
-    return Math.abs(longitude) <= MOST_LONGITUDE && Math.abs(latitude) <= MOST_LATITUDE;
+    return Math.abs(longitude) <= MAX_LONGITUDE && Math.abs(latitude) <= MAX_LATITUDE;
   }
 
   /** The cell of a point, in a grid of {@code 2^steps} cells in each direction. */
   static long encode(double longitude, double latitude, int steps) {
-    return encode(longitude, latitude, MOST_LATITUDE, steps);
+    return encode(longitude, latitude, MAX_LATITUDE, steps);
   }
 
-  private static long encode(double longitude, double latitude, double most, int steps) {
-    double y = (latitude + most) / (most + most) * (1L << steps);
-    double x = (longitude + MOST_LONGITUDE) / (2 * MOST_LONGITUDE) * (1L << steps);
+  private static long encode(double longitude, double latitude, double max, int steps) {
+    double y = (latitude + max) / (max + max) * (1L << steps);
+    double x = (longitude + MAX_LONGITUDE) / (2 * MAX_LONGITUDE) * (1L << steps);
     return spread((long) y & 0xffffffffL) | (spread((long) x & 0xffffffffL) << 1);
   }
 
@@ -56,26 +56,26 @@ final class GeoGrid {
   }
 
   /** A cell's bounds: minimum longitude and latitude, then maximum longitude and latitude. */
-  static double[] square(long bits, int steps) {
+  static double[] cellBounds(long bits, int steps) {
     double size = 1L << steps;
     long y = squeeze(bits);
     long x = squeeze(bits >>> 1);
-    double height = 2 * MOST_LATITUDE;
-    double width = 2 * MOST_LONGITUDE;
+    double height = 2 * MAX_LATITUDE;
+    double width = 2 * MAX_LONGITUDE;
     return new double[] {
-      -MOST_LONGITUDE + x / size * width,
-      -MOST_LATITUDE + y / size * height,
-      -MOST_LONGITUDE + (x + 1) / size * width,
-      -MOST_LATITUDE + (y + 1) / size * height
+      -MAX_LONGITUDE + x / size * width,
+      -MAX_LATITUDE + y / size * height,
+      -MAX_LONGITUDE + (x + 1) / size * width,
+      -MAX_LATITUDE + (y + 1) / size * height
     };
   }
 
   /** Decodes a score to longitude and latitude. */
   static double[] place(double score) {
-    double[] square = square(unsigned(score), STEPS);
+    double[] cellBounds = cellBounds(unsigned(score), STEPS);
     return new double[] {
-      clip((square[0] + square[2]) / 2, MOST_LONGITUDE),
-      clip((square[1] + square[3]) / 2, MOST_LATITUDE)
+      clip((cellBounds[0] + cellBounds[2]) / 2, MAX_LONGITUDE),
+      clip((cellBounds[1] + cellBounds[3]) / 2, MAX_LATITUDE)
     };
   }
 
@@ -90,8 +90,8 @@ final class GeoGrid {
     return score < 0x1p64 ? (long) (score - 0x1p63) ^ Long.MIN_VALUE : 0;
   }
 
-  private static double clip(double value, double most) {
-    return Math.max(-most, Math.min(most, value));
+  private static double clip(double value, double max) {
+    return Math.max(-max, Math.min(max, value));
   }
 
   /** The adjacent cell in the given direction, wrapping around the globe. */

@@ -4,13 +4,13 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.Floats;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.FloatParser;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,29 +35,29 @@ final class GeoSearch {
 
   private record Found(Slice member, double score, double distance) {}
 
-  private final Call call;
+  private final DataCall call;
   private final Args args;
   private final Form form;
   private final boolean readOnly;
   private final @Nullable ZsetValue set;
-  private double @Nullable [] middle;
+  private double @Nullable [] centre;
   private double unit = 1;
   private double width = -1;
   private double height = -1;
   private boolean fromMember;
-  private boolean fromPlace;
+  private boolean fromLonLat;
   private boolean byRadius;
   private boolean byBox;
   private boolean withDistance;
   private boolean withHash;
-  private boolean withPlace;
+  private boolean withCoordinates;
   private boolean any;
   private long count;
   private Order order = Order.NONE;
   private int store = -1;
   private boolean storeDistance;
 
-  private GeoSearch(Call call, Form form, boolean readOnly) {
+  private GeoSearch(DataCall call, Form form, boolean readOnly) {
     this.call = call;
     this.args = call.args();
     this.form = form;
@@ -65,7 +65,7 @@ final class GeoSearch {
     this.set = call.read(form == Form.SEARCH_STORE ? 2 : 1, ZsetValue.class);
   }
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry
         .on("georadius", call -> new GeoSearch(call, Form.RADIUS, false).run())
         .on("georadius_ro", call -> new GeoSearch(call, Form.RADIUS, true).run())
@@ -100,11 +100,11 @@ final class GeoSearch {
         found.sort(wanted);
       }
     }
-    List<Found> told = some ? found.subList(0, (int) count) : found;
+    List<Found> results = some ? found.subList(0, (int) count) : found;
     if (store >= 0) {
-      store(told);
+      store(results);
     } else {
-      reply(told);
+      reply(results);
     }
   }
 
@@ -118,7 +118,7 @@ final class GeoSearch {
   private int begin() {
     switch (form) {
       case RADIUS -> {
-        middle = GeoCommands.place(args, 2);
+        centre = GeoCommands.place(args, 2);
         radius(4);
         return 6;
       }
@@ -144,11 +144,11 @@ final class GeoSearch {
     if (Double.isNaN(score)) {
       throw CommandError.of("ERR could not decode requested zset member");
     }
-    middle = GeoGrid.place(score);
+    centre = GeoGrid.place(score);
   }
 
   private void radius(int at) {
-    width = Floats.strict(args.slice(at), CommandError.of("ERR need numeric radius"));
+    width = FloatParser.strict(args.slice(at), CommandError.of("ERR need numeric radius"));
     if (width < 0) {
       throw CommandError.of("ERR radius cannot be negative");
     }
@@ -157,8 +157,8 @@ final class GeoSearch {
   }
 
   private void box(int at) {
-    width = Floats.strict(args.slice(at), CommandError.of("ERR need numeric width"));
-    height = Floats.strict(args.slice(at + 1), CommandError.of("ERR need numeric height"));
+    width = FloatParser.strict(args.slice(at), CommandError.of("ERR need numeric width"));
+    height = FloatParser.strict(args.slice(at + 1), CommandError.of("ERR need numeric height"));
     if (width < 0 || height < 0) {
       throw CommandError.of("ERR height or width cannot be negative");
     }
@@ -175,15 +175,15 @@ final class GeoSearch {
   /** Parses one GEOSEARCH option; returns the number of arguments consumed. */
   private int placeOption(int at) {
     int more = args.count() - at - 1;
-    if (args.is(at, "FROMMEMBER") && more >= 1 && !fromPlace) {
+    if (args.is(at, "FROMMEMBER") && more >= 1 && !fromLonLat) {
       if (set != null) {
         member(set, at + 1);
       }
       fromMember = true;
       return 2;
     } else if (args.is(at, "FROMLONLAT") && more >= 2 && !fromMember) {
-      middle = GeoCommands.place(args, at + 1);
-      fromPlace = true;
+      centre = GeoCommands.place(args, at + 1);
+      fromLonLat = true;
       return 3;
     } else if (args.is(at, "BYRADIUS") && more >= 2 && !byBox) {
       radius(at + 1);
@@ -204,7 +204,7 @@ final class GeoSearch {
     } else if (args.is(at, "WITHHASH")) {
       withHash = true;
     } else if (args.is(at, "WITHCOORD")) {
-      withPlace = true;
+      withCoordinates = true;
     } else if (args.is(at, "ANY")) {
       any = true;
     } else if (args.is(at, "ASC")) {
@@ -233,19 +233,20 @@ final class GeoSearch {
   }
 
   private void check() {
-    if (store >= 0 && (withDistance || withHash || withPlace)) {
+    if (store >= 0 && (withDistance || withHash || withCoordinates)) {
       throw CommandError.of(
           "ERR "
               + (isSearch() ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
               + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
     }
-    if (isSearch() && !fromMember && !fromPlace) {
+    if (isSearch() && !fromMember && !fromLonLat) {
       throw CommandError.latin(
-          "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for " + args.printed(0));
+          "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for "
+              + args.forErrorMessage(0));
     }
     if (isSearch() && !byRadius && !byBox) {
       throw CommandError.latin(
-          "ERR exactly one of BYRADIUS and BYBOX can be specified for " + args.printed(0));
+          "ERR exactly one of BYRADIUS and BYBOX can be specified for " + args.forErrorMessage(0));
     }
     if (any && count == 0) {
       throw CommandError.of("ERR the ANY argument requires COUNT argument");
@@ -256,12 +257,12 @@ final class GeoSearch {
 
   private List<Found> search(ZsetValue places) {
     List<Found> found = new ArrayList<>();
-    Growth growth = new Growth(call);
-    if (middle == null) {
+    ResultSizeGuard growth = new ResultSizeGuard(call);
+    if (centre == null) {
       return found;
     }
     GeoArea area =
-        new GeoArea(middle[0], middle[1], width * unit, height < 0 ? height : height * unit);
+        new GeoArea(centre[0], centre[1], width * unit, height < 0 ? height : height * unit);
     long enough = any ? count : Long.MAX_VALUE;
     for (long[] range : area.ranges()) {
       ZsetValue.Cursor cursor = places.cursor(places.below((double) range[0], false), false);
@@ -269,7 +270,7 @@ final class GeoSearch {
         double[] place = GeoGrid.place(cursor.score());
         double distance = area.distance(place[0], place[1]);
         if (!Double.isNaN(distance)) {
-          growth.keeps(cursor.member().length());
+          growth.retain(cursor.member().length());
           found.add(new Found(Slice.of(cursor.member().toArray()), cursor.score(), distance));
         }
       }
@@ -279,11 +280,11 @@ final class GeoSearch {
 
   // --- The reply ---
 
-  private void reply(List<Found> told) {
-    Reply reply = call.reply();
-    reply.array(told.size());
-    int options = (withDistance ? 1 : 0) + (withHash ? 1 : 0) + (withPlace ? 1 : 0);
-    for (Found each : told) {
+  private void reply(List<Found> results) {
+    ReplyBuffer reply = call.reply();
+    reply.array(results.size());
+    int options = (withDistance ? 1 : 0) + (withHash ? 1 : 0) + (withCoordinates ? 1 : 0);
+    for (Found each : results) {
       if (options > 0) {
         reply.array(options + 1L);
       }
@@ -294,18 +295,18 @@ final class GeoSearch {
       if (withHash) {
         reply.integer((long) each.score());
       }
-      if (withPlace) {
+      if (withCoordinates) {
         GeoCommands.place(reply, GeoGrid.place(each.score()));
       }
     }
   }
 
-  private void store(List<Found> told) {
-    ZsetValue result = new ZsetValue(call.engine().forms());
-    for (Found each : told) {
+  private void store(List<Found> results) {
+    ZsetValue result = new ZsetValue(call.engine().encodingLimits());
+    for (Found each : results) {
       result.put(storeDistance ? each.distance() / unit : each.score(), each.member());
     }
     String event = isSearch() ? "geosearchstore" : "georadiusstore";
-    Elements.store(call, store, result, ZSET, event, told.size());
+    CollectionCommandSupport.store(call, store, result, ZSET, event, results.size());
   }
 }

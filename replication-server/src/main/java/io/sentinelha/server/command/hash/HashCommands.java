@@ -6,17 +6,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Arguments;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
-import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.command.base.LongDouble;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
-import io.sentinelha.server.store.collection.Text;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the hash commands: HSET, HGET, HINCRBY and the rest. */
@@ -29,7 +29,7 @@ public final class HashCommands implements CommandFamily {
       CommandError.of("ERR value is NaN or Infinity");
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(HashCommands.class, "hashes.txt")
         .on("hset", HashCommands::set)
@@ -38,7 +38,7 @@ public final class HashCommands implements CommandFamily {
         .on("hget", this::get)
         .on("hmget", this::getSeveral)
         .on("hdel", HashCommands::delete)
-        .on("hlen", call -> Elements.replySize(call, HashValue.class))
+        .on("hlen", call -> CollectionCommandSupport.replySize(call, HashValue.class))
         .on("hstrlen", this::textLength)
         .on("hexists", HashCommands::exists)
         .on("hincrby", this::add)
@@ -47,13 +47,13 @@ public final class HashCommands implements CommandFamily {
         .on("hvals", call -> all(call, false, true))
         .on("hgetall", call -> all(call, true, true))
         .on("hscan", HashCommands::scan)
-        .on("hrandfield", new HashPicks()::pick);
+        .on("hrandfield", new RandomFieldCommand()::pick);
   }
 
-  private static HashValue open(Call call) {
+  private static HashValue open(DataCall call) {
     HashValue hash = call.write(1, HashValue.class);
     if (hash == null) {
-      hash = new HashValue(call.engine().forms());
+      hash = new HashValue(call.engine().encodingLimits());
       call.add(1, hash);
     }
     return hash;
@@ -69,10 +69,10 @@ public final class HashCommands implements CommandFamily {
         args.length(at + 1));
   }
 
-  private static void set(Call call) {
+  private static void set(DataCall call) {
     Args args = call.args();
     if (args.count() % 2 != 0) {
-      throw Arguments.wrongCount(call);
+      throw CommandArguments.wrongCount(call);
     }
     HashValue hash = open(call);
     int added = 0;
@@ -87,7 +87,7 @@ public final class HashCommands implements CommandFamily {
     }
   }
 
-  private static void setIfNew(Call call) {
+  private static void setIfNew(DataCall call) {
     Args args = call.args();
     HashValue hash = call.write(1, HashValue.class);
     if (hash != null && hash.has(args.buffer(), args.start(2), args.length(2))) {
@@ -100,18 +100,18 @@ public final class HashCommands implements CommandFamily {
   }
 
   /** The value of the field that an argument names. */
-  private static @Nullable Text find(@Nullable HashValue hash, Args args, int name) {
-    Text found = new Text();
+  private static @Nullable ElementView find(@Nullable HashValue hash, Args args, int name) {
+    ElementView found = new ElementView();
     return hash != null && hash.get(args.buffer(), args.start(name), args.length(name), found)
         ? found
         : null;
   }
 
-  private void get(Call call) {
-    tell(call, find(call.read(1, HashValue.class), call.args(), 2));
+  private void get(DataCall call) {
+    replyValue(call, find(call.read(1, HashValue.class), call.args(), 2));
   }
 
-  private static void tell(Call call, @Nullable Text found) {
+  private static void replyValue(DataCall call, @Nullable ElementView found) {
     if (found != null) {
       call.reply().bulk(found.array(), found.start(), found.length());
     } else {
@@ -119,16 +119,16 @@ public final class HashCommands implements CommandFamily {
     }
   }
 
-  private void getSeveral(Call call) {
+  private void getSeveral(DataCall call) {
     HashValue hash = call.read(1, HashValue.class);
     int count = call.args().count();
     call.reply().array(count - 2L);
     for (int i = 2; i < count; i++) {
-      tell(call, find(hash, call.args(), i));
+      replyValue(call, find(hash, call.args(), i));
     }
   }
 
-  private static void delete(Call call) {
+  private static void delete(DataCall call) {
     Args args = call.args();
     HashValue hash = call.write(1, HashValue.class);
     int removed = 0;
@@ -137,30 +137,30 @@ public final class HashCommands implements CommandFamily {
     }
     if (hash != null && removed > 0) {
       call.changed(1, HASH, "hdel", removed);
-      Elements.removeIfEmpty(call, 1, hash);
+      CollectionCommandSupport.removeIfEmpty(call, 1, hash);
     }
     call.reply().integer(removed);
   }
 
-  private void textLength(Call call) {
+  private void textLength(DataCall call) {
     HashValue hash = call.read(1, HashValue.class);
-    Text found = find(hash, call.args(), 2);
+    ElementView found = find(hash, call.args(), 2);
     call.reply().integer(found != null ? found.length() : 0);
   }
 
-  private static void exists(Call call) {
+  private static void exists(DataCall call) {
     Args args = call.args();
     HashValue hash = call.read(1, HashValue.class);
     boolean isThere = hash != null && hash.has(args.buffer(), args.start(2), args.length(2));
     call.reply().integer(isThere ? 1 : 0);
   }
 
-  private void add(Call call) {
+  private void add(DataCall call) {
     Args args = call.args();
     long by = args.number(3);
     HashValue hash = call.write(1, HashValue.class);
     long before = 0;
-    Text found = find(hash, args, 2);
+    ElementView found = find(hash, args, 2);
     if (found != null) {
       before = Numbers.parse(found.array(), found.start(), found.length(), NO_INTEGER);
     }
@@ -173,7 +173,7 @@ public final class HashCommands implements CommandFamily {
     call.reply().integer(sum);
   }
 
-  private void addFloat(Call call) {
+  private void addFloat(DataCall call) {
     Args args = call.args();
     LongDouble by = LongDouble.parse(args.slice(3));
     if (!by.isFinite()) {
@@ -181,7 +181,7 @@ public final class HashCommands implements CommandFamily {
     }
     HashValue hash = call.write(1, HashValue.class);
     LongDouble sum = by;
-    Text found = find(hash, args, 2);
+    ElementView found = find(hash, args, 2);
     if (found != null) {
       sum = existing(found).plus(by);
     }
@@ -195,7 +195,7 @@ public final class HashCommands implements CommandFamily {
     call.reply().bulk(text);
   }
 
-  private static LongDouble existing(Text found) {
+  private static LongDouble existing(ElementView found) {
     try {
       return LongDouble.parse(found.slice());
     } catch (CommandError e) {
@@ -203,9 +203,9 @@ public final class HashCommands implements CommandFamily {
     }
   }
 
-  private static void all(Call call, boolean names, boolean values) {
+  private static void all(DataCall call, boolean names, boolean values) {
     HashValue hash = call.read(1, HashValue.class);
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     long size = hash == null ? 0 : hash.size();
     if (names && values) {
       reply.map(size);
@@ -217,15 +217,15 @@ public final class HashCommands implements CommandFamily {
     }
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
       if (names) {
-        Elements.tell(reply, cursor.name());
+        CollectionCommandSupport.writeElement(reply, cursor.name());
       }
       if (values) {
-        Elements.tell(reply, cursor.value());
+        CollectionCommandSupport.writeElement(reply, cursor.value());
       }
     }
   }
 
-  private static void scan(Call call) {
+  private static void scan(DataCall call) {
     ElementScan.run(
         call,
         HashValue.class,
@@ -234,7 +234,7 @@ public final class HashCommands implements CommandFamily {
                 cursor,
                 most,
                 (name, value) -> {
-                  if (scan.wants(name)) {
+                  if (scan.matches(name)) {
                     scan.add(name);
                     scan.add(value);
                   }

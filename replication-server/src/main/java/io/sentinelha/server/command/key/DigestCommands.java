@@ -1,27 +1,27 @@
 package io.sentinelha.server.command.key;
 
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import java.util.HexFormat;
 
 /** Implements DEBUG DIGEST and DEBUG DIGEST-VALUE, which compare datasets between servers. */
 final class DigestCommands {
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
         .debug("digest", DigestCommands::digest)
         .debug("digest-value", DigestCommands::digestValues);
   }
 
-  private static void digest(Call call) {
-    call.reply().simple(HexFormat.of().formatHex(new Digest().of(call.engine())));
+  private static void digest(DataCall call) {
+    call.reply().simple(HexFormat.of().formatHex(new DatasetDigest().of(call.engine())));
   }
 
-  private static void digestValues(Call call) {
-    Digest digest = new Digest();
+  private static void digestValues(DataCall call) {
+    DatasetDigest digest = new DatasetDigest();
     call.reply().array(call.args().count() - 2);
     for (int i = 2; i < call.args().count(); i++) {
       Object item = call.db().find(call.args().bytes(i));
-      byte[] sum = item == null ? new byte[Digest.SIZE] : digest.of(item);
+      byte[] sum = item == null ? new byte[DatasetDigest.SIZE] : digest.of(item);
       call.reply().simple(HexFormat.of().formatHex(sum));
     }
   }

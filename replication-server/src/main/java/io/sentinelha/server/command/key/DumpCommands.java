@@ -8,12 +8,12 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Expiry;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ExpiryTimes;
+import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public final class DumpCommands implements CommandFamily {
   private record Options(boolean replace, boolean absolute, long idle, int frequency) {}
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(DumpCommands.class, "dump.txt")
         .on("dump", DumpCommands::dump)
@@ -42,7 +42,7 @@ public final class DumpCommands implements CommandFamily {
     new PopulateCommand().register(registry);
   }
 
-  private static void dump(Call call) {
+  private static void dump(DataCall call) {
     Object item = call.peek(1);
     if (item == null) {
       call.reply().nil();
@@ -50,10 +50,10 @@ public final class DumpCommands implements CommandFamily {
     }
     Setting compression = call.engine().settings().find("rdbcompression");
     boolean compresses = !(compression instanceof BoolSetting yes) || yes.value();
-    call.reply().bulk(DumpPayload.of(item, compresses, new Growth(call)::reached));
+    call.reply().bulk(DumpPayload.of(item, compresses, new ResultSizeGuard(call)::growTo));
   }
 
-  private static void restore(Call call) {
+  private static void restore(DataCall call) {
     Options options = options(call.args());
     Object old = call.find(1);
     if (!options.replace() && old != null) {
@@ -72,7 +72,7 @@ public final class DumpCommands implements CommandFamily {
       call.find(1);
       call.remove(1);
     }
-    if (expireAt != Items.NEVER && Expiry.isOver(call, expireAt)) {
+    if (expireAt != Items.NEVER && ExpiryTimes.deletesImmediately(call, expireAt)) {
       expired(call, old != null);
       return;
     }
@@ -88,14 +88,14 @@ public final class DumpCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  private static long expireAt(Call call, long time, boolean absolute) {
+  private static long expireAt(DataCall call, long time, boolean absolute) {
     if (time == 0) {
       return Items.NEVER;
     }
     return absolute || call.now() + time < 0 ? time : call.now() + time;
   }
 
-  private static Object item(Call call, long expireAt) {
+  private static Object item(DataCall call, long expireAt) {
     Args args = call.args();
     Object item = null;
     try {
@@ -104,8 +104,8 @@ public final class DumpCommands implements CommandFamily {
               args.slice(3),
               args.slice(1),
               expireAt,
-              call.engine().forms(),
-              new Growth(call)::keeps);
+              call.engine().encodingLimits(),
+              new ResultSizeGuard(call)::retain);
     } catch (IOException e) {
       log.debug("RESTORE: {}", e.getMessage());
     }
@@ -116,7 +116,7 @@ public final class DumpCommands implements CommandFamily {
   }
 
   /** An already expired value is not stored, but it still deletes the old one. */
-  private static void expired(Call call, boolean wasThere) {
+  private static void expired(DataCall call, boolean wasThere) {
     if (wasThere) {
       call.changed(1, GENERIC, "del");
       call.propagate(ByteText.toBytes("DEL"), call.args().bytes(1));
@@ -125,11 +125,11 @@ public final class DumpCommands implements CommandFamily {
   }
 
   /** Propagates a relative TTL as an absolute time, so that it is the same on replicas. */
-  private static void propagate(Call call, long expireAt, boolean relative) {
+  private static void propagate(DataCall call, long expireAt, boolean relative) {
     if (!relative) {
       return;
     }
-    List<byte[]> words = Arguments.copies(call.args(), 0, call.args().count());
+    List<byte[]> words = CommandArguments.copies(call.args(), 0, call.args().count());
     words.set(2, Numbers.text(expireAt));
     words.add(ByteText.toBytes("ABSTTL"));
     call.propagate(words.toArray(byte[][]::new));

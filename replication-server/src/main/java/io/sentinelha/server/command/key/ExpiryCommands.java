@@ -6,10 +6,10 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Expiry;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ExpiryTimes;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,30 +34,30 @@ final class ExpiryCommands {
     }
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
         .on("expire", call -> expire(call, true, false))
         .on("pexpire", call -> expire(call, false, false))
         .on("expireat", call -> expire(call, true, true))
         .on("pexpireat", call -> expire(call, false, true))
-        .on("ttl", call -> tell(call, true, false))
-        .on("pttl", call -> tell(call, false, false))
-        .on("expiretime", call -> tell(call, true, true))
-        .on("pexpiretime", call -> tell(call, false, true))
+        .on("ttl", call -> replyTtl(call, true, false))
+        .on("pttl", call -> replyTtl(call, false, false))
+        .on("expiretime", call -> replyTtl(call, true, true))
+        .on("pexpiretime", call -> replyTtl(call, false, true))
         .on("persist", ExpiryCommands::persist);
   }
 
-  private static void expire(Call call, boolean seconds, boolean absolute) {
+  private static void expire(DataCall call, boolean seconds, boolean absolute) {
     Args args = call.args();
     Conditions conditions = conditions(args);
-    long at = Expiry.millis(call, args.number(2), seconds, absolute);
+    long at = ExpiryTimes.millis(call, args.number(2), seconds, absolute);
     Object item = call.find(1);
     if (item == null || conditions.forbid(Items.expireAt(item), at)) {
       call.reply().integer(0);
       return;
     }
     byte[] key = args.bytes(1);
-    if (Expiry.isOver(call, at)) {
+    if (ExpiryTimes.deletesImmediately(call, at)) {
       call.remove(1);
       call.changed(1, GENERIC, "del");
       call.propagate(DEL, key);
@@ -69,9 +69,9 @@ final class ExpiryCommands {
     call.reply().integer(1);
   }
 
-  private static void propagate(Call call, byte[] key, long at) {
+  private static void propagate(DataCall call, byte[] key, long at) {
     List<byte[]> words = new ArrayList<>(List.of(PEXPIREAT, key, Numbers.text(at)));
-    words.addAll(Arguments.copies(call.args(), 3, call.args().count()));
+    words.addAll(CommandArguments.copies(call.args(), 3, call.args().count()));
     call.propagate(words.toArray(byte[][]::new));
   }
 
@@ -87,7 +87,7 @@ final class ExpiryCommands {
       } else if (args.is(i, "LT")) {
         conditions.lt = true;
       } else {
-        throw CommandError.latin("ERR Unsupported option " + args.printed(i));
+        throw CommandError.latin("ERR Unsupported option " + args.forErrorMessage(i));
       }
     }
     if (conditions.nx && (conditions.xx || conditions.gt || conditions.lt)) {
@@ -99,7 +99,7 @@ final class ExpiryCommands {
     return conditions;
   }
 
-  private static void tell(Call call, boolean seconds, boolean absolute) {
+  private static void replyTtl(DataCall call, boolean seconds, boolean absolute) {
     Object item = call.inspect(1);
     if (item == null) {
       call.reply().integer(-2);
@@ -110,11 +110,11 @@ final class ExpiryCommands {
       call.reply().integer(-1);
       return;
     }
-    long told = absolute ? at : Math.max(0, at - call.now());
-    call.reply().integer(seconds ? (told + 500) / 1000 : told);
+    long millis = absolute ? at : Math.max(0, at - call.now());
+    call.reply().integer(seconds ? (millis + 500) / 1000 : millis);
   }
 
-  private static void persist(Call call) {
+  private static void persist(DataCall call) {
     Object item = call.find(1);
     if (item == null || Items.expireAt(item) == Items.NEVER) {
       call.reply().integer(0);

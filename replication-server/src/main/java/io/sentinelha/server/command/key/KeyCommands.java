@@ -4,13 +4,13 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.Database;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -22,7 +22,7 @@ public final class KeyCommands implements CommandFamily {
       CommandError.of("ERR source and destination objects are the same");
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(KeyCommands.class, "keys.txt")
         .on("del", KeyCommands::delete)
@@ -44,7 +44,7 @@ public final class KeyCommands implements CommandFamily {
     new ObjectCommands().register(registry);
   }
 
-  private static void delete(Call call) {
+  private static void delete(DataCall call) {
     int count = 0;
     for (int i = 1; i < call.args().count(); i++) {
       if (call.peek(i) != null) {
@@ -56,7 +56,7 @@ public final class KeyCommands implements CommandFamily {
     call.reply().integer(count);
   }
 
-  private static void count(Call call, IntFunction<@Nullable Object> lookUp) {
+  private static void count(DataCall call, IntFunction<@Nullable Object> lookUp) {
     int count = 0;
     for (int i = 1; i < call.args().count(); i++) {
       if (lookUp.apply(i) != null) {
@@ -66,12 +66,12 @@ public final class KeyCommands implements CommandFamily {
     call.reply().integer(count);
   }
 
-  private static void type(Call call) {
+  private static void type(DataCall call) {
     Object item = call.inspect(1);
-    call.reply().simple(item == null ? "none" : Items.type(item).word());
+    call.reply().simple(item == null ? "none" : Items.type(item).typeName());
   }
 
-  private static void rename(Call call) {
+  private static void rename(DataCall call) {
     boolean onlyNew = call.command().name().equals("renamenx");
     Args args = call.args();
     boolean same = args.slice(1).sameAs(args.slice(2));
@@ -83,8 +83,8 @@ public final class KeyCommands implements CommandFamily {
       answer(call, onlyNew, false);
       return;
     }
-    Object there = call.find(2);
-    if (onlyNew && there != null) {
+    Object existing = call.find(2);
+    if (onlyNew && existing != null) {
       answer(call, true, false);
       return;
     }
@@ -95,7 +95,7 @@ public final class KeyCommands implements CommandFamily {
     answer(call, onlyNew, true);
   }
 
-  private static void answer(Call call, boolean number, boolean done) {
+  private static void answer(DataCall call, boolean number, boolean done) {
     if (number) {
       call.reply().integer(done ? 1 : 0);
     } else {
@@ -103,7 +103,7 @@ public final class KeyCommands implements CommandFamily {
     }
   }
 
-  private static void copy(Call call) {
+  private static void copy(DataCall call) {
     Args args = call.args();
     Database from = call.db();
     Database to = from;
@@ -112,7 +112,7 @@ public final class KeyCommands implements CommandFamily {
       if (args.is(i, "REPLACE")) {
         replace = true;
       } else if (args.is(i, "DB") && i + 1 < args.count()) {
-        to = call.engine().databases().named(Arguments.integer(args, ++i));
+        to = call.engine().databases().require(CommandArguments.integer(args, ++i));
       } else {
         throw CommandError.SYNTAX;
       }
@@ -126,33 +126,33 @@ public final class KeyCommands implements CommandFamily {
       return;
     }
     byte[] name = args.bytes(2);
-    Object there = call.engine().keys().find(to, name);
-    if (there != null && !replace) {
+    Object existing = call.engine().keys().find(to, name);
+    if (existing != null && !replace) {
       call.reply().integer(0);
       return;
     }
-    Growth.require(call, Items.memory(item));
-    Object twin = Items.withKey(item, args.slice(2), Items.expireAt(item));
-    if (twin instanceof Entry entry) {
-      twin = new Entry(name, entry.value().copy(), entry.expireAt());
+    ResultSizeGuard.require(call, Items.memory(item));
+    Object copy = Items.withKey(item, args.slice(2), Items.expireAt(item));
+    if (copy instanceof HeapEntry entry) {
+      copy = new HeapEntry(name, entry.value().copy(), entry.expireAt());
     }
-    Items.access(twin, call.engine().accessClock().fresh(call.now()));
-    put(call, to, name, there, twin);
+    Items.access(copy, call.engine().accessClock().initial(call.now()));
+    put(call, to, name, existing, copy);
     call.changed();
     call.engine().notifications().send(GENERIC, "copy_to", name, to);
     call.reply().integer(1);
   }
 
   private static void put(
-      Call call, Database to, byte[] name, @Nullable Object there, Object item) {
+      DataCall call, Database to, byte[] name, @Nullable Object existing, Object item) {
     to.find(name);
-    call.engine().keys().put(to, there, item);
+    call.engine().keys().put(to, existing, item);
   }
 
-  private static void move(Call call) {
+  private static void move(DataCall call) {
     Args args = call.args();
     Database from = call.db();
-    Database to = call.engine().databases().named(args.number(2));
+    Database to = call.engine().databases().require(args.number(2));
     if (from == to) {
       throw SAME;
     }
@@ -169,7 +169,7 @@ public final class KeyCommands implements CommandFamily {
     call.reply().integer(1);
   }
 
-  private static void randomKey(Call call) {
+  private static void randomKey(DataCall call) {
     Database db = call.db();
     // Bound the loop in case all keys have expired and this server may not remove them.
     boolean removes = call.engine().keys().mayExpire() && !call.engine().pause().isActive();
@@ -187,7 +187,7 @@ public final class KeyCommands implements CommandFamily {
     call.reply().nil();
   }
 
-  private static void flush(Call call, List<Database> which) {
+  private static void flush(DataCall call, List<Database> which) {
     Args args = call.args();
     if (args.count() > 2 || (args.count() == 2 && !args.is(1, "SYNC") && !args.is(1, "ASYNC"))) {
       throw CommandError.SYNTAX;
@@ -202,11 +202,11 @@ public final class KeyCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  private static void swap(Call call) {
+  private static void swap(DataCall call) {
     long first = call.args().number(1, CommandError.of("ERR invalid first DB index"));
     long second = call.args().number(2, CommandError.of("ERR invalid second DB index"));
-    Database one = call.engine().databases().named(first);
-    Database other = call.engine().databases().named(second);
+    Database one = call.engine().databases().require(first);
+    Database other = call.engine().databases().require(second);
     if (one != other) {
       call.engine().keys().swap(one, other);
     }

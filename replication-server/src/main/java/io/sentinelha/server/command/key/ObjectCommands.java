@@ -2,12 +2,12 @@ package io.sentinelha.server.command.key;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.resp.command.Help;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.rdb.DumpPayload;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +23,17 @@ final class ObjectCommands {
   /** Type, version and checksum around a dumped value. */
   private static final int DUMP_FRAME = 11;
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
         .on("object|encoding", ObjectCommands::encoding)
         .on("object|refcount", ObjectCommands::refCount)
         .on("object|idletime", ObjectCommands::idleTime)
         .on("object|freq", ObjectCommands::frequency)
         .debug("object", ObjectCommands::describe)
-        .on("object|help", call -> Help.write(call, "OBJECT"));
+        .on("object|help", call -> SubcommandHelp.write(call, "OBJECT"));
   }
 
-  private static @Nullable Object find(Call call) {
+  private static @Nullable Object find(DataCall call) {
     Object item = call.inspect(2);
     if (item == null) {
       call.reply().nil();
@@ -41,7 +41,7 @@ final class ObjectCommands {
     return item;
   }
 
-  private static void encoding(Call call) {
+  private static void encoding(DataCall call) {
     Object item = find(call);
     if (item != null) {
       call.reply().bulk(encoding(item));
@@ -49,7 +49,7 @@ final class ObjectCommands {
   }
 
   static String encoding(Object item) {
-    if (item instanceof Entry entry) {
+    if (item instanceof HeapEntry entry) {
       return entry.value().encoding();
     }
     if (Items.isRaw(item)) {
@@ -62,7 +62,7 @@ final class ObjectCommands {
     return length <= EMBEDDED ? "embstr" : "raw";
   }
 
-  private static void refCount(Call call) {
+  private static void refCount(DataCall call) {
     Object item = find(call);
     if (item != null) {
       call.reply().integer(isShared(item) ? SHARED : 1);
@@ -77,7 +77,7 @@ final class ObjectCommands {
     return value >= 0 && value < 10_000;
   }
 
-  private static void idleTime(Call call) {
+  private static void idleTime(DataCall call) {
     Object item = find(call);
     if (item == null) {
       return;
@@ -92,7 +92,7 @@ final class ObjectCommands {
     call.reply().integer(seconds);
   }
 
-  private static void frequency(Call call) {
+  private static void frequency(DataCall call) {
     Object item = find(call);
     if (item == null) {
       return;
@@ -108,7 +108,7 @@ final class ObjectCommands {
   }
 
   /** Tools use DEBUG OBJECT to measure values. It also sees expired keys. */
-  private static void describe(Call call) {
+  private static void describe(DataCall call) {
     if (call.args().count() != 3) {
       throw CommandError.SYNTAX;
     }
@@ -124,7 +124,7 @@ final class ObjectCommands {
                 "Value at:0x0 refcount:%d encoding:%s serializedlength:%d lru:%d lru_seconds_idle:%d",
                 isShared(item) ? SHARED : 1,
                 encoding(item),
-                DumpPayload.of(item, true, new Growth(call)::reached).length - DUMP_FRAME,
+                DumpPayload.of(item, true, new ResultSizeGuard(call)::growTo).length - DUMP_FRAME,
                 access,
                 Math.max(0, call.engine().accessClock().idleSeconds(access, call.now()))));
   }

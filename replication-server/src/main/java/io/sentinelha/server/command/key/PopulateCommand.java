@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.resp.command.Help;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.Arrays;
 
@@ -16,14 +16,14 @@ final class PopulateCommand {
   private static final CommandError NOT_POSITIVE =
       CommandError.of("ERR value is out of range, must be positive");
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry.debug("populate", PopulateCommand::populate);
   }
 
-  private static void populate(Call call) {
+  private static void populate(DataCall call) {
     Args args = call.args();
     if (args.count() < 3 || args.count() > 5) {
-      throw Help.wrongSubcommand(call.args(), "DEBUG");
+      throw SubcommandHelp.wrongSubcommand(call.args(), "DEBUG");
     }
     long count = positive(args, 2);
     String prefix = args.count() > 3 ? args.text(3) : "key";
@@ -34,7 +34,7 @@ final class PopulateCommand {
         byte[] value = ("value:" + i).getBytes(UTF_8);
         byte[] text = size == 0 ? value : Arrays.copyOf(value, (int) size);
         Object item = Items.string(Slice.of(key), Slice.of(text), Items.NEVER, false);
-        Items.access(item, call.engine().accessClock().fresh(call.now()));
+        Items.access(item, call.engine().accessClock().initial(call.now()));
         call.engine().keys().put(call.db(), null, item);
       }
     }

@@ -3,10 +3,10 @@ package io.sentinelha.server.command.key;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.server.command.base.Growth;
+import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.command.base.ScanOptions;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements KEYS and SCAN. */
 final class ScanCommands {
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry.on("keys", ScanCommands::keys).on("scan", ScanCommands::scan);
   }
 
-  private static void keys(Call call) {
+  private static void keys(DataCall call) {
     Bytes pattern = call.args().value(1);
     Glob glob = pattern.equals(Bytes.utf8("*")) ? null : Glob.of(pattern);
     List<byte[]> found = new ArrayList<>();
-    Growth growth = new Growth(call);
+    ResultSizeGuard growth = new ResultSizeGuard(call);
     call.db()
         .keys()
         .forEach(
             item -> {
               byte[] key = Items.key(item);
-              if (fits(item, key, glob, null) && !call.engine().keys().isExpired(item)) {
-                growth.keeps(key.length);
+              if (matches(item, key, glob, null) && !call.engine().keys().isExpired(item)) {
+                growth.retain(key.length);
                 found.add(key);
               }
             });
@@ -37,15 +37,15 @@ final class ScanCommands {
     found.forEach(key -> call.reply().bulk(key));
   }
 
-  private static void scan(Call call) {
+  private static void scan(DataCall call) {
     Args args = call.args();
     long cursor = ScanOptions.cursor(args, 1);
     ScanOptions options = ScanOptions.parse(args, 2, true);
     Glob glob = options.glob();
     List<Object> found = new ArrayList<>();
     long visits = options.count() > Long.MAX_VALUE / 10 ? Long.MAX_VALUE : 10 * options.count();
-    List<byte[]> told = new ArrayList<>();
-    Growth growth = new Growth(call);
+    List<byte[]> results = new ArrayList<>();
+    ResultSizeGuard growth = new ResultSizeGuard(call);
     long seen = 0;
     do {
       found.clear();
@@ -53,23 +53,24 @@ final class ScanCommands {
       seen += found.size();
       for (Object item : found) {
         byte[] key = Items.key(item);
-        if (!fits(item, key, glob, options.type())) {
+        if (!matches(item, key, glob, options.type())) {
           continue;
         }
         if (call.engine().keys().isExpired(item)) {
           call.engine().keys().find(call.db(), key); // The lookup removes the expired key.
         } else {
-          growth.keeps(key.length);
-          told.add(key);
+          growth.retain(key.length);
+          results.add(key);
         }
       }
     } while (cursor != 0 && --visits > 0 && seen < options.count());
-    call.reply().array(2).bulk(cursor).array(told.size());
-    told.forEach(key -> call.reply().bulk(key));
+    call.reply().array(2).bulk(cursor).array(results.size());
+    results.forEach(key -> call.reply().bulk(key));
   }
 
-  private static boolean fits(Object item, byte[] key, @Nullable Glob glob, @Nullable String type) {
+  private static boolean matches(
+      Object item, byte[] key, @Nullable Glob glob, @Nullable String type) {
     return (glob == null || glob.matches(Bytes.of(key)))
-        && (type == null || Items.type(item).word().equalsIgnoreCase(type));
+        && (type == null || Items.type(item).typeName().equalsIgnoreCase(type));
   }
 }

@@ -3,15 +3,15 @@ package io.sentinelha.server.command.key;
 import static io.sentinelha.server.keyspace.NotificationClass.LIST;
 
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.Floats;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.FloatParser;
+import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
@@ -34,18 +34,18 @@ public final class SortCommands implements CommandFamily {
   private record Sorted(byte[] element, double weight, byte @Nullable [] text) {}
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(SortCommands.class, "sort.txt")
         .on("sort", call -> sort(call, true))
         .on("sort_ro", call -> sort(call, false));
   }
 
-  private static void sort(Call call, boolean mayStore) {
+  private static void sort(DataCall call, boolean mayStore) {
     SortOptions options = SortOptions.parse(call.args(), mayStore);
     Object item = call.read(1);
-    Value value = item instanceof Entry entry ? entry.value() : null;
-    Growth growth = new Growth(call);
+    Value value = item instanceof HeapEntry entry ? entry.value() : null;
+    ResultSizeGuard growth = new ResultSizeGuard(call);
     List<byte[]> elements = elements(call, item, value, growth);
     boolean sorts = options.sorts();
     if (!sorts
@@ -65,7 +65,7 @@ public final class SortCommands implements CommandFamily {
   }
 
   private static List<byte[]> elements(
-      Call call, @Nullable Object item, @Nullable Value value, Growth growth) {
+      DataCall call, @Nullable Object item, @Nullable Value value, ResultSizeGuard growth) {
     List<byte[]> elements = new ArrayList<>();
     if (item == null) {
       return elements;
@@ -81,7 +81,7 @@ public final class SortCommands implements CommandFamily {
     } else if (value instanceof ZsetValue) {
       ZsetValue zset = call.write(1, ZsetValue.class);
       if (zset != null) {
-        zset.spread(); // Redis converts it too, as OBJECT ENCODING shows.
+        zset.convertToLarge(); // Redis converts it too, as OBJECT ENCODING shows.
         for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
           elements.add(kept(cursor.member().toArray(), growth));
         }
@@ -92,25 +92,25 @@ public final class SortCommands implements CommandFamily {
     return elements;
   }
 
-  private static byte[] kept(byte[] element, Growth growth) {
-    growth.keeps(element.length);
+  private static byte[] kept(byte[] element, ResultSizeGuard growth) {
+    growth.retain(element.length);
     return element;
   }
 
   private static List<byte[]> sorted(
-      Call call, List<byte[]> elements, SortOptions options, Growth growth) {
+      DataCall call, List<byte[]> elements, SortOptions options, ResultSizeGuard growth) {
     List<Sorted> all = new ArrayList<>();
     for (byte[] element : elements) {
       Slice by = options.by();
       byte[] text = by == null ? element : SortPattern.lookUp(call, by, element);
       double weight = 0;
       if (!options.alpha() && text != null) {
-        weight = Floats.weight(text);
+        weight = FloatParser.weight(text);
         if (Double.isNaN(weight)) {
           throw NOT_A_NUMBER;
         }
       }
-      growth.keeps(by == null || text == null ? 0 : text.length);
+      growth.retain(by == null || text == null ? 0 : text.length);
       all.add(new Sorted(element, weight, text));
     }
     Comparator<Sorted> order = options.alpha() ? texts(options) : SortCommands::compareWeights;
@@ -145,7 +145,8 @@ public final class SortCommands implements CommandFamily {
     return text.length;
   }
 
-  private static void answer(Call call, List<byte[]> elements, SortOptions options, Growth growth) {
+  private static void answer(
+      DataCall call, List<byte[]> elements, SortOptions options, ResultSizeGuard growth) {
     List<byte @Nullable []> result = new ArrayList<>();
     for (byte[] element : elements) {
       if (options.gets().isEmpty()) {
@@ -153,7 +154,7 @@ public final class SortCommands implements CommandFamily {
       }
       for (Slice pattern : options.gets()) {
         byte[] found = SortPattern.lookUp(call, pattern, element);
-        growth.keeps(found == null ? 0 : found.length);
+        growth.retain(found == null ? 0 : found.length);
         result.add(found);
       }
     }
@@ -161,7 +162,7 @@ public final class SortCommands implements CommandFamily {
       store(call, options.store(), result);
       return;
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.array(result.size());
     for (byte @Nullable [] each : result) {
       if (each == null) {
@@ -172,11 +173,11 @@ public final class SortCommands implements CommandFamily {
     }
   }
 
-  private static void store(Call call, int key, List<byte @Nullable []> result) {
-    ListValue list = new ListValue(call.engine().forms());
+  private static void store(DataCall call, int key, List<byte @Nullable []> result) {
+    ListValue list = new ListValue(call.engine().encodingLimits());
     for (byte @Nullable [] each : result) {
       list.push(true, Slice.of(each == null ? NOTHING : each));
     }
-    Elements.store(call, key, list, LIST, "sortstore", result.size());
+    CollectionCommandSupport.store(call, key, list, LIST, "sortstore", result.size());
   }
 }

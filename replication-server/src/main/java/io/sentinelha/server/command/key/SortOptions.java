@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param by the BY pattern; null to sort by the elements themselves
  * @param gets the GET patterns; empty to return the elements themselves
  * @param store the index of the STORE key; 0 if there is none
- * @param most the LIMIT count; negative for all
+ * @param count the LIMIT count; negative for all
  */
 record SortOptions(
     boolean alpha,
@@ -22,7 +22,7 @@ record SortOptions(
     List<Slice> gets,
     int store,
     long offset,
-    long most) {
+    long count) {
 
   static SortOptions parse(Args args, boolean mayStore) {
     boolean alpha = false;
@@ -31,7 +31,7 @@ record SortOptions(
     List<Slice> gets = new ArrayList<>();
     int store = 0;
     long offset = 0;
-    long most = -1;
+    long count = -1;
     for (int i = 2; i < args.count(); i++) {
       int left = args.count() - i - 1;
       if (args.is(i, "ASC")) {
@@ -42,7 +42,7 @@ record SortOptions(
         alpha = true;
       } else if (args.is(i, "LIMIT") && left >= 2) {
         offset = args.number(i + 1);
-        most = args.number(i + 2);
+        count = args.number(i + 2);
         i += 2;
       } else if (mayStore && args.is(i, "STORE") && left >= 1) {
         store = ++i;
@@ -54,7 +54,7 @@ record SortOptions(
         throw CommandError.SYNTAX;
       }
     }
-    return new SortOptions(alpha, descending, by, gets, store, offset, most);
+    return new SortOptions(alpha, descending, by, gets, store, offset, count);
   }
 
   /** A BY pattern without an asterisk disables sorting. */
@@ -63,7 +63,7 @@ record SortOptions(
   }
 
   SortOptions alphabetical() {
-    return new SortOptions(true, descending, null, gets, store, offset, most);
+    return new SortOptions(true, descending, null, gets, store, offset, count);
   }
 
   /** Applies LIMIT. */
@@ -73,7 +73,7 @@ record SortOptions(
     if (from >= size) {
       return List.of();
     }
-    long to = most < 0 ? size : Math.min(size, from + Math.min(most, size));
+    long to = count < 0 ? size : Math.min(size, from + Math.min(count, size));
     return elements.subList((int) from, (int) to);
   }
 }

@@ -1,11 +1,11 @@
 package io.sentinelha.server.command.key;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
-import io.sentinelha.server.store.collection.Text;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class SortPattern {
   private SortPattern() {}
 
   /** The value that a pattern refers to for an element; null if it does not exist. */
-  static byte @Nullable [] lookUp(Call call, Slice pattern, byte[] element) {
+  static byte @Nullable [] lookUp(DataCall call, Slice pattern, byte[] element) {
     byte[] text = pattern.toArray();
     if (text.length > 0 && text[0] == '#' && (text.length == 1 || text[1] == 0)) {
       return element;
@@ -40,13 +40,13 @@ final class SortPattern {
     if (!field) {
       return Items.isString(item) ? Items.text(item).toArray() : null;
     }
-    return item instanceof Entry entry && entry.value() instanceof HashValue hash
+    return item instanceof HeapEntry entry && entry.value() instanceof HashValue hash
         ? field(hash, text, arrow + 2)
         : null;
   }
 
   private static byte @Nullable [] field(HashValue hash, byte[] text, int from) {
-    Text found = new Text();
+    ElementView found = new ElementView();
     return hash.get(text, from, text.length - from, found) ? found.toArray() : null;
   }
 }

@@ -4,22 +4,22 @@ import static io.sentinelha.server.keyspace.NotificationClass.LIST;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Elements;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.MultiKeyPops;
 import io.sentinelha.server.command.base.MultiKeyPops.End;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.ValueType;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.ListValue;
-import io.sentinelha.server.store.collection.Text;
 
 /** Implements the list commands: LPUSH, LPOP, LRANGE and the rest. */
 public final class ListCommands implements CommandFamily {
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(ListCommands.class, "lists.txt")
         .on("lpush", call -> push(call, false, false))
@@ -28,14 +28,14 @@ public final class ListCommands implements CommandFamily {
         .on("rpushx", call -> push(call, true, true))
         .on("lpop", call -> pop(call, false))
         .on("rpop", call -> pop(call, true))
-        .on("llen", call -> Elements.replySize(call, ListValue.class))
+        .on("llen", call -> CollectionCommandSupport.replySize(call, ListValue.class))
         .on("lindex", this::index)
         .on("lset", ListCommands::set)
         .on("linsert", ListCommands::insert)
         .on("lrange", ListCommands::range)
         .on("ltrim", ListCommands::trim)
         .on("lrem", ListCommands::remove)
-        .on("lpos", ListSearch::position);
+        .on("lpos", ListPositionCommand::position);
     new ListMoves().register(registry);
     MultiKeyPops<ListValue> pops =
         new MultiKeyPops<>(
@@ -52,7 +52,7 @@ public final class ListCommands implements CommandFamily {
         .on("blmpop", pops::popSeveralOrBlock);
   }
 
-  private static void push(Call call, boolean tail, boolean onlyIfThere) {
+  private static void push(DataCall call, boolean tail, boolean onlyIfThere) {
     Args args = call.args();
     ListValue list = call.write(1, ListValue.class);
     if (list == null) {
@@ -60,7 +60,7 @@ public final class ListCommands implements CommandFamily {
         call.reply().integer(0);
         return;
       }
-      list = new ListValue(call.engine().forms());
+      list = new ListValue(call.engine().encodingLimits());
       call.add(1, list);
     }
     for (int i = 2; i < args.count(); i++) {
@@ -70,15 +70,15 @@ public final class ListCommands implements CommandFamily {
     call.reply().integer(list.size());
   }
 
-  private void pop(Call call, boolean tail) {
+  private void pop(DataCall call, boolean tail) {
     Args args = call.args();
     if (args.count() > 3) {
-      throw Arguments.wrongCount(call);
+      throw CommandArguments.wrongCount(call);
     }
     boolean several = args.count() == 3;
-    long most = several ? Arguments.positive(args, 2) : 1;
+    long most = several ? CommandArguments.nonNegative(args, 2) : 1;
     ListValue list = call.write(1, ListValue.class);
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     if (list == null) {
       if (several) {
         reply.nilArray();
@@ -99,17 +99,17 @@ public final class ListCommands implements CommandFamily {
   }
 
   /** Pops elements into the reply and signals the change of the key. */
-  private static void take(Call call, int key, ListValue list, boolean tail, long count) {
-    Text found = new Text();
+  private static void take(DataCall call, int key, ListValue list, boolean tail, long count) {
+    ElementView found = new ElementView();
     for (long i = 0; i < count; i++) {
       list.pop(tail, found);
-      Elements.tell(call.reply(), found);
+      CollectionCommandSupport.writeElement(call.reply(), found);
     }
     call.changed(key, LIST, tail ? "rpop" : "lpop", count);
-    Elements.removeIfEmpty(call, key, list);
+    CollectionCommandSupport.removeIfEmpty(call, key, list);
   }
 
-  private void index(Call call) {
+  private void index(DataCall call) {
     ListValue list = call.read(1, ListValue.class);
     if (list == null) {
       call.reply().nil();
@@ -121,12 +121,12 @@ public final class ListCommands implements CommandFamily {
       call.reply().nil();
       return;
     }
-    Text found = new Text();
+    ElementView found = new ElementView();
     list.get(at, found);
-    Elements.tell(call.reply(), found);
+    CollectionCommandSupport.writeElement(call.reply(), found);
   }
 
-  private static void set(Call call) {
+  private static void set(DataCall call) {
     ListValue list = call.write(1, ListValue.class);
     if (list == null) {
       throw CommandError.NO_SUCH_KEY;
@@ -141,9 +141,9 @@ public final class ListCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  private static void insert(Call call) {
+  private static void insert(DataCall call) {
     Args args = call.args();
-    boolean after = Arguments.isFirstOf(args, 2, "AFTER", "BEFORE");
+    boolean after = CommandArguments.isFirstOf(args, 2, "AFTER", "BEFORE");
     ListValue list = call.write(1, ListValue.class);
     if (list == null) {
       call.reply().integer(0);
@@ -161,7 +161,7 @@ public final class ListCommands implements CommandFamily {
     call.reply().integer(-1);
   }
 
-  private static void range(Call call) {
+  private static void range(DataCall call) {
     Args args = call.args();
     long start = args.number(2);
     long stop = args.number(3);
@@ -173,15 +173,15 @@ public final class ListCommands implements CommandFamily {
       call.reply().array(0);
       return;
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.array(to - from + 1);
     ListValue.Cursor cursor = list.cursor(from, false);
     for (long i = from; i <= to && cursor.next(); i++) {
-      Elements.tell(reply, cursor.element());
+      CollectionCommandSupport.writeElement(reply, cursor.element());
     }
   }
 
-  private static void trim(Call call) {
+  private static void trim(DataCall call) {
     Args args = call.args();
     long start = args.number(2);
     long stop = args.number(3);
@@ -203,17 +203,17 @@ public final class ListCommands implements CommandFamily {
       call.touched(1);
       call.notify(1, LIST, "ltrim");
     }
-    Elements.removeIfEmpty(call, 1, list);
+    CollectionCommandSupport.removeIfEmpty(call, 1, list);
     call.reply().ok();
   }
 
-  private static void remove(Call call) {
+  private static void remove(DataCall call) {
     long most = call.args().number(2);
     ListValue list = call.write(1, ListValue.class);
     long removed = list == null ? 0 : list.remove(call.args().slice(3), most);
     if (list != null && removed > 0) {
       call.changed(1, LIST, "lrem", removed);
-      Elements.removeIfEmpty(call, 1, list);
+      CollectionCommandSupport.removeIfEmpty(call, 1, list);
     }
     call.reply().integer(removed);
   }

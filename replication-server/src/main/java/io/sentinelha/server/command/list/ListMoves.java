@@ -4,14 +4,14 @@ import static io.sentinelha.server.keyspace.NotificationClass.LIST;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.ValueType;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.ListValue;
-import io.sentinelha.server.store.collection.Text;
 import java.util.List;
 
 /** Implements RPOPLPUSH, LMOVE and their blocking forms. */
@@ -19,7 +19,7 @@ final class ListMoves {
   private static final byte[] RPOPLPUSH = "RPOPLPUSH".getBytes(ISO_8859_1);
   private static final byte[] LMOVE = "LMOVE".getBytes(ISO_8859_1);
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
         .on("rpoplpush", call -> moveOrNil(call, true, false))
         .on("lmove", call -> moveOrNil(call, isTail(call.args(), 3), isTail(call.args(), 4)))
@@ -28,38 +28,38 @@ final class ListMoves {
   }
 
   private static boolean isTail(Args args, int index) {
-    return Arguments.isFirstOf(args, index, "RIGHT", "LEFT");
+    return CommandArguments.isFirstOf(args, index, "RIGHT", "LEFT");
   }
 
-  private void moveOrNil(Call call, boolean fromTail, boolean toTail) {
+  private void moveOrNil(DataCall call, boolean fromTail, boolean toTail) {
     if (!move(call, fromTail, toTail)) {
       call.reply().nil();
     }
   }
 
-  private boolean move(Call call, boolean fromTail, boolean toTail) {
+  private boolean move(DataCall call, boolean fromTail, boolean toTail) {
     ListValue from = call.write(1, ListValue.class);
     if (from == null) {
       return false;
     }
     ListValue to = call.write(2, ListValue.class);
-    Text found = new Text();
+    ElementView found = new ElementView();
     from.pop(fromTail, found);
     byte[] element = found.toArray();
     if (to == null) {
-      to = new ListValue(call.engine().forms());
+      to = new ListValue(call.engine().encodingLimits());
       call.add(2, to);
     }
     to.push(toTail, element, 0, element.length);
     call.changed(2, LIST, toTail ? "rpush" : "lpush");
     call.changed(1, LIST, fromTail ? "rpop" : "lpop", 1);
-    Elements.removeIfEmpty(call, 1, from);
+    CollectionCommandSupport.removeIfEmpty(call, 1, from);
     call.reply().bulk(element);
     return true;
   }
 
-  private void brpoplpush(Call call) {
-    long millis = Arguments.timeout(call.args(), 3, call.now());
+  private void brpoplpush(DataCall call) {
+    long millis = CommandArguments.timeout(call.args(), 3, call.now());
     if (move(call, true, false)) {
       call.propagate(RPOPLPUSH, call.args().bytes(1), call.args().bytes(2));
     } else {
@@ -67,11 +67,11 @@ final class ListMoves {
     }
   }
 
-  private void blmove(Call call) {
+  private void blmove(DataCall call) {
     Args args = call.args();
     boolean fromTail = isTail(args, 3);
     boolean toTail = isTail(args, 4);
-    long millis = Arguments.timeout(args, 5, call.now());
+    long millis = CommandArguments.timeout(args, 5, call.now());
     if (move(call, fromTail, toTail)) {
       call.propagate(LMOVE, args.bytes(1), args.bytes(2), args.bytes(3), args.bytes(4));
     } else {
@@ -79,9 +79,10 @@ final class ListMoves {
     }
   }
 
-  private static void waitForSource(Call call, long millis) {
-    if (call.mayWait()) {
-      call.block(List.of(call.args().value(1)), ValueType.LIST, false, millis, Reply::nilArray);
+  private static void waitForSource(DataCall call, long millis) {
+    if (call.mayBlock()) {
+      call.block(
+          List.of(call.args().value(1)), ValueType.LIST, false, millis, ReplyBuffer::nilArray);
     } else {
       call.reply().nil();
     }

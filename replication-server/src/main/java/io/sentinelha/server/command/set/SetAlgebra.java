@@ -4,13 +4,13 @@ import static io.sentinelha.server.keyspace.NotificationClass.SET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.SetValue;
-import io.sentinelha.server.store.collection.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,22 +29,22 @@ final class SetAlgebra {
   @FunctionalInterface
   private interface Operation {
     /** Emits the members of the result, possibly more than once. */
-    void run(List<@Nullable SetValue> sets, Consumer<Text> into);
+    void run(List<@Nullable SetValue> sets, Consumer<ElementView> into);
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     Operation intersection = (sets, into) -> intersect(sets, Long.MAX_VALUE, into);
     registry
-        .on("sinter", call -> tell(call, intersection))
+        .on("sinter", call -> replyResult(call, intersection))
         .on("sinterstore", call -> store(call, intersection, "sinterstore"))
         .on("sintercard", SetAlgebra::countIntersection)
-        .on("sunion", call -> tell(call, SetAlgebra::unite))
+        .on("sunion", call -> replyResult(call, SetAlgebra::unite))
         .on("sunionstore", call -> store(call, SetAlgebra::unite, "sunionstore"))
-        .on("sdiff", call -> tell(call, SetAlgebra::subtract))
+        .on("sdiff", call -> replyResult(call, SetAlgebra::subtract))
         .on("sdiffstore", call -> store(call, SetAlgebra::subtract, "sdiffstore"));
   }
 
-  private static List<@Nullable SetValue> sets(Call call, int from, int to) {
+  private static List<@Nullable SetValue> sets(DataCall call, int from, int to) {
     List<@Nullable SetValue> sets = new ArrayList<>();
     for (int i = from; i < to; i++) {
       sets.add(call.read(i, SetValue.class));
@@ -52,30 +52,30 @@ final class SetAlgebra {
     return sets;
   }
 
-  private static SetValue result(Call call, Operation operation, int from) {
-    SetValue result = new SetValue(call.engine().forms());
-    Growth growth = new Growth(call);
+  private static SetValue result(DataCall call, Operation operation, int from) {
+    SetValue result = new SetValue(call.engine().encodingLimits());
+    ResultSizeGuard growth = new ResultSizeGuard(call);
     operation.run(
         sets(call, from, call.args().count()),
         member -> {
           result.add(member);
-          growth.reached(result.memory());
+          growth.growTo(result.memory());
         });
     return result;
   }
 
-  private static void tell(Call call, Operation operation) {
+  private static void replyResult(DataCall call, Operation operation) {
     SetCommands.writeMembers(call, result(call, operation, 1));
   }
 
-  private static void store(Call call, Operation operation, String event) {
+  private static void store(DataCall call, Operation operation, String event) {
     SetValue result = result(call, operation, 2);
-    Elements.store(call, 1, result, SET, event, result.size());
+    CollectionCommandSupport.store(call, 1, result, SET, event, result.size());
   }
 
-  private static void countIntersection(Call call) {
+  private static void countIntersection(DataCall call) {
     Args args = call.args();
-    long keys = Arguments.atLeast(1, args, 1, NO_KEYS);
+    long keys = CommandArguments.atLeast(1, args, 1, NO_KEYS);
     if (keys > args.count() - 2) {
       throw TOO_MANY_KEYS;
     }
@@ -85,14 +85,15 @@ final class SetAlgebra {
       if (i + 1 == args.count() || !args.is(i, "LIMIT")) {
         throw CommandError.SYNTAX;
       }
-      limit = Arguments.atLeast(0, args, i + 1, BAD_LIMIT);
+      limit = CommandArguments.atLeast(0, args, i + 1, BAD_LIMIT);
     }
     long[] count = new long[1];
     intersect(sets(call, 2, behind), limit == 0 ? Long.MAX_VALUE : limit, member -> count[0]++);
     call.reply().integer(count[0]);
   }
 
-  private static void intersect(List<@Nullable SetValue> sets, long most, Consumer<Text> into) {
+  private static void intersect(
+      List<@Nullable SetValue> sets, long most, Consumer<ElementView> into) {
     List<SetValue> all = new ArrayList<>();
     for (SetValue set : sets) {
       if (set == null) {
@@ -114,7 +115,7 @@ final class SetAlgebra {
     }
   }
 
-  private static void unite(List<@Nullable SetValue> sets, Consumer<Text> into) {
+  private static void unite(List<@Nullable SetValue> sets, Consumer<ElementView> into) {
     for (SetValue set : sets) {
       if (set != null) {
         for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
@@ -124,14 +125,14 @@ final class SetAlgebra {
     }
   }
 
-  private static void subtract(List<@Nullable SetValue> sets, Consumer<Text> into) {
+  private static void subtract(List<@Nullable SetValue> sets, Consumer<ElementView> into) {
     SetValue first = sets.get(0);
     if (first == null) {
       return;
     }
     List<@Nullable SetValue> others = sets.subList(1, sets.size());
     long inOthers = others.stream().mapToLong(set -> set == null ? 0 : set.size()).sum();
-    if (Elements.isCheaperToRemove(first.size(), others.size(), inOthers)) {
+    if (CollectionCommandSupport.isCheaperToRemove(first.size(), others.size(), inOthers)) {
       SetValue rest = first.copy();
       unite(others, member -> rest.remove(member.array(), member.start(), member.length()));
       unite(List.of(rest), into);
@@ -148,7 +149,7 @@ final class SetAlgebra {
     }
   }
 
-  private static boolean contains(@Nullable SetValue set, Text member) {
+  private static boolean contains(@Nullable SetValue set, ElementView member) {
     return set != null && set.has(member);
   }
 }

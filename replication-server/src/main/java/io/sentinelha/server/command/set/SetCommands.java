@@ -7,17 +7,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.base.Arguments;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.command.base.Picks;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.command.base.RandomSample;
+import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.SetValue;
-import io.sentinelha.server.store.collection.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class SetCommands implements CommandFamily {
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(SetCommands.class, "sets.txt")
         .on("sadd", SetCommands::add)
@@ -38,7 +38,7 @@ public final class SetCommands implements CommandFamily {
         .on("smove", SetCommands::move)
         .on("sismember", SetCommands::isMember)
         .on("smismember", SetCommands::areMembers)
-        .on("scard", call -> Elements.replySize(call, SetValue.class))
+        .on("scard", call -> CollectionCommandSupport.replySize(call, SetValue.class))
         .on("smembers", call -> writeMembers(call, call.read(1, SetValue.class)))
         .on("spop", this::pop)
         .on("srandmember", this::pick)
@@ -46,11 +46,11 @@ public final class SetCommands implements CommandFamily {
     new SetAlgebra().register(registry);
   }
 
-  private static void add(Call call) {
+  private static void add(DataCall call) {
     Args args = call.args();
     SetValue set = call.write(1, SetValue.class);
     if (set == null) {
-      set = new SetValue(call.engine().forms());
+      set = new SetValue(call.engine().encodingLimits());
       call.add(1, set);
     }
     int added = 0;
@@ -63,7 +63,7 @@ public final class SetCommands implements CommandFamily {
     call.reply().integer(added);
   }
 
-  private static void remove(Call call) {
+  private static void remove(DataCall call) {
     Args args = call.args();
     SetValue set = call.write(1, SetValue.class);
     int removed = 0;
@@ -72,7 +72,7 @@ public final class SetCommands implements CommandFamily {
     }
     if (set != null && removed > 0) {
       call.changed(1, SET, "srem", removed);
-      Elements.removeIfEmpty(call, 1, set);
+      CollectionCommandSupport.removeIfEmpty(call, 1, set);
     }
     call.reply().integer(removed);
   }
@@ -81,7 +81,7 @@ public final class SetCommands implements CommandFamily {
     return set.has(args.buffer(), args.start(member), args.length(member));
   }
 
-  private static void move(Call call) {
+  private static void move(DataCall call) {
     Args args = call.args();
     Object there = call.find(1);
     if (there == null) {
@@ -99,9 +99,9 @@ public final class SetCommands implements CommandFamily {
       return;
     }
     call.changed(1, SET, "srem");
-    Elements.removeIfEmpty(call, 1, from);
+    CollectionCommandSupport.removeIfEmpty(call, 1, from);
     if (to == null) {
-      to = new SetValue(call.engine().forms());
+      to = new SetValue(call.engine().encodingLimits());
       call.add(2, to);
     }
     if (to.add(args.buffer(), args.start(3), args.length(3))) {
@@ -110,12 +110,12 @@ public final class SetCommands implements CommandFamily {
     call.reply().integer(1);
   }
 
-  private static void isMember(Call call) {
+  private static void isMember(DataCall call) {
     SetValue set = call.read(1, SetValue.class);
     call.reply().integer(set != null && has(set, call.args(), 2) ? 1 : 0);
   }
 
-  private static void areMembers(Call call) {
+  private static void areMembers(DataCall call) {
     SetValue set = call.read(1, SetValue.class);
     Args args = call.args();
     call.reply().array(args.count() - 2L);
@@ -124,16 +124,16 @@ public final class SetCommands implements CommandFamily {
     }
   }
 
-  static void writeMembers(Call call, @Nullable SetValue set) {
+  static void writeMembers(DataCall call, @Nullable SetValue set) {
     call.reply().set(set == null ? 0 : set.size());
     if (set != null) {
       for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
-        Elements.tell(call.reply(), cursor.member());
+        CollectionCommandSupport.writeElement(call.reply(), cursor.member());
       }
     }
   }
 
-  private void pop(Call call) {
+  private void pop(DataCall call) {
     Args args = call.args();
     if (args.count() > 2) {
       popSeveral(call);
@@ -144,22 +144,22 @@ public final class SetCommands implements CommandFamily {
       call.reply().nil();
       return;
     }
-    Text found = new Text();
+    ElementView found = new ElementView();
     set.random(call.engine().random(), found);
     byte[] member = found.toArray();
     set.remove(member, 0, member.length);
     call.changed(1, SET, "spop");
     call.propagate(SREM, args.bytes(1), member);
-    Elements.removeIfEmpty(call, 1, set);
+    CollectionCommandSupport.removeIfEmpty(call, 1, set);
     call.reply().bulk(member);
   }
 
-  private void popSeveral(Call call) {
+  private void popSeveral(DataCall call) {
     Args args = call.args();
     if (args.count() > 3) {
       throw CommandError.SYNTAX;
     }
-    long count = Arguments.positive(args, 2);
+    long count = CommandArguments.nonNegative(args, 2);
     SetValue set = call.write(1, SetValue.class);
     if (set == null || count == 0) {
       call.reply().set(0);
@@ -185,57 +185,57 @@ public final class SetCommands implements CommandFamily {
   }
 
   /** Selects distinct random members. */
-  private List<byte[]> choose(Call call, SetValue set, long count) {
+  private List<byte[]> choose(DataCall call, SetValue set, long count) {
     List<byte[]> chosen = new ArrayList<>();
-    Growth growth = new Growth(call);
-    if (Picks.isFew(set.size(), count)) {
-      Text found = new Text();
+    ResultSizeGuard growth = new ResultSizeGuard(call);
+    if (RandomSample.isSmallSample(set.size(), count)) {
+      ElementView found = new ElementView();
       Set<Bytes> distinct = new HashSet<>();
       while (chosen.size() < count) {
         set.random(call.engine().random(), found);
         byte[] member = found.toArray();
         if (distinct.add(Bytes.of(member))) {
-          growth.keeps(member.length);
+          growth.retain(member.length);
           chosen.add(member);
         }
       }
       return chosen;
     }
-    Picks picks = new Picks(call.engine().random(), set.size(), count);
+    RandomSample picks = new RandomSample(call.engine().random(), set.size(), count);
     for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
       if (picks.takesNext()) {
-        growth.keeps(cursor.member().length());
+        growth.retain(cursor.member().length());
         chosen.add(cursor.member().toArray());
       }
     }
     return chosen;
   }
 
-  private void pick(Call call) {
+  private void pick(DataCall call) {
     Args args = call.args();
     if (args.count() > 3) {
       throw CommandError.SYNTAX;
     }
     boolean several = args.count() == 3;
-    long count = several ? Arguments.count(args, 2) : 1;
+    long count = several ? CommandArguments.count(args, 2) : 1;
     SetValue set = call.read(1, SetValue.class);
-    Reply reply = call.reply();
-    Text found = new Text();
+    ReplyBuffer reply = call.reply();
+    ElementView found = new ElementView();
     if (!several) {
       if (set == null) {
         reply.nil();
       } else {
         set.random(call.engine().random(), found);
-        Elements.tell(reply, found);
+        CollectionCommandSupport.writeElement(reply, found);
       }
     } else if (set == null || count == 0) {
       reply.array(0);
     } else if (count < 0) {
-      Picks.requireFewEnough(count);
+      RandomSample.checkRepeatLimit(count);
       reply.array(-count);
       for (long i = count; i < 0 && !call.client().isClosing(); i++) {
         set.random(call.engine().random(), found);
-        Elements.tell(reply, found);
+        CollectionCommandSupport.writeElement(reply, found);
       }
     } else {
       List<byte[]> chosen = choose(call, set, count);
@@ -244,7 +244,7 @@ public final class SetCommands implements CommandFamily {
     }
   }
 
-  private static void scan(Call call) {
+  private static void scan(DataCall call) {
     ElementScan.run(
         call,
         SetValue.class,
@@ -253,7 +253,7 @@ public final class SetCommands implements CommandFamily {
                 cursor,
                 most,
                 member -> {
-                  if (scan.wants(member)) {
+                  if (scan.matches(member)) {
                     scan.add(member);
                   }
                 }));

@@ -2,12 +2,12 @@ package io.sentinelha.server.command.stream;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
-import io.sentinelha.server.store.stream.Pending;
+import io.sentinelha.server.store.stream.PendingEntry;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.ArrayList;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Implements XCLAIM and XAUTOCLAIM, which transfer pending entries to another consumer. */
 final class StreamClaims {
 
-  private static final int USUAL_COUNT = 100;
+  private static final int DEFAULT_COUNT = 100;
 
   /** XAUTOCLAIM scans at most this many entries per requested entry. */
-  private static final int LOOKS_PER_ENTRY = 10;
+  private static final int SCAN_FACTOR = 10;
 
-  private static final long MOST_COUNT = Long.MAX_VALUE / 16;
+  private static final long MAX_COUNT = Long.MAX_VALUE / 16;
 
-  private final Call call;
+  private final DataCall call;
   private final Args args;
   private final StreamValue stream;
   private final ConsumerGroup group;
@@ -32,7 +32,7 @@ final class StreamClaims {
   private final List<StreamId> claimed = new ArrayList<>();
   private boolean justIds;
 
-  private StreamClaims(Call call, StreamValue stream, ConsumerGroup group) {
+  private StreamClaims(DataCall call, StreamValue stream, ConsumerGroup group) {
     this.call = call;
     this.args = call.args();
     this.stream = stream;
@@ -40,11 +40,11 @@ final class StreamClaims {
     this.key = args.bytes(1);
   }
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry.on("xclaim", StreamClaims::claim).on("xautoclaim", StreamClaims::autoClaim);
   }
 
-  private static StreamClaims open(Call call) {
+  private static StreamClaims open(DataCall call) {
     StreamValue looked = call.read(1, StreamValue.class);
     StreamValue stream = looked == null ? null : call.write(1, StreamValue.class);
     ConsumerGroup group = stream == null ? null : stream.groupToChange(call.args().slice(2));
@@ -54,11 +54,11 @@ final class StreamClaims {
     return new StreamClaims(call, stream, group);
   }
 
-  private static long number(Call call, int at, String what) {
+  private static long number(DataCall call, int at, String what) {
     return call.args().number(at, CommandError.of("ERR Invalid " + what + " for " + name(call)));
   }
 
-  private static String name(Call call) {
+  private static String name(DataCall call) {
     return call.command().name().equals("xclaim") ? "XCLAIM" : "XAUTOCLAIM";
   }
 
@@ -76,7 +76,7 @@ final class StreamClaims {
     boolean justIds;
     StreamId lastId = StreamId.MIN;
 
-    static Options parse(Call call, int from) {
+    static Options parse(DataCall call, int from) {
       Options options = new Options();
       Args args = call.args();
       for (int i = from; i < args.count(); i++) {
@@ -94,7 +94,8 @@ final class StreamClaims {
         } else if (args.is(i, "LASTID") && more) {
           options.lastId = StreamIds.strict(args, ++i);
         } else {
-          throw CommandError.latin("ERR Unrecognized XCLAIM option '" + args.printed(i) + "'");
+          throw CommandError.latin(
+              "ERR Unrecognized XCLAIM option '" + args.forErrorMessage(i) + "'");
         }
       }
       return options;
@@ -106,7 +107,7 @@ final class StreamClaims {
     }
   }
 
-  private static void claim(Call call) {
+  private static void claim(DataCall call) {
     StreamClaims claims = open(call);
     Args args = call.args();
     long idle = number(call, 4, "min-idle-time argument");
@@ -139,7 +140,7 @@ final class StreamClaims {
       group.lastId(options.lastId);
     }
     for (StreamId id : ids) {
-      Pending entry = group.pending(id);
+      PendingEntry entry = group.pending(id);
       if (!stream.contains(id)) {
         if (entry != null) {
           forget(entry);
@@ -171,22 +172,22 @@ final class StreamClaims {
     } else if (claimed.isEmpty()) {
       group.seen(consumer(), call.now());
     }
-    Pending entry = new Pending(id, consumer(), deliveredAt, count);
-    group.pend(entry);
+    PendingEntry entry = new PendingEntry(id, consumer(), deliveredAt, count);
+    group.putPending(entry);
     claimed.add(id);
     StreamGroups.propagateClaim(call, key, group, entry);
     call.changed();
   }
 
   /** Removes a deleted entry from the pending entries list. */
-  private void forget(Pending entry) {
+  private void forget(PendingEntry entry) {
     StreamGroups.propagateClaim(call, key, group, entry);
     group.acknowledge(entry.id());
     call.changed();
   }
 
   private void reply() {
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.array(claimed.size());
     for (StreamId id : claimed) {
       if (justIds) {
@@ -199,17 +200,17 @@ final class StreamClaims {
 
   // --- XAUTOCLAIM ---
 
-  private static void autoClaim(Call call) {
+  private static void autoClaim(DataCall call) {
     Args args = call.args();
     long idle = Math.max(0, number(call, 4, "min-idle-time argument"));
     StreamId start = StreamIds.start(args, 5);
-    long count = USUAL_COUNT;
+    long count = DEFAULT_COUNT;
     boolean justIds = false;
     for (int i = 6; i < args.count(); i++) {
       if (args.is(i, "COUNT") && i + 1 < args.count()) {
         CommandError refusal = CommandError.of("ERR COUNT must be > 0");
         count = args.number(++i, refusal);
-        if (count < 1 || count > MOST_COUNT) {
+        if (count < 1 || count > MAX_COUNT) {
           throw refusal;
         }
       } else if (args.is(i, "JUSTID")) {
@@ -225,13 +226,13 @@ final class StreamClaims {
   }
 
   private void autoClaim(StreamId start, long idle, long count) {
-    StreamGroups.requireRoomForClaims(Math.min(count, group.pendingCount()), call.args().size());
-    int looks = (int) Math.min(count * LOOKS_PER_ENTRY, Integer.MAX_VALUE - 8);
-    List<Pending> candidates = group.pendings(start, looks + 1);
+    StreamGroups.requireHeapForClaims(Math.min(count, group.pendingCount()), call.args().size());
+    int scanLimit = (int) Math.min(count * SCAN_FACTOR, Integer.MAX_VALUE - 8);
+    List<PendingEntry> candidates = group.pendingRange(start, scanLimit + 1);
     List<StreamId> gone = new ArrayList<>();
     int at = 0;
-    while (at < candidates.size() && at < looks && claimed.size() + gone.size() < count) {
-      Pending entry = candidates.get(at++);
+    while (at < candidates.size() && at < scanLimit && claimed.size() + gone.size() < count) {
+      PendingEntry entry = candidates.get(at++);
       if (!stream.contains(entry.id())) {
         forget(entry);
         gone.add(entry.id());
@@ -239,7 +240,7 @@ final class StreamClaims {
         take(entry.id(), call.now(), entry.count() + (justIds ? 0 : 1));
       }
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.array(3);
     StreamReplies.id(reply, at < candidates.size() ? candidates.get(at).id() : StreamId.MIN);
     reply();

@@ -1,11 +1,11 @@
 package io.sentinelha.server.command.stream;
 
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.store.stream.Consumer;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.stream.ConsumerGroup;
-import io.sentinelha.server.store.stream.Pending;
+import io.sentinelha.server.store.stream.PendingEntry;
+import io.sentinelha.server.store.stream.StreamConsumer;
 import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
@@ -16,13 +16,13 @@ import java.util.List;
  */
 final class StreamDelivery {
 
-  private final Call call;
+  private final DataCall call;
   private final byte[] key;
   private final StreamValue stream;
   private final ConsumerGroup group;
   private final Slice consumer;
 
-  StreamDelivery(Call call, int key, StreamValue stream, Slice groupName, Slice consumer) {
+  StreamDelivery(DataCall call, int key, StreamValue stream, Slice groupName, Slice consumer) {
     ConsumerGroup found = stream.groupToChange(groupName);
     if (found == null) {
       throw new IllegalStateException("the consumer group disappeared during XREADGROUP");
@@ -35,10 +35,10 @@ final class StreamDelivery {
   }
 
   /** Delivers entries that the group has not read yet. */
-  void fresh(long most, boolean noAck) {
-    Reply reply = call.reply();
+  void deliverNew(long limit, boolean noAck) {
+    ReplyBuffer reply = call.reply();
     StreamId from = group.lastId().next();
-    long count = stream.count(from, StreamId.MAX, false, most);
+    long count = stream.count(from, StreamId.MAX, false, limit);
     reply.array(count);
     StreamCursor cursor = stream.range(from, StreamId.MAX, false);
     for (long left = count; left > 0 && cursor.next(); left--) {
@@ -46,8 +46,8 @@ final class StreamDelivery {
       advance(id);
       StreamReplies.entry(reply, cursor);
       if (!noAck) {
-        Pending entry = new Pending(id, consumer, call.now(), 1);
-        group.pend(entry);
+        PendingEntry entry = new PendingEntry(id, consumer, call.now(), 1);
+        group.putPending(entry);
         StreamGroups.propagateClaim(call, key, group, entry);
       }
     }
@@ -66,14 +66,15 @@ final class StreamDelivery {
   }
 
   /** Delivers this consumer's pending entries after an ID again. */
-  void history(StreamId after, long most) {
-    Reply reply = call.reply();
-    Consumer member = group.consumer(consumer);
-    List<Pending> mine = member == null ? List.of() : group.pendings(member, after.next(), most);
+  void deliverPending(StreamId after, long limit) {
+    ReplyBuffer reply = call.reply();
+    StreamConsumer member = group.consumer(consumer);
+    List<PendingEntry> mine =
+        member == null ? List.of() : group.pendingRange(member, after.next(), limit);
     reply.array(mine.size());
-    for (Pending each : mine) {
+    for (PendingEntry each : mine) {
       if (StreamReplies.entry(reply, stream, each.id())) {
-        group.pend(each.delivered(call.now(), each.count() + 1));
+        group.putPending(each.delivered(call.now(), each.count() + 1));
       } else {
         reply.array(2);
         StreamReplies.id(reply, each.id());

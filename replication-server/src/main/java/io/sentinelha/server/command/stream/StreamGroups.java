@@ -7,12 +7,12 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.resp.command.Help;
-import io.sentinelha.resp.server.loop.HeapRoom;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
-import io.sentinelha.server.store.stream.Pending;
+import io.sentinelha.server.store.stream.PendingEntry;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
@@ -38,14 +38,14 @@ final class StreamGroups {
 
   private StreamGroups() {}
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry
         .on("xgroup|create", StreamGroups::create)
         .on("xgroup|setid", StreamGroups::setId)
         .on("xgroup|destroy", StreamGroups::destroy)
         .on("xgroup|createconsumer", StreamGroups::createConsumer)
         .on("xgroup|delconsumer", StreamGroups::deleteConsumer)
-        .on("xgroup|help", call -> Help.write(call, "XGROUP"))
+        .on("xgroup|help", call -> SubcommandHelp.write(call, "XGROUP"))
         .on("xack", StreamGroups::acknowledge);
   }
 
@@ -62,14 +62,14 @@ final class StreamGroups {
   }
 
   /** Creates a consumer and sends the keyspace notification. */
-  static void addConsumer(Call call, int key, ConsumerGroup group, Slice name) {
+  static void addConsumer(DataCall call, int key, ConsumerGroup group, Slice name) {
     group.addConsumer(name, call.now());
     call.notify(key, STREAM, "xgroup-createconsumer");
     call.changed();
   }
 
   /** Propagates the owner of a pending entry as XCLAIM. */
-  static void propagateClaim(Call call, byte[] key, ConsumerGroup group, Pending entry) {
+  static void propagateClaim(DataCall call, byte[] key, ConsumerGroup group, PendingEntry entry) {
     call.propagate(
         XCLAIM,
         key,
@@ -88,7 +88,7 @@ final class StreamGroups {
   }
 
   /** Propagates a group's last delivered ID as XGROUP SETID. */
-  static void propagatePosition(Call call, byte[] key, ConsumerGroup group) {
+  static void propagatePosition(DataCall call, byte[] key, ConsumerGroup group) {
     call.propagate(
         XGROUP,
         SETID,
@@ -99,7 +99,7 @@ final class StreamGroups {
         Numbers.text(group.entriesRead()));
   }
 
-  static void propagateConsumer(Call call, byte[] key, ConsumerGroup group, Slice consumer) {
+  static void propagateConsumer(DataCall call, byte[] key, ConsumerGroup group, Slice consumer) {
     call.propagate(XGROUP, CREATECONSUMER, key, group.name().toArray(), consumer.toArray());
   }
 
@@ -136,7 +136,7 @@ final class StreamGroups {
 
   // --- XGROUP ---
 
-  private static @Nullable StreamValue stream(Call call, boolean mayBeMissing) {
+  private static @Nullable StreamValue stream(DataCall call, boolean mayBeMissing) {
     StreamValue stream = call.write(2, StreamValue.class);
     if (stream == null && !mayBeMissing) {
       throw CommandError.of(
@@ -146,7 +146,7 @@ final class StreamGroups {
     return stream;
   }
 
-  private static ConsumerGroup group(Call call) {
+  private static ConsumerGroup group(DataCall call) {
     StreamValue stream = stream(call, false);
     Slice name = call.args().slice(3);
     ConsumerGroup group = stream == null ? null : stream.groupToChange(name);
@@ -156,7 +156,7 @@ final class StreamGroups {
     return group;
   }
 
-  private static long entriesRead(Call call, int at) {
+  private static long entriesRead(DataCall call, int at) {
     long count = call.args().number(at);
     if (count < 0 && count != ConsumerGroup.UNKNOWN) {
       throw CommandError.of("ERR value for ENTRIESREAD must be positive or -1");
@@ -164,7 +164,7 @@ final class StreamGroups {
     return count;
   }
 
-  private static void create(Call call) {
+  private static void create(DataCall call) {
     Args args = call.args();
     boolean make = false;
     long read = ConsumerGroup.UNKNOWN;
@@ -174,12 +174,12 @@ final class StreamGroups {
       } else if (args.is(i, "ENTRIESREAD") && i + 1 < args.count()) {
         read = entriesRead(call, ++i);
       } else {
-        throw Help.wrongSubcommand(args, "XGROUP");
+        throw SubcommandHelp.wrongSubcommand(args, "XGROUP");
       }
     }
     StreamValue stream = stream(call, make);
     if (args.count() > 8) {
-      throw Help.wrongSubcommand(args, "XGROUP");
+      throw SubcommandHelp.wrongSubcommand(args, "XGROUP");
     }
     StreamId id = StreamId.MIN;
     if (!args.is(4, "$")) {
@@ -199,18 +199,18 @@ final class StreamGroups {
     call.reply().ok();
   }
 
-  private static void setId(Call call) {
+  private static void setId(DataCall call) {
     Args args = call.args();
     long read = ConsumerGroup.UNKNOWN;
     for (int i = 5; i < args.count(); i += 2) {
       if (!args.is(i, "ENTRIESREAD") || i + 1 == args.count()) {
-        throw Help.wrongSubcommand(args, "XGROUP");
+        throw SubcommandHelp.wrongSubcommand(args, "XGROUP");
       }
       read = entriesRead(call, i + 1);
     }
     ConsumerGroup group = group(call);
     if (args.count() > 7) {
-      throw Help.wrongSubcommand(args, "XGROUP");
+      throw SubcommandHelp.wrongSubcommand(args, "XGROUP");
     }
     StreamValue stream = call.write(2, StreamValue.class);
     StreamId id = args.is(4, "$") && stream != null ? stream.lastId() : StreamIds.lenient(args, 4);
@@ -221,7 +221,7 @@ final class StreamGroups {
     call.reply().ok();
   }
 
-  private static void destroy(Call call) {
+  private static void destroy(DataCall call) {
     StreamValue stream = stream(call, false);
     boolean removed = stream != null && stream.removeGroup(call.args().slice(3));
     if (removed) {
@@ -232,7 +232,7 @@ final class StreamGroups {
     call.reply().integer(removed ? 1 : 0);
   }
 
-  private static void createConsumer(Call call) {
+  private static void createConsumer(DataCall call) {
     ConsumerGroup group = group(call);
     Slice name = call.args().slice(4);
     boolean isNew = group.consumer(name) == null;
@@ -242,7 +242,7 @@ final class StreamGroups {
     call.reply().integer(isNew ? 1 : 0);
   }
 
-  private static void deleteConsumer(Call call) {
+  private static void deleteConsumer(DataCall call) {
     long pending = group(call).removeConsumer(call.args().slice(4));
     if (pending >= 0) {
       call.changed();
@@ -253,7 +253,7 @@ final class StreamGroups {
 
   // --- XACK ---
 
-  private static void acknowledge(Call call) {
+  private static void acknowledge(DataCall call) {
     Args args = call.args();
     call.read(1, StreamValue.class);
     StreamValue stream = call.write(1, StreamValue.class);
@@ -276,9 +276,9 @@ final class StreamGroups {
   }
 
   /** Rejects a command if the heap cannot hold the XCLAIM commands that it would propagate. */
-  static void requireRoomForClaims(long count, long bytesOfNames) {
-    if (!HeapRoom.OF_PROCESS.carries(count * (CLAIM_BYTES + bytesOfNames))) {
-      throw CommandError.TOO_MUCH_AT_ONCE;
+  static void requireHeapForClaims(long count, long bytesOfNames) {
+    if (!HeapHeadroom.OF_PROCESS.fitsWrite(count * (CLAIM_BYTES + bytesOfNames))) {
+      throw CommandError.HEAP_EXHAUSTED;
     }
   }
 }

@@ -24,7 +24,7 @@ final class StreamIds {
   private StreamIds() {}
 
   /** Whether the ID has the form {@code ms-*}. */
-  static boolean hasOpenNumber(Args args, int index) {
+  static boolean hasAutoSequence(Args args, int index) {
     String text = text(args.slice(index));
     int dash = text.indexOf('-');
     return dash >= 0 && text.substring(dash + 1).equals("*");

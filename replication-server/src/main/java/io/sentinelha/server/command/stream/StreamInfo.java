@@ -2,13 +2,13 @@ package io.sentinelha.server.command.stream;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.command.Help;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.store.stream.Consumer;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
-import io.sentinelha.server.store.stream.Pending;
+import io.sentinelha.server.store.stream.PendingEntry;
+import io.sentinelha.server.store.stream.StreamConsumer;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
@@ -16,19 +16,19 @@ import java.util.List;
 /** Implements XINFO STREAM, GROUPS and CONSUMERS. */
 final class StreamInfo {
 
-  private static final long USUAL_COUNT = 10;
+  private static final long DEFAULT_COUNT = 10;
 
   private StreamInfo() {}
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry
         .on("xinfo|stream", StreamInfo::stream)
         .on("xinfo|groups", StreamInfo::groups)
         .on("xinfo|consumers", StreamInfo::consumers)
-        .on("xinfo|help", call -> Help.write(call, "XINFO"));
+        .on("xinfo|help", call -> SubcommandHelp.write(call, "XINFO"));
   }
 
-  private static StreamValue find(Call call) {
+  private static StreamValue find(DataCall call) {
     StreamValue stream = call.read(2, StreamValue.class);
     if (stream == null) {
       throw CommandError.NO_SUCH_KEY;
@@ -36,35 +36,35 @@ final class StreamInfo {
     return stream;
   }
 
-  private static void stream(Call call) {
+  private static void stream(DataCall call) {
     StreamValue stream = find(call);
     Args args = call.args();
     boolean full = args.count() > 3;
-    long most = USUAL_COUNT;
+    long limit = DEFAULT_COUNT;
     if (full) {
       if (!args.is(3, "FULL") || (args.count() != 4 && args.count() != 6)) {
-        throw Help.wrongSubcommand(args, "XINFO");
+        throw SubcommandHelp.wrongSubcommand(args, "XINFO");
       }
       if (args.count() == 6) {
         if (!args.is(4, "COUNT")) {
-          throw Help.wrongSubcommand(args, "XINFO");
+          throw SubcommandHelp.wrongSubcommand(args, "XINFO");
         }
         long given = args.number(5);
-        most = given < 0 ? USUAL_COUNT : given == 0 ? Long.MAX_VALUE : given;
+        limit = given < 0 ? DEFAULT_COUNT : given == 0 ? Long.MAX_VALUE : given;
       }
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.map(full ? 9 : 10);
     reply.bulk("length").integer(stream.size());
     reply.bulk("radix-tree-keys").integer(stream.nodeCount());
-    reply.bulk("radix-tree-nodes").integer(RadixNodes.of(stream));
+    reply.bulk("radix-tree-nodes").integer(RadixNodeCounter.of(stream));
     StreamReplies.id(reply.bulk("last-generated-id"), stream.lastId());
     StreamReplies.id(reply.bulk("max-deleted-entry-id"), stream.maxDeletedId());
     reply.bulk("entries-added").integer(stream.entriesAdded());
     StreamReplies.id(reply.bulk("recorded-first-entry-id"), stream.firstId());
     if (full) {
-      StreamReplies.range(reply.bulk("entries"), stream, StreamId.MIN, StreamId.MAX, most, false);
-      fullGroups(call, stream, most);
+      StreamReplies.range(reply.bulk("entries"), stream, StreamId.MIN, StreamId.MAX, limit, false);
+      fullGroups(call, stream, limit);
     } else {
       reply.bulk("groups").integer(stream.groupCount());
       reply.bulk("first-entry");
@@ -74,14 +74,14 @@ final class StreamInfo {
     }
   }
 
-  private static void edge(Reply reply, StreamValue stream, StreamId id) {
+  private static void edge(ReplyBuffer reply, StreamValue stream, StreamId id) {
     if (stream.size() == 0 || !StreamReplies.entry(reply, stream, id)) {
       reply.nil();
     }
   }
 
-  private static void fullGroups(Call call, StreamValue stream, long most) {
-    Reply reply = call.reply();
+  private static void fullGroups(DataCall call, StreamValue stream, long limit) {
+    ReplyBuffer reply = call.reply();
     reply.bulk("groups").array(stream.groupCount());
     stream.forEachGroup(
         group -> {
@@ -89,31 +89,32 @@ final class StreamInfo {
           StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
           position(reply, stream, group);
           reply.bulk("pel-count").integer(group.pendingCount());
-          List<Pending> pending = group.pendings(StreamId.MIN, most);
+          List<PendingEntry> pending = group.pendingRange(StreamId.MIN, limit);
           reply.bulk("pending").array(pending.size());
-          for (Pending each : pending) {
+          for (PendingEntry each : pending) {
             StreamReplies.id(reply.array(4), each.id());
             reply.bulk(each.consumer()).integer(each.deliveredAt()).integer(each.count());
           }
           reply.bulk("consumers").array(group.consumerCount());
-          group.forEachConsumer(consumer -> fullConsumer(reply, group, consumer, most));
+          group.forEachConsumer(consumer -> fullConsumer(reply, group, consumer, limit));
         });
   }
 
-  private static void fullConsumer(Reply reply, ConsumerGroup group, Consumer consumer, long most) {
+  private static void fullConsumer(
+      ReplyBuffer reply, ConsumerGroup group, StreamConsumer consumer, long limit) {
     reply.map(4).bulk("name").bulk(consumer.name());
     reply.bulk("seen-time").integer(consumer.seenAt());
     reply.bulk("pel-count").integer(consumer.pendingCount());
-    List<Pending> pending = group.pendings(consumer, StreamId.MIN, most);
+    List<PendingEntry> pending = group.pendingRange(consumer, StreamId.MIN, limit);
     reply.bulk("pending").array(pending.size());
-    for (Pending each : pending) {
+    for (PendingEntry each : pending) {
       StreamReplies.id(reply.array(3), each.id());
       reply.integer(each.deliveredAt()).integer(each.count());
     }
   }
 
   /** Writes {@code entries-read} and {@code lag}, each nil if it is unknown. */
-  private static void position(Reply reply, StreamValue stream, ConsumerGroup group) {
+  private static void position(ReplyBuffer reply, StreamValue stream, ConsumerGroup group) {
     reply.bulk("entries-read");
     if (group.entriesRead() == ConsumerGroup.UNKNOWN) {
       reply.nil();
@@ -134,9 +135,9 @@ final class StreamInfo {
     reply.integer(stream.entriesAdded() - read);
   }
 
-  private static void groups(Call call) {
+  private static void groups(DataCall call) {
     StreamValue stream = find(call);
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.array(stream.groupCount());
     stream.forEachGroup(
         group -> {
@@ -148,13 +149,13 @@ final class StreamInfo {
         });
   }
 
-  private static void consumers(Call call) {
+  private static void consumers(DataCall call) {
     StreamValue stream = find(call);
     ConsumerGroup group = stream.group(call.args().slice(3));
     if (group == null) {
       throw StreamGroups.noSuchGroup(call.args().slice(2), call.args().slice(3));
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     reply.array(group.consumerCount());
     group.forEachConsumer(
         consumer -> {

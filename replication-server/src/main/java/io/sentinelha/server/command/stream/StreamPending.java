@@ -2,12 +2,12 @@ package io.sentinelha.server.command.stream;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.store.stream.Consumer;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
-import io.sentinelha.server.store.stream.Pending;
+import io.sentinelha.server.store.stream.PendingEntry;
+import io.sentinelha.server.store.stream.StreamConsumer;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.ArrayList;
@@ -19,11 +19,11 @@ final class StreamPending {
 
   private StreamPending() {}
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry.on("xpending", StreamPending::pending);
   }
 
-  private static void pending(Call call) {
+  private static void pending(DataCall call) {
     Args args = call.args();
     if (args.count() == 3) {
       summary(call.reply(), group(call));
@@ -45,9 +45,9 @@ final class StreamPending {
     StreamId start = StreamIds.start(args, first);
     StreamId end = StreamIds.end(args, first + 1);
     ConsumerGroup group = group(call);
-    List<Pending> found = new ArrayList<>();
+    List<PendingEntry> found = new ArrayList<>();
     long atLeast = idle;
-    Predicate<Pending> taker =
+    Predicate<PendingEntry> taker =
         each -> {
           if (each.id().isAfter(end) || found.size() >= most) {
             return false;
@@ -58,7 +58,7 @@ final class StreamPending {
           return true;
         };
     if (first + 3 < args.count()) {
-      Consumer consumer = group.consumer(args.slice(first + 3));
+      StreamConsumer consumer = group.consumer(args.slice(first + 3));
       if (consumer != null) {
         group.forEachPending(consumer, start, taker);
       }
@@ -68,7 +68,7 @@ final class StreamPending {
     list(call, found);
   }
 
-  private static ConsumerGroup group(Call call) {
+  private static ConsumerGroup group(DataCall call) {
     StreamValue stream = call.read(1, StreamValue.class);
     ConsumerGroup group = stream == null ? null : stream.group(call.args().slice(2));
     if (group == null) {
@@ -77,17 +77,17 @@ final class StreamPending {
     return group;
   }
 
-  private static void summary(Reply reply, ConsumerGroup group) {
+  private static void summary(ReplyBuffer reply, ConsumerGroup group) {
     reply.array(4).integer(group.pendingCount());
-    Pending first = group.firstPending();
-    Pending last = group.lastPending();
+    PendingEntry first = group.firstPending();
+    PendingEntry last = group.lastPending();
     if (first == null || last == null) {
       reply.nil().nil().nilArray();
       return;
     }
     StreamReplies.id(reply, first.id());
     StreamReplies.id(reply, last.id());
-    List<Consumer> busy = new ArrayList<>();
+    List<StreamConsumer> busy = new ArrayList<>();
     group.forEachConsumer(
         consumer -> {
           if (consumer.pendingCount() > 0) {
@@ -99,10 +99,10 @@ final class StreamPending {
         consumer -> reply.array(2).bulk(consumer.name()).bulk((long) consumer.pendingCount()));
   }
 
-  private static void list(Call call, List<Pending> found) {
-    Reply reply = call.reply();
+  private static void list(DataCall call, List<PendingEntry> found) {
+    ReplyBuffer reply = call.reply();
     reply.array(found.size());
-    for (Pending each : found) {
+    for (PendingEntry each : found) {
       reply.array(4);
       StreamReplies.id(reply, each.id());
       reply.bulk(each.consumer());

@@ -5,17 +5,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.ValueType;
-import io.sentinelha.server.store.stream.Consumer;
 import io.sentinelha.server.store.stream.ConsumerGroup;
+import io.sentinelha.server.store.stream.StreamConsumer;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.ArrayList;
@@ -30,30 +30,30 @@ import org.jspecify.annotations.Nullable;
 final class StreamRead {
 
   /** The default COUNT for a client that was blocked. */
-  private static final long AFTER_WAIT = 1_000;
+  private static final long DEFAULT_COUNT_AFTER_BLOCK = 1_000;
 
   /** For a COUNT up to this, the memory check does not count the available entries. */
   private static final long FEW = 100;
 
   private static final byte[] STREAMS = "STREAMS".getBytes(ISO_8859_1);
 
-  private final Call call;
+  private final DataCall call;
   private final Args args;
   private final boolean grouped;
   private long millis = -1;
-  private long most;
+  private long maxCount;
   private boolean noAck;
   private int group = -1;
   private int firstKey = -1;
   private int streams;
 
-  private StreamRead(Call call, boolean grouped) {
+  private StreamRead(DataCall call, boolean grouped) {
     this.call = call;
     this.args = call.args();
     this.grouped = grouped;
   }
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry
         .on("xread", call -> new StreamRead(call, false).run())
         .on("xreadgroup", call -> new StreamRead(call, true).run());
@@ -64,7 +64,7 @@ final class StreamRead {
     if (grouped) {
       call.doNotPropagate();
     }
-    if (call.isAgain()) {
+    if (call.isRetry()) {
       again();
       return;
     }
@@ -81,7 +81,7 @@ final class StreamRead {
     }
     if (!parts.isEmpty()) {
       answer(parts);
-    } else if (millis >= 0 && call.mayWait()) {
+    } else if (millis >= 0 && call.mayBlock()) {
       block(after);
     } else {
       call.reply().nilArray();
@@ -103,7 +103,7 @@ final class StreamRead {
         }
         millis = timeout(++i);
       } else if (args.is(i, "COUNT") && more > 0) {
-        most = Math.max(0, args.number(++i));
+        maxCount = Math.max(0, args.number(++i));
       } else if (args.is(i, "STREAMS") && more > 0) {
         firstKey = i + 1;
       } else if (args.is(i, "GROUP") && more > 1) {
@@ -224,12 +224,12 @@ final class StreamRead {
     if (same == 0) {
       return true;
     }
-    long taken = most == 0 ? Long.MAX_VALUE - 1 : same * most;
+    long taken = maxCount == 0 ? Long.MAX_VALUE - 1 : same * maxCount;
     return stream.count(members.lastId().next(), StreamId.MAX, false, taken + 1) > taken;
   }
 
   /** Updates the consumer's seen time, creating the consumer if needed. */
-  private void meet(int key, StreamValue stream) {
+  private void touchConsumer(int key, StreamValue stream) {
     ConsumerGroup members = stream.groupToChange(groupName());
     if (members == null) {
       throw new IllegalStateException("the consumer group disappeared during XREADGROUP");
@@ -247,7 +247,7 @@ final class StreamRead {
   // --- The reply ---
 
   /** Checks memory before replying, because each delivery is recorded and propagated. */
-  private void requireRoom(List<Part> parts) {
+  private void requireMemory(List<Part> parts) {
     long again = 0;
     long fresh = 0;
     for (Part part : parts) {
@@ -257,7 +257,7 @@ final class StreamRead {
         continue;
       }
       if (part.history()) {
-        Consumer known = members.consumer(consumer());
+        StreamConsumer known = members.consumer(consumer());
         again += known == null ? 0 : Math.min(limit(), known.pendingCount());
       } else if (!noAck) {
         fresh +=
@@ -266,20 +266,20 @@ final class StreamRead {
                 : stream.count(part.after().next(), StreamId.MAX, false, limit());
       }
     }
-    Growth.require(call, again * ConsumerGroup.PENDING_BYTES);
+    ResultSizeGuard.require(call, again * ConsumerGroup.PENDING_BYTES);
     if (fresh > 0) {
       call.engine().eviction().requireReserve(fresh * ConsumerGroup.PENDING_BYTES);
       long longestKey = parts.stream().mapToLong(part -> args.length(part.key())).max().orElse(0);
-      StreamGroups.requireRoomForClaims(
+      StreamGroups.requireHeapForClaims(
           fresh, longestKey + args.length(group) + args.length(group + 1));
     }
   }
 
   private void answer(List<Part> parts) {
-    if (grouped && !LinkRole.repeats(call.client())) {
-      requireRoom(parts);
+    if (grouped && !LinkRole.isReplaying(call.client())) {
+      requireMemory(parts);
     }
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     if (reply.isResp3()) {
       reply.map(parts.size());
     } else {
@@ -295,14 +295,14 @@ final class StreamRead {
         throw new IllegalStateException("the stream disappeared during the read");
       }
       if (grouped) {
-        meet(part.key(), stream);
+        touchConsumer(part.key(), stream);
         call.changed();
         StreamDelivery delivery =
             new StreamDelivery(call, part.key(), stream, groupName(), consumer());
         if (part.history()) {
-          delivery.history(part.after(), limit());
+          delivery.deliverPending(part.after(), limit());
         } else {
-          delivery.fresh(limit(), noAck);
+          delivery.deliverNew(limit(), noAck);
         }
       } else {
         StreamReplies.range(reply, stream, part.after().next(), StreamId.MAX, limit(), false);
@@ -311,7 +311,7 @@ final class StreamRead {
   }
 
   private long limit() {
-    return most == 0 ? Long.MAX_VALUE : most;
+    return maxCount == 0 ? Long.MAX_VALUE : maxCount;
   }
 
   // --- Blocking ---
@@ -319,27 +319,27 @@ final class StreamRead {
   /** Blocks the client, replacing {@code $} with the current last ID for the retry. */
   private void block(List<StreamId> after) {
     if (!grouped) {
-      List<byte[]> words = Arguments.copies(args, 0, firstKey + streams);
+      List<byte[]> words = CommandArguments.copies(args, 0, firstKey + streams);
       words.set(firstKey - 1, STREAMS);
       after.forEach(id -> words.add(StreamIds.bytes(id)));
-      call.runAgainWith(Args.of(words.toArray(byte[][]::new)));
+      call.retryWith(Args.of(words.toArray(byte[][]::new)));
     }
     List<Bytes> keys =
         IntStream.range(0, streams).mapToObj(i -> args.value(firstKey + i)).distinct().toList();
-    call.block(keys, ValueType.STREAM, grouped, millis, Reply::nilArray);
+    call.block(keys, ValueType.STREAM, grouped, millis, ReplyBuffer::nilArray);
   }
 
   private void again() {
-    if (most == 0) {
-      most = AFTER_WAIT;
+    if (maxCount == 0) {
+      maxCount = DEFAULT_COUNT_AFTER_BLOCK;
     }
     for (int i = 0; i < streams; i++) {
       int key = firstKey + i;
-      if (call.serves(key) && again(key, firstKey + streams + i)) {
+      if (call.mayUseKey(key) && again(key, firstKey + streams + i)) {
         return;
       }
     }
-    call.block(List.of(), ValueType.STREAM, grouped, 0, Reply::nilArray);
+    call.block(List.of(), ValueType.STREAM, grouped, 0, ReplyBuffer::nilArray);
   }
 
   private boolean again(int key, int id) {

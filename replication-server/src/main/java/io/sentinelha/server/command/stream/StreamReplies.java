@@ -1,6 +1,6 @@
 package io.sentinelha.server.command.stream;
 
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
@@ -12,7 +12,7 @@ final class StreamReplies {
 
   /** Writes up to {@code most} entries of an ID range as an array. */
   static void range(
-      Reply reply,
+      ReplyBuffer reply,
       StreamValue stream,
       StreamId least,
       StreamId greatest,
@@ -27,7 +27,7 @@ final class StreamReplies {
   }
 
   /** Writes the cursor's current entry: its ID, then its fields and values. */
-  static void entry(Reply reply, StreamCursor cursor) {
+  static void entry(ReplyBuffer reply, StreamCursor cursor) {
     reply.array(2);
     id(reply, cursor.id());
     int texts = 2 * cursor.fields();
@@ -37,12 +37,12 @@ final class StreamReplies {
     }
   }
 
-  static void id(Reply reply, StreamId id) {
+  static void id(ReplyBuffer reply, StreamId id) {
     reply.bulk(StreamIds.bytes(id));
   }
 
   /** Writes one entry; returns false and writes nothing if it does not exist. */
-  static boolean entry(Reply reply, StreamValue stream, StreamId id) {
+  static boolean entry(ReplyBuffer reply, StreamValue stream, StreamId id) {
     StreamCursor cursor = stream.range(id, id, false);
     if (!cursor.next()) {
       return false;

@@ -6,7 +6,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 
@@ -14,8 +14,8 @@ import io.sentinelha.server.store.stream.StreamValue;
 final class StreamTrim {
 
   private static final byte[] EXACTLY = "=".getBytes(ISO_8859_1);
-  private static final long MOST_LIMIT = 1_000_000;
-  private static final long USUAL_LIMIT = 10_000;
+  private static final long MAX_LIMIT = 1_000_000;
+  private static final long DEFAULT_LIMIT = 10_000;
   private static final long NODES_AT_ONCE = 100;
 
   private enum Strategy {
@@ -27,7 +27,7 @@ final class StreamTrim {
   private Strategy strategy = Strategy.NONE;
   private boolean approximate;
   private long length;
-  private StreamId least = StreamId.MIN;
+  private StreamId minId = StreamId.MIN;
   private long limit;
   private boolean limitGiven;
   private boolean mayCreate = true;
@@ -40,7 +40,7 @@ final class StreamTrim {
   private StreamTrim() {}
 
   /** {@code add} is true for XADD, whose options end at the entry ID. */
-  static StreamTrim parse(Call call, boolean add, long nodeEntries) {
+  static StreamTrim parse(DataCall call, boolean add, long nodeEntries) {
     StreamTrim trim = new StreamTrim();
     Args args = call.args();
     int i = 2;
@@ -56,7 +56,7 @@ final class StreamTrim {
         }
       } else if (args.is(i, "MINID") && more) {
         i = trim.begin(args, i, Strategy.LEAST_ID);
-        trim.least = StreamIds.strict(args, i);
+        trim.minId = StreamIds.strict(args, i);
       } else if (args.is(i, "LIMIT") && more) {
         trim.limit = args.number(++i);
         if (trim.limit < 0) {
@@ -66,7 +66,7 @@ final class StreamTrim {
       } else if (add && args.is(i, "NOMKSTREAM")) {
         trim.mayCreate = false;
       } else if (add) {
-        if (!StreamIds.hasOpenNumber(args, i)) {
+        if (!StreamIds.hasAutoSequence(args, i)) {
           StreamIds.strict(args, i);
         } else {
           StreamIds.time(args, i);
@@ -94,7 +94,7 @@ final class StreamTrim {
     return bound;
   }
 
-  private void checkLimit(Call call, boolean add, long nodeEntries) {
+  private void checkLimit(DataCall call, boolean add, long nodeEntries) {
     if (limit > 0 && strategy == Strategy.NONE) {
       throw CommandError.of(
           "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
@@ -102,13 +102,13 @@ final class StreamTrim {
     if (!add && strategy == Strategy.NONE) {
       throw CommandError.of("ERR syntax error, XTRIM must be called with a trimming strategy");
     }
-    if (LinkRole.repeats(call.client())) {
+    if (LinkRole.isReplaying(call.client())) {
       limit = 0; // Propagated commands trim exactly.
     } else if (limitGiven && !approximate) {
       throw CommandError.of("ERR syntax error, LIMIT cannot be used without the special ~ option");
     } else if (!limitGiven && approximate) {
-      long usual = NODES_AT_ONCE * Math.min(nodeEntries, MOST_LIMIT);
-      limit = usual <= 0 ? USUAL_LIMIT : Math.min(usual, MOST_LIMIT);
+      long usual = NODES_AT_ONCE * Math.min(nodeEntries, MAX_LIMIT);
+      limit = usual <= 0 ? DEFAULT_LIMIT : Math.min(usual, MAX_LIMIT);
     }
   }
 
@@ -125,7 +125,7 @@ final class StreamTrim {
     return switch (strategy) {
       case NONE -> 0;
       case LENGTH -> stream.trimToLength(length, approximate, limit);
-      case LEAST_ID -> stream.trimBefore(least, approximate, limit);
+      case LEAST_ID -> stream.trimBefore(minId, approximate, limit);
     };
   }
 

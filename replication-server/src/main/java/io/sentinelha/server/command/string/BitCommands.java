@@ -7,10 +7,10 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public final class BitCommands implements CommandFamily {
       CommandError.of("ERR bit is not an integer or out of range");
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(BitCommands.class, "bitmaps.txt")
         .on("setbit", BitCommands::set)
@@ -38,7 +38,7 @@ public final class BitCommands implements CommandFamily {
    *
    * @param width the multiplier for the {@code #n} syntax; 0 if that is not allowed
    */
-  static long offset(Call call, int at, int width) {
+  static long offset(DataCall call, int at, int width) {
     Args args = call.args();
     boolean counted = width > 0 && args.length(at) > 0 && args.buffer()[args.start(at)] == '#';
     int skip = counted ? 1 : 0;
@@ -47,14 +47,14 @@ public final class BitCommands implements CommandFamily {
     if (counted) {
       offset *= width;
     }
-    long most = Math.min(Arguments.longestString(call) - 1, Integer.MAX_VALUE - 16);
+    long most = Math.min(CommandArguments.maxStringLength(call) - 1, Integer.MAX_VALUE - 16);
     if (offset < 0 || offset >> 3 > most) {
       throw BAD_OFFSET;
     }
     return offset;
   }
 
-  private static void set(Call call) {
+  private static void set(DataCall call) {
     long offset = offset(call, 2, 0);
     long bit = call.args().number(3, BAD_BIT);
     if ((bit & ~1) != 0) {
@@ -67,7 +67,7 @@ public final class BitCommands implements CommandFamily {
     int after = bit == 1 ? before | mask : before & ~mask;
     boolean changed = before != after || at >= (old == null ? 0 : Items.textLength(old));
     if (changed || (old != null && !Items.isRaw(old))) {
-      StringChanges.write(call, old, at, Slice.of(new byte[] {(byte) after}));
+      StringEditCommands.write(call, old, at, Slice.of(new byte[] {(byte) after}));
     }
     if (changed) {
       call.changed(1, STRING, "setbit");
@@ -83,7 +83,7 @@ public final class BitCommands implements CommandFamily {
     return Items.textArray(string)[Items.textStart(string) + at] & 0xff;
   }
 
-  private static void get(Call call) {
+  private static void get(DataCall call) {
     long offset = offset(call, 2, 0);
     Object string = call.readString(1);
     int value = byteAt(string, (int) (offset >> 3));
@@ -94,7 +94,7 @@ public final class BitCommands implements CommandFamily {
     return Math.max(0, index < 0 ? length + index : index);
   }
 
-  private static void count(Call call) {
+  private static void count(DataCall call) {
     Args args = call.args();
     Object string = call.readString(1);
     if (string == null) {
@@ -110,7 +110,7 @@ public final class BitCommands implements CommandFamily {
         call.reply().integer(0);
         return;
       }
-      boolean bits = args.count() == 5 && Arguments.isFirstOf(args, 4, "BIT", "BYTE");
+      boolean bits = args.count() == 5 && CommandArguments.isFirstOf(args, 4, "BIT", "BYTE");
       long length = bits ? end + 1 : (end + 1) / 8;
       start = fromEnd(first, length);
       end = Math.min(length - 1, fromEnd(last, length));
@@ -128,7 +128,7 @@ public final class BitCommands implements CommandFamily {
     call.reply().integer(start > end ? 0 : Bits.count(Items.text(string), start, end));
   }
 
-  private static void position(Call call) {
+  private static void position(DataCall call) {
     Args args = call.args();
     long bit = args.number(2);
     if (bit != 0 && bit != 1) {
@@ -149,7 +149,7 @@ public final class BitCommands implements CommandFamily {
     }
     if (args.count() > 3) {
       start = args.number(3);
-      bits = args.count() == 6 && Arguments.isFirstOf(args, 5, "BIT", "BYTE");
+      bits = args.count() == 6 && CommandArguments.isFirstOf(args, 5, "BIT", "BYTE");
       if (endGiven) {
         end = args.number(4);
       }
@@ -168,10 +168,10 @@ public final class BitCommands implements CommandFamily {
     call.reply().integer(found >= 0 || bit == 1 || endGiven ? found : to + 1);
   }
 
-  private static void operate(Call call) {
+  private static void operate(DataCall call) {
     Args args = call.args();
     Bits.Operation operation =
-        Arguments.choice(args, 1, Bits.Operation.values(), CommandError.SYNTAX);
+        CommandArguments.choice(args, 1, Bits.Operation.values(), CommandError.SYNTAX);
     if (operation == Bits.Operation.NOT && args.count() != 4) {
       throw CommandError.of("ERR BITOP NOT must be called with a single source key.");
     }
@@ -182,7 +182,7 @@ public final class BitCommands implements CommandFamily {
       sources[i] = string == null ? Slice.of(new byte[0]) : Items.text(string);
       length = Math.max(length, sources[i].length());
     }
-    StringChanges.requireHeap(call, length);
+    StringEditCommands.requireHeap(call, length);
     byte[] result = Bits.combine(operation, sources, length);
     Object old = call.find(2);
     if (length > 0) {

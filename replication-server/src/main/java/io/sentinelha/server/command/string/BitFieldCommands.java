@@ -6,9 +6,9 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,11 +45,11 @@ final class BitFieldCommands {
 
   private BitFieldCommands() {}
 
-  static void register(Registry registry) {
+  static void register(DataCommandRegistry registry) {
     registry.on("bitfield", call -> run(call, false)).on("bitfield_ro", call -> run(call, true));
   }
 
-  private static void run(Call call, boolean readOnly) {
+  private static void run(DataCall call, boolean readOnly) {
     List<Operation> operations = parse(call);
     long end = -1;
     for (Operation each : operations) {
@@ -71,14 +71,14 @@ final class BitFieldCommands {
     change(call, operations, (int) (end >> 3));
   }
 
-  private static void change(Call call, List<Operation> operations, int lastByte) {
+  private static void change(DataCall call, List<Operation> operations, int lastByte) {
     Object old = call.findString(1);
     int length = old == null ? 0 : Items.textLength(old);
     boolean grown = lastByte >= length;
     if (grown) {
-      StringChanges.write(call, old, lastByte, Slice.of(new byte[1]));
+      StringEditCommands.write(call, old, lastByte, Slice.of(new byte[1]));
     } else if (old != null && !Items.isRaw(old)) {
-      StringChanges.write(call, old, 0, Slice.of(new byte[] {Items.text(old).toArray()[0]}));
+      StringEditCommands.write(call, old, 0, Slice.of(new byte[] {Items.text(old).toArray()[0]}));
     }
     boolean changed = grown; // Growth must be propagated even if every operation fails.
     call.reply().array(operations.size());
@@ -105,7 +105,7 @@ final class BitFieldCommands {
     }
   }
 
-  private static List<Operation> parse(Call call) {
+  private static List<Operation> parse(DataCall call) {
     Args args = call.args();
     List<Operation> operations = new ArrayList<>();
     Overflow overflow = Overflow.WRAP;
@@ -113,7 +113,7 @@ final class BitFieldCommands {
     while (i < args.count()) {
       int more = args.count() - i - 1;
       if (args.is(i, "OVERFLOW") && more >= 1) {
-        overflow = Arguments.choice(args, i + 1, Overflow.values(), BAD_OVERFLOW);
+        overflow = CommandArguments.choice(args, i + 1, Overflow.values(), BAD_OVERFLOW);
         i += 2;
         continue;
       }
@@ -129,7 +129,7 @@ final class BitFieldCommands {
   }
 
   private static Verb verb(Args args, int at, int more) {
-    Verb verb = Arguments.choice(args, at, Verb.values(), CommandError.SYNTAX);
+    Verb verb = CommandArguments.choice(args, at, Verb.values(), CommandError.SYNTAX);
     if (more < (verb == Verb.GET ? 2 : 3)) {
       throw CommandError.SYNTAX;
     }
@@ -170,7 +170,7 @@ final class BitFieldCommands {
     return what.signed() ? (value << unused) >> unused : value;
   }
 
-  private static void put(Call call, Operation what, long value) {
+  private static void put(DataCall call, Operation what, long value) {
     Object string = call.findString(1);
     if (string == null) {
       throw new IllegalStateException("the string disappeared during the write");
@@ -186,7 +186,7 @@ final class BitFieldCommands {
       boolean set = ((value >> (what.bits() - 1 - i)) & 1) == 1;
       part[at >> 3] = (byte) (set ? part[at >> 3] | mask : part[at >> 3] & ~mask);
     }
-    StringChanges.write(call, string, first, Slice.of(part));
+    StringEditCommands.write(call, string, first, Slice.of(part));
   }
 
   private static Result fit(Operation what, long value, long by) {

@@ -35,7 +35,7 @@ final class HyperLogLog {
   private static final int SHORT_ZEROS = 64;
 
   /** The largest register value in the sparse encoding. */
-  private static final int MOST_VALUE = 32;
+  private static final int MAX_SPARSE_VALUE = 32;
 
   private static final int LONGEST_RUN = 4;
 
@@ -283,7 +283,7 @@ final class HyperLogLog {
   }
 
   private boolean raiseSparse(int index, int value, long limit) {
-    if (value > MOST_VALUE) {
+    if (value > MAX_SPARSE_VALUE) {
       return promote(index, value);
     }
     int first = 0;

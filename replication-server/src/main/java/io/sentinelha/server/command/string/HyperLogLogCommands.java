@@ -6,9 +6,9 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ public final class HyperLogLogCommands implements CommandFamily {
       LongSetting.memory("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE);
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry.setting(sparseLimit);
     registry
         .table(HyperLogLogCommands.class, "hyperloglog.txt")
@@ -34,19 +34,19 @@ public final class HyperLogLogCommands implements CommandFamily {
   }
 
   /** Stores a HyperLogLog under the key that was just looked up, keeping its TTL. */
-  private static void store(Call call, int key, @Nullable Object old, HyperLogLog hll) {
+  private static void store(DataCall call, int key, @Nullable Object old, HyperLogLog hll) {
     long expireAt = old == null ? Items.NEVER : Items.expireAt(old);
     call.putString(key, old, hll.array(), 0, hll.length(), expireAt, true);
   }
 
   /** Makes OBJECT ENCODING report {@code raw}, as in Redis. */
-  private static void makeRaw(Call call, int key, @Nullable Object old, HyperLogLog hll) {
+  private static void makeRaw(DataCall call, int key, @Nullable Object old, HyperLogLog hll) {
     if (old != null && !Items.isRaw(old)) {
       store(call, key, call.find(key), hll);
     }
   }
 
-  private void add(Call call) {
+  private void add(DataCall call) {
     Args args = call.args();
     Object old = call.findString(1);
     if (old != null && Items.isRaw(old) && coversAll(Items.text(old), args)) {
@@ -86,7 +86,7 @@ public final class HyperLogLogCommands implements CommandFamily {
     return i > 2 && i == args.count();
   }
 
-  private static void count(Call call) {
+  private static void count(DataCall call) {
     Args args = call.args();
     if (args.count() > 2) {
       byte[] registers = new byte[HyperLogLog.REGISTERS];
@@ -122,7 +122,7 @@ public final class HyperLogLogCommands implements CommandFamily {
     call.reply().integer(hll.cached());
   }
 
-  private void merge(Call call) {
+  private void merge(DataCall call) {
     Args args = call.args();
     byte[] registers = new byte[HyperLogLog.REGISTERS];
     boolean dense = false;
@@ -152,7 +152,7 @@ public final class HyperLogLogCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  private static void debug(Call call) {
+  private static void debug(DataCall call) {
     Args args = call.args();
     Object old = call.findString(2);
     HyperLogLog hll = of(old);
@@ -178,11 +178,11 @@ public final class HyperLogLogCommands implements CommandFamily {
     } else if (args.is(1, "TODENSE")) {
       call.reply().integer(densify(call, hll) ? 1 : 0);
     } else {
-      throw CommandError.latin("ERR Unknown PFDEBUG subcommand '" + args.printed(1) + "'");
+      throw CommandError.latin("ERR Unknown PFDEBUG subcommand '" + args.forErrorMessage(1) + "'");
     }
   }
 
-  private static boolean densify(Call call, HyperLogLog hll) {
+  private static boolean densify(DataCall call, HyperLogLog hll) {
     boolean sparse = hll.toDense();
     if (sparse) {
       store(call, 2, call.find(2), hll);

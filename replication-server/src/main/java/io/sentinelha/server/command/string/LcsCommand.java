@@ -2,12 +2,12 @@ package io.sentinelha.server.command.string;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -26,23 +26,23 @@ final class LcsCommand {
     boolean length;
     boolean indexes;
     boolean matchLength;
-    long least;
+    long minMatchLength;
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry.on("lcs", LcsCommand::lcs);
   }
 
-  private static void lcs(Call call) {
+  private static void lcs(DataCall call) {
     Slice a = text(call, 1);
     Slice b = text(call, 2);
     Options options = options(call.args());
     long cells = (a.length() + 1L) * (b.length() + 1L);
-    if (cells * Integer.BYTES > Arguments.longestString(call)) {
+    if (cells * Integer.BYTES > CommandArguments.maxStringLength(call)) {
       throw CommandError.of(
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
     }
-    Growth.require(call, cells / Byte.SIZE + Integer.BYTES * (b.length() + 1L));
+    ResultSizeGuard.require(call, cells / Byte.SIZE + Integer.BYTES * (b.length() + 1L));
     BitSet goesUp = new BitSet((int) cells);
     int total = compare(a, b, goesUp);
     if (options.length) {
@@ -58,7 +58,7 @@ final class LcsCommand {
     }
   }
 
-  private static Slice text(Call call, int key) {
+  private static Slice text(DataCall call, int key) {
     Object item = call.read(key);
     if (item != null && !Items.isString(item)) {
       throw CommandError.of("ERR The specified keys must contain string values");
@@ -76,7 +76,7 @@ final class LcsCommand {
       } else if (args.is(i, "WITHMATCHLEN")) {
         options.matchLength = true;
       } else if (args.is(i, "MINMATCHLEN") && i + 1 < args.count()) {
-        options.least = Math.max(0, args.number(++i));
+        options.minMatchLength = Math.max(0, args.number(++i));
       } else {
         throw CommandError.SYNTAX;
       }
@@ -139,10 +139,11 @@ final class LcsCommand {
     return matches;
   }
 
-  private static void write(Reply reply, List<Match> matches, Options options, int total) {
-    List<Match> told = matches.stream().filter(match -> match.length() >= options.least).toList();
-    reply.map(2).bulk("matches").array(told.size());
-    for (Match match : told) {
+  private static void write(ReplyBuffer reply, List<Match> matches, Options options, int total) {
+    List<Match> results =
+        matches.stream().filter(match -> match.length() >= options.minMatchLength).toList();
+    reply.map(2).bulk("matches").array(results.size());
+    for (Match match : results) {
       reply.array(options.matchLength ? 3 : 2);
       reply.array(2).integer(match.a0()).integer(match.a1());
       reply.array(2).integer(match.b0()).integer(match.b1());

@@ -3,7 +3,7 @@ package io.sentinelha.server.command.string;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.engine.DataCall;
 
 /** The parsed options of SET and GETEX. */
 final class SetOptions {
@@ -20,7 +20,7 @@ final class SetOptions {
   int expire;
 
   /** The index of a condition such as IFEQ that a newer master already checked; 0 if none. */
-  int met;
+  int conditionIndex;
 
   private SetOptions() {}
 
@@ -30,7 +30,7 @@ final class SetOptions {
    * <p>Value conditions (IFEQ of Valkey 8.1, IFNE and others of Redis 8.4) are accepted only from
    * the master or the AOF. They are propagated only if they held, so they need no check.
    */
-  static SetOptions parse(Call call, int from, boolean ofSet) {
+  static SetOptions parse(DataCall call, int from, boolean ofSet) {
     Args args = call.args();
     SetOptions options = new SetOptions();
     int i = from;
@@ -39,8 +39,8 @@ final class SetOptions {
         i++;
       } else if (options.takesTime(args, i)) {
         i += 2;
-      } else if (ofSet && options.met == 0 && isMet(call, i)) {
-        options.met = i;
+      } else if (ofSet && options.conditionIndex == 0 && isCheckedCondition(call, i)) {
+        options.conditionIndex = i;
         i += 2;
       } else {
         throw CommandError.SYNTAX;
@@ -49,9 +49,9 @@ final class SetOptions {
     return options;
   }
 
-  private static boolean isMet(Call call, int i) {
+  private static boolean isCheckedCondition(DataCall call, int i) {
     Args args = call.args();
-    return LinkRole.repeats(call.client())
+    return LinkRole.isReplaying(call.client())
         && i + 1 < args.count()
         && (args.is(i, "IFEQ") || args.is(i, "IFNE") || args.is(i, "IFDEQ") || args.is(i, "IFDNE"));
   }

@@ -6,11 +6,11 @@ import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Expiry;
-import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class StringCommands implements CommandFamily {
   private static final byte[] PEXPIREAT = ByteText.toBytes("PEXPIREAT");
 
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(StringCommands.class, "strings.txt")
         .on("get", StringCommands::get)
@@ -39,15 +39,15 @@ public final class StringCommands implements CommandFamily {
         .on("mset", StringCommands::mSet)
         .on("msetnx", StringCommands::mSetNx)
         .on("strlen", StringCommands::strLen);
-    new StringChanges().register(registry);
+    new StringEditCommands().register(registry);
     new LcsCommand().register(registry);
   }
 
-  private static void get(Call call) {
+  private static void get(DataCall call) {
     reply(call, call.borrowing().readString(1));
   }
 
-  private static void reply(Call call, @Nullable Object string) {
+  private static void reply(DataCall call, @Nullable Object string) {
     if (string == null) {
       call.reply().nil();
     } else {
@@ -55,7 +55,7 @@ public final class StringCommands implements CommandFamily {
     }
   }
 
-  private static void set(Call call) {
+  private static void set(DataCall call) {
     Args args = call.args();
     if (args.count() == 3) {
       put(call, call.borrowing().find(1), 2, Items.NEVER);
@@ -66,7 +66,7 @@ public final class StringCommands implements CommandFamily {
     long expireAt =
         options.expire == 0
             ? Items.NEVER
-            : Expiry.positive(call, options.expire, options.seconds, options.absolute);
+            : ExpiryTimes.positive(call, options.expire, options.seconds, options.absolute);
     if (options.get) {
       reply(call, call.readString(1));
     }
@@ -81,8 +81,8 @@ public final class StringCommands implements CommandFamily {
     if (options.expire != 0) {
       propagateWithTime(call, 2, expireAt);
       call.notify(1, GENERIC, "expire");
-    } else if (options.get || options.met > 0) {
-      propagateWithoutGet(call, options.met);
+    } else if (options.get || options.conditionIndex > 0) {
+      propagateWithoutGet(call, options.conditionIndex);
     }
     if (!options.get) {
       call.reply().ok();
@@ -90,19 +90,19 @@ public final class StringCommands implements CommandFamily {
   }
 
   /** Stores the argument at index {@code text} under the first key, which was just looked up. */
-  private static void put(Call call, @Nullable Object old, int text, long expireAt) {
+  private static void put(DataCall call, @Nullable Object old, int text, long expireAt) {
     Args args = call.args();
     call.putString(1, old, args.buffer(), args.start(text), args.length(text), expireAt, false);
     call.changed(1, STRING, "set");
   }
 
-  private static void propagateWithTime(Call call, int text, long expireAt) {
+  private static void propagateWithTime(DataCall call, int text, long expireAt) {
     Args args = call.args();
     call.propagate(SET, args.bytes(1), args.bytes(text), PXAT, Numbers.text(expireAt));
   }
 
   /** Propagates SET without its GET option and without an already checked condition. */
-  private static void propagateWithoutGet(Call call, int met) {
+  private static void propagateWithoutGet(DataCall call, int met) {
     Args args = call.args();
     byte[][] rest = new byte[args.count()][];
     int count = 0;
@@ -115,7 +115,7 @@ public final class StringCommands implements CommandFamily {
     call.propagate(Arrays.copyOf(rest, count));
   }
 
-  private static void setNx(Call call) {
+  private static void setNx(DataCall call) {
     Object old = call.find(1);
     if (old == null) {
       put(call, null, 2, Items.NEVER);
@@ -123,21 +123,21 @@ public final class StringCommands implements CommandFamily {
     call.reply().integer(old == null ? 1 : 0);
   }
 
-  private static void setWithTime(Call call, boolean seconds) {
-    long expireAt = Expiry.positive(call, 2, seconds, false);
+  private static void setWithTime(DataCall call, boolean seconds) {
+    long expireAt = ExpiryTimes.positive(call, 2, seconds, false);
     put(call, call.find(1), 3, expireAt);
     propagateWithTime(call, 3, expireAt);
     call.notify(1, GENERIC, "expire");
     call.reply().ok();
   }
 
-  private static void getSet(Call call) {
+  private static void getSet(DataCall call) {
     reply(call, call.readString(1));
     put(call, call.find(1), 2, Items.NEVER);
     call.propagate(SET, call.args().bytes(1), call.args().bytes(2));
   }
 
-  private static void getDel(Call call) {
+  private static void getDel(DataCall call) {
     Object string = call.readString(1);
     reply(call, string);
     if (string != null) {
@@ -147,7 +147,7 @@ public final class StringCommands implements CommandFamily {
     }
   }
 
-  private static void getEx(Call call) {
+  private static void getEx(DataCall call) {
     SetOptions options = SetOptions.parse(call, 2, false);
     Object string = call.readString(1);
     if (string == null) {
@@ -156,9 +156,9 @@ public final class StringCommands implements CommandFamily {
     }
     byte[] key = call.args().bytes(1);
     if (options.expire != 0) {
-      long at = Expiry.positive(call, options.expire, options.seconds, options.absolute);
+      long at = ExpiryTimes.positive(call, options.expire, options.seconds, options.absolute);
       reply(call, string);
-      if (options.absolute && Expiry.isOver(call, at)) {
+      if (options.absolute && ExpiryTimes.deletesImmediately(call, at)) {
         call.find(1);
         call.remove(1);
         call.changed(1, GENERIC, "del");
@@ -178,7 +178,7 @@ public final class StringCommands implements CommandFamily {
     }
   }
 
-  private static void mGet(Call call) {
+  private static void mGet(DataCall call) {
     int count = call.args().count();
     call.reply().array(count - 1L);
     for (int i = 1; i < count; i++) {
@@ -187,19 +187,19 @@ public final class StringCommands implements CommandFamily {
     }
   }
 
-  private static void requirePairs(Call call) {
+  private static void requirePairs(DataCall call) {
     if (call.args().count() % 2 == 0) {
-      throw Arguments.wrongCount(call);
+      throw CommandArguments.wrongCount(call);
     }
   }
 
-  private static void mSet(Call call) {
+  private static void mSet(DataCall call) {
     requirePairs(call);
     putAll(call);
     call.reply().ok();
   }
 
-  private static void mSetNx(Call call) {
+  private static void mSetNx(DataCall call) {
     requirePairs(call);
     for (int i = 1; i < call.args().count(); i += 2) {
       if (call.peek(i) != null) {
@@ -211,7 +211,7 @@ public final class StringCommands implements CommandFamily {
     call.reply().integer(1);
   }
 
-  private static void putAll(Call call) {
+  private static void putAll(DataCall call) {
     Args args = call.args();
     for (int i = 1; i < args.count(); i += 2) {
       Object old = call.borrowing().find(i);
@@ -221,7 +221,7 @@ public final class StringCommands implements CommandFamily {
     }
   }
 
-  private static void strLen(Call call) {
+  private static void strLen(DataCall call) {
     Object string = call.readString(1);
     call.reply().integer(string == null ? 0 : Items.textLength(string));
   }

@@ -2,7 +2,7 @@ package io.sentinelha.server.command.zset;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.command.base.Floats;
+import io.sentinelha.server.command.base.FloatParser;
 import io.sentinelha.server.store.collection.ZsetValue;
 
 /** A range of scores with inclusive or exclusive ends, as in ZRANGEBYSCORE. */
@@ -23,7 +23,7 @@ record ScoreBounds(double min, boolean withoutMin, double max, boolean withoutMa
   private static double score(Args args, int index) {
     int skip = isExclusive(args, index) ? 1 : 0;
     double score =
-        Floats.lenient(args.buffer(), args.start(index) + skip, args.length(index) - skip);
+        FloatParser.lenient(args.buffer(), args.start(index) + skip, args.length(index) - skip);
     if (Double.isNaN(score)) {
       throw NO_FLOAT;
     }

@@ -1,9 +1,9 @@
 package io.sentinelha.server.command.zset;
 
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.store.Entry;
+import io.sentinelha.server.store.HeapEntry;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.SetValue;
-import io.sentinelha.server.store.collection.Text;
 import io.sentinelha.server.store.collection.ZsetValue;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,8 @@ final class ScoredSource {
 
   /** Receives a member; returns whether to continue. */
   @FunctionalInterface
-  interface Taker {
-    boolean accept(Text member, double score);
+  interface ScoreVisitor {
+    boolean accept(ElementView member, double score);
   }
 
   private ScoredSource(@Nullable ZsetValue zset, @Nullable SetValue set) {
@@ -30,7 +30,7 @@ final class ScoredSource {
     if (item == null) {
       return new ScoredSource(null, null);
     }
-    if (item instanceof Entry entry) {
+    if (item instanceof HeapEntry entry) {
       if (entry.value() instanceof ZsetValue sorted) {
         return new ScoredSource(sorted, null);
       }
@@ -54,14 +54,14 @@ final class ScoredSource {
   }
 
   /** Returns NaN for a missing member. */
-  double score(Text member) {
+  double score(ElementView member) {
     if (zset != null) {
       return zset.score(member.array(), member.start(), member.length());
     }
     return set != null && set.has(member) ? 1 : Double.NaN;
   }
 
-  void forEach(Taker into) {
+  void forEach(ScoreVisitor into) {
     if (zset != null) {
       ZsetValue.Cursor cursor = zset.cursor(0, false);
       while (cursor.next() && into.accept(cursor.member(), cursor.score())) {}

@@ -4,9 +4,9 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.command.base.Floats;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.command.base.FloatParser;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
 
 /** Implements ZADD and ZINCRBY. */
@@ -102,29 +102,29 @@ final class ZsetAdd {
     }
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry.on("zadd", call -> add(call, new Work())).on("zincrby", ZsetAdd::increment);
   }
 
-  private static void add(Call call, Work work) {
+  private static void add(DataCall call, Work work) {
     int first = work.options(call.args());
     work.check(call.args().count() - first);
     run(call, work, first);
   }
 
-  private static void increment(Call call) {
+  private static void increment(DataCall call) {
     Work work = new Work();
     work.increment = true;
     add(call, work);
   }
 
-  private static void run(Call call, Work work, int first) {
+  private static void run(DataCall call, Work work, int first) {
     Args args = call.args();
     int pairs = (args.count() - first) / 2;
     double single = 0;
     double[] scores = pairs == 1 ? NONE : new double[pairs];
     for (int i = 0; i < pairs; i++) {
-      double score = Floats.strict(args.slice(first + 2 * i), CommandError.NOT_A_FLOAT);
+      double score = FloatParser.strict(args.slice(first + 2 * i), CommandError.NOT_A_FLOAT);
       if (scores.length == 0) {
         single = score;
       } else {
@@ -133,7 +133,7 @@ final class ZsetAdd {
     }
     ZsetValue zset = call.write(1, ZsetValue.class);
     if (zset == null && !work.xx) {
-      zset = new ZsetValue(call.engine().forms());
+      zset = new ZsetValue(call.engine().encodingLimits());
       call.add(1, zset);
     }
     for (int i = 0; zset != null && i < pairs; i++) {
@@ -141,10 +141,10 @@ final class ZsetAdd {
       double score = scores.length == 0 ? single : scores[i];
       work.put(zset, score, args.buffer(), args.start(member), args.length(member));
     }
-    tell(call, work);
+    signalAndReply(call, work);
   }
 
-  private static void tell(Call call, Work work) {
+  private static void signalAndReply(DataCall call, Work work) {
     int changes = work.added + work.updated;
     if (changes > 0) {
       call.changed(1, ZSET, work.increment ? "zincr" : "zadd", changes);

@@ -4,14 +4,14 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.Floats;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.store.collection.Text;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.FloatParser;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.ZsetValue;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,14 +53,14 @@ final class ZsetAlgebra {
     private final Kind kind;
     private final boolean storing;
     private final List<ScoredSource> sources = new ArrayList<>();
-    private final Growth growth;
+    private final ResultSizeGuard growth;
     private Aggregate aggregate = Aggregate.SUM;
     private boolean withScores;
     private long limit;
 
-    Request(Call call, Kind kind, boolean storing) {
+    Request(DataCall call, Kind kind, boolean storing) {
       this.args = call.args();
-      this.growth = new Growth(call);
+      this.growth = new ResultSizeGuard(call);
       this.kind = kind;
       this.storing = storing;
       int number = storing ? 2 : 1;
@@ -87,16 +87,17 @@ final class ZsetAlgebra {
         if (weighs && left > sources.size() && args.is(at, "WEIGHTS")) {
           at++;
           for (ScoredSource source : sources) {
-            source.weight(Floats.strict(args.slice(at++), BAD_WEIGHT));
+            source.weight(FloatParser.strict(args.slice(at++), BAD_WEIGHT));
           }
         } else if (weighs && left >= 2 && args.is(at, "AGGREGATE")) {
-          aggregate = Arguments.choice(args, at + 1, Aggregate.values(), CommandError.SYNTAX);
+          aggregate =
+              CommandArguments.choice(args, at + 1, Aggregate.values(), CommandError.SYNTAX);
           at += 2;
         } else if (!storing && kind != Kind.INTER_COUNT && args.is(at, "WITHSCORES")) {
           withScores = true;
           at++;
         } else if (kind == Kind.INTER_COUNT && left >= 2 && args.is(at, "LIMIT")) {
-          limit = Arguments.atLeast(0, args, at + 1, BAD_LIMIT);
+          limit = CommandArguments.atLeast(0, args, at + 1, BAD_LIMIT);
           at += 2;
         } else {
           throw CommandError.SYNTAX;
@@ -105,33 +106,34 @@ final class ZsetAlgebra {
     }
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     for (Kind kind : new Kind[] {Kind.UNION, Kind.INTER, Kind.DIFF}) {
       String name = "z" + kind.name().toLowerCase(Locale.ROOT);
-      registry.on(name, call -> tell(call, kind));
+      registry.on(name, call -> replyResult(call, kind));
       registry.on(name + "store", call -> store(call, kind, name + "store"));
     }
     registry.on("zintercard", ZsetAlgebra::countIntersection);
   }
 
-  private static void store(Call call, Kind kind, String event) {
-    Elements.store(call, 1, result(call, new Request(call, kind, true)).settled(), ZSET, event, 1);
+  private static void store(DataCall call, Kind kind, String event) {
+    CollectionCommandSupport.store(
+        call, 1, result(call, new Request(call, kind, true)).compacted(), ZSET, event, 1);
   }
 
-  private static void tell(Call call, Kind kind) {
+  private static void replyResult(DataCall call, Kind kind) {
     Request request = new Request(call, kind, false);
     ZsetValue result = result(call, request);
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     boolean scores = request.withScores;
     reply.array(scores && !reply.isResp3() ? 2 * result.size() : result.size());
     for (ZsetValue.Cursor cursor = result.cursor(0, false); cursor.next(); ) {
-      ZsetRanges.tell(reply, cursor.member(), cursor.score(), scores);
+      ZsetRanges.write(reply, cursor.member(), cursor.score(), scores);
     }
   }
 
-  private static ZsetValue result(Call call, Request request) {
-    ZsetValue result = new ZsetValue(call.engine().forms());
-    result.spread(); // Preserves -0, which the packed encoding does not.
+  private static ZsetValue result(DataCall call, Request request) {
+    ZsetValue result = new ZsetValue(call.engine().encodingLimits());
+    result.convertToLarge(); // Preserves -0, which the packed encoding does not.
     if (request.kind == Kind.DIFF) {
       subtract(request, result);
       return result;
@@ -145,9 +147,9 @@ final class ZsetAlgebra {
     return result;
   }
 
-  private static void put(Request request, ZsetValue into, Text member, double score) {
+  private static void put(Request request, ZsetValue into, ElementView member, double score) {
     into.put(score, member.array(), member.start(), member.length());
-    request.growth.reached(into.memory());
+    request.growth.growTo(into.memory());
   }
 
   private static void unite(Request request, ZsetValue result) {
@@ -191,7 +193,8 @@ final class ZsetAlgebra {
     ScoredSource first = request.sources.get(0);
     List<ScoredSource> others = request.sources.subList(1, request.sources.size());
     long inOthers = others.stream().mapToLong(ScoredSource::size).sum();
-    boolean removes = Elements.isCheaperToRemove(first.size(), others.size(), inOthers);
+    boolean removes =
+        CollectionCommandSupport.isCheaperToRemove(first.size(), others.size(), inOthers);
     first.forEach(
         (member, score) -> {
           if (removes || others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
@@ -210,7 +213,7 @@ final class ZsetAlgebra {
     }
   }
 
-  private static void countIntersection(Call call) {
+  private static void countIntersection(DataCall call) {
     Request request = new Request(call, Kind.INTER_COUNT, false);
     List<ScoredSource> sources = request.sources;
     sources.sort(Comparator.comparingLong(ScoredSource::size));

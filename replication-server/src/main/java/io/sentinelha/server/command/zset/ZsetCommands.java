@@ -4,37 +4,37 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Doubles;
+import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.ElementScan;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
 import org.jspecify.annotations.Nullable;
 
 /** Implements ZREM, ZSCORE, ZRANK and ZSCAN, and registers the other sorted set commands. */
 public final class ZsetCommands implements CommandFamily {
   @Override
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     registry
         .table(ZsetCommands.class, "zsets.txt")
         .on("zrem", ZsetCommands::remove)
-        .on("zcard", call -> Elements.replySize(call, ZsetValue.class))
+        .on("zcard", call -> CollectionCommandSupport.replySize(call, ZsetValue.class))
         .on("zscore", ZsetCommands::score)
         .on("zmscore", ZsetCommands::scores)
         .on("zrank", call -> rank(call, false))
         .on("zrevrank", call -> rank(call, true))
         .on("zscan", ZsetCommands::scan)
-        .on("zrandmember", new ZsetPicks()::pick);
+        .on("zrandmember", new RandomMemberCommand()::pick);
     new ZsetAdd().register(registry);
     new ZsetRanges().register(registry);
-    new ZsetRangeChanges().register(registry);
+    new ZsetRangeRemoval().register(registry);
     new ZsetPops().register(registry);
     new ZsetAlgebra().register(registry);
   }
 
-  private static void remove(Call call) {
+  private static void remove(DataCall call) {
     Args args = call.args();
     ZsetValue zset = call.write(1, ZsetValue.class);
     int removed = 0;
@@ -43,16 +43,16 @@ public final class ZsetCommands implements CommandFamily {
     }
     if (zset != null && removed > 0) {
       call.changed(1, ZSET, "zrem", removed);
-      Elements.removeIfEmpty(call, 1, zset);
+      CollectionCommandSupport.removeIfEmpty(call, 1, zset);
     }
     call.reply().integer(removed);
   }
 
-  private static void score(Call call) {
-    tellScore(call, call.read(1, ZsetValue.class), 2);
+  private static void score(DataCall call) {
+    replyScore(call, call.read(1, ZsetValue.class), 2);
   }
 
-  private static void tellScore(Call call, @Nullable ZsetValue zset, int member) {
+  private static void replyScore(DataCall call, @Nullable ZsetValue zset, int member) {
     Args args = call.args();
     double score =
         zset == null
@@ -65,16 +65,16 @@ public final class ZsetCommands implements CommandFamily {
     }
   }
 
-  private static void scores(Call call) {
+  private static void scores(DataCall call) {
     ZsetValue zset = call.read(1, ZsetValue.class);
     int count = call.args().count();
     call.reply().array(count - 2L);
     for (int i = 2; i < count; i++) {
-      tellScore(call, zset, i);
+      replyScore(call, zset, i);
     }
   }
 
-  private static void rank(Call call, boolean reversed) {
+  private static void rank(DataCall call, boolean reversed) {
     Args args = call.args();
     ZsetValue zset = call.read(1, ZsetValue.class);
     long rank = zset == null ? -1 : zset.rank(args.buffer(), args.start(2), args.length(2));
@@ -85,7 +85,7 @@ public final class ZsetCommands implements CommandFamily {
     }
   }
 
-  private static void scan(Call call) {
+  private static void scan(DataCall call) {
     ElementScan.run(
         call,
         ZsetValue.class,
@@ -94,7 +94,7 @@ public final class ZsetCommands implements CommandFamily {
                 cursor,
                 most,
                 (member, score) -> {
-                  if (scan.wants(member)) {
+                  if (scan.matches(member)) {
                     scan.add(member);
                     scan.add(text(zset, score).getBytes(ISO_8859_1));
                   }
@@ -107,6 +107,6 @@ public final class ZsetCommands implements CommandFamily {
         zset.encoding().equals("listpack")
             && Math.abs(score) <= Long.MAX_VALUE / 2.0
             && score == Math.rint(score);
-    return whole ? Long.toString((long) score) : Doubles.format(score);
+    return whole ? Long.toString((long) score) : DoubleFormat.format(score);
   }
 }

@@ -4,20 +4,20 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.base.Arguments;
-import io.sentinelha.server.command.base.Elements;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.MultiKeyPops;
 import io.sentinelha.server.command.base.MultiKeyPops.End;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.ZsetValue;
 
 /** Implements ZPOPMIN, ZPOPMAX, ZMPOP and their blocking forms. */
 final class ZsetPops {
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     MultiKeyPops<ZsetValue> pops =
         new MultiKeyPops<>(
             ZsetValue.class,
@@ -35,13 +35,13 @@ final class ZsetPops {
         .on("bzmpop", pops::popSeveralOrBlock);
   }
 
-  private static void pop(Call call, boolean max) {
+  private static void pop(DataCall call, boolean max) {
     Args args = call.args();
     if (args.count() > 3) {
       throw CommandError.SYNTAX;
     }
     boolean several = args.count() == 3;
-    long most = several ? Arguments.positive(args, 2) : 1;
+    long most = several ? CommandArguments.nonNegative(args, 2) : 1;
     ZsetValue zset = call.write(1, ZsetValue.class);
     if (zset == null || most == 0) {
       call.reply().array(0);
@@ -54,8 +54,8 @@ final class ZsetPops {
   }
 
   private static void take(
-      Call call, int key, ZsetValue zset, boolean max, long count, boolean nested) {
-    Reply reply = call.reply();
+      DataCall call, int key, ZsetValue zset, boolean max, long count, boolean nested) {
+    ReplyBuffer reply = call.reply();
     for (long i = 0; i < count; i++) {
       ZsetValue.Cursor cursor = zset.cursor(max ? zset.size() - 1 : 0, max);
       if (!cursor.next()) {
@@ -69,6 +69,6 @@ final class ZsetPops {
       zset.remove(member, 0, member.length);
     }
     call.changed(key, ZSET, max ? "zpopmax" : "zpopmin", count);
-    Elements.removeIfEmpty(call, key, zset);
+    CollectionCommandSupport.removeIfEmpty(call, key, zset);
   }
 }

@@ -4,12 +4,12 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Reply;
-import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.Growth;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.store.collection.Text;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.ResultSizeGuard;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.ZsetValue;
 
 /** Implements ZRANGE and its older forms, ZRANGESTORE, ZCOUNT and ZLEXCOUNT. */
@@ -41,7 +41,7 @@ final class ZsetRanges {
     private Direction direction;
     private boolean withScores;
     private long offset;
-    private long most = -1;
+    private long limit = -1;
 
     Request(Args args, int source, boolean storing, By by, Direction direction) {
       this.args = args;
@@ -57,7 +57,7 @@ final class ZsetRanges {
           withScores = true;
         } else if (args.is(i, "LIMIT") && i + 2 < args.count()) {
           offset = args.number(i + 1);
-          most = args.number(i + 2);
+          limit = args.number(i + 2);
           i += 2;
         } else if (direction == Direction.OPEN && args.is(i, "REV")) {
           direction = Direction.DOWN;
@@ -70,7 +70,7 @@ final class ZsetRanges {
         }
       }
       by = by == By.OPEN ? By.RANK : by;
-      if (most != -1 && by == By.RANK) {
+      if (limit != -1 && by == By.RANK) {
         throw NO_LIMIT;
       }
       if (withScores && by == By.LEX) {
@@ -97,29 +97,29 @@ final class ZsetRanges {
       if (by == By.RANK) {
         return isDown() ? range.reversed(zset.size()) : range;
       }
-      return range.limited(isDown(), offset, most);
+      return range.limited(isDown(), offset, limit);
     }
   }
 
-  void register(Registry registry) {
+  void register(DataCommandRegistry registry) {
     registry
-        .on("zrange", call -> tell(call, By.OPEN, Direction.OPEN))
-        .on("zrevrange", call -> tell(call, By.RANK, Direction.DOWN))
-        .on("zrangebyscore", call -> tell(call, By.SCORE, Direction.UP))
-        .on("zrevrangebyscore", call -> tell(call, By.SCORE, Direction.DOWN))
-        .on("zrangebylex", call -> tell(call, By.LEX, Direction.UP))
-        .on("zrevrangebylex", call -> tell(call, By.LEX, Direction.DOWN))
+        .on("zrange", call -> write(call, By.OPEN, Direction.OPEN))
+        .on("zrevrange", call -> write(call, By.RANK, Direction.DOWN))
+        .on("zrangebyscore", call -> write(call, By.SCORE, Direction.UP))
+        .on("zrevrangebyscore", call -> write(call, By.SCORE, Direction.DOWN))
+        .on("zrangebylex", call -> write(call, By.LEX, Direction.UP))
+        .on("zrevrangebylex", call -> write(call, By.LEX, Direction.DOWN))
         .on("zrangestore", ZsetRanges::store)
         .on("zcount", call -> count(call, ScoreBounds.parse(call.args(), 2, 3)))
         .on("zlexcount", call -> count(call, LexBounds.parse(call.args(), 2, 3)));
   }
 
-  private static void tell(Call call, By by, Direction direction) {
+  private static void write(DataCall call, By by, Direction direction) {
     Request request = new Request(call.args(), 1, false, by, direction);
     request.options();
     RankBounds bounds = request.bounds();
     ZsetValue zset = call.read(1, ZsetValue.class);
-    Reply reply = call.reply();
+    ReplyBuffer reply = call.reply();
     if (zset == null) {
       reply.array(0);
       return;
@@ -129,7 +129,7 @@ final class ZsetRanges {
     reply.array(scores && !reply.isResp3() ? 2 * range.count() : range.count());
     ZsetValue.Cursor cursor = cursor(zset, range, request.isDown());
     for (long left = range.count(); left > 0 && cursor.next(); left--) {
-      tell(reply, cursor.member(), cursor.score(), scores);
+      write(reply, cursor.member(), cursor.score(), scores);
     }
   }
 
@@ -139,36 +139,36 @@ final class ZsetRanges {
   }
 
   /** Writes a member and optionally its score, as a nested pair in RESP3. */
-  static void tell(Reply reply, Text member, double score, boolean withScore) {
+  static void write(ReplyBuffer reply, ElementView member, double score, boolean withScore) {
     if (withScore && reply.isResp3()) {
       reply.array(2);
     }
-    Elements.tell(reply, member);
+    CollectionCommandSupport.writeElement(reply, member);
     if (withScore) {
       reply.dbl(score);
     }
   }
 
-  private static void store(Call call) {
+  private static void store(DataCall call) {
     Request request = new Request(call.args(), 2, true, By.OPEN, Direction.OPEN);
     request.options();
     RankBounds bounds = request.bounds();
     ZsetValue zset = call.read(2, ZsetValue.class);
-    ZsetValue result = new ZsetValue(call.engine().forms());
+    ZsetValue result = new ZsetValue(call.engine().encodingLimits());
     if (zset != null) {
       RankRange range = request.range(zset, bounds);
       ZsetValue.Cursor cursor = cursor(zset, range, request.isDown());
-      Growth growth = new Growth(call);
+      ResultSizeGuard growth = new ResultSizeGuard(call);
       for (long left = range.count(); left > 0 && cursor.next(); left--) {
-        Text member = cursor.member();
+        ElementView member = cursor.member();
         result.put(cursor.score(), member.array(), member.start(), member.length());
-        growth.reached(result.memory());
+        growth.growTo(result.memory());
       }
     }
-    Elements.store(call, 1, result, ZSET, "zrangestore", 1);
+    CollectionCommandSupport.store(call, 1, result, ZSET, "zrangestore", 1);
   }
 
-  private static void count(Call call, RankBounds bounds) {
+  private static void count(DataCall call, RankBounds bounds) {
     ZsetValue zset = call.read(1, ZsetValue.class);
     call.reply().integer(zset == null ? 0 : bounds.in(zset).count());
   }

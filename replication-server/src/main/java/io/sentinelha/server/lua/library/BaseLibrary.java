@@ -1,15 +1,15 @@
 package io.sentinelha.server.lua.library;
 
-import static io.sentinelha.server.lua.Values.NIL;
-import static io.sentinelha.server.lua.Values.several;
-import static io.sentinelha.server.lua.library.Given.define;
+import static io.sentinelha.server.lua.LuaValues.NIL;
+import static io.sentinelha.server.lua.LuaValues.results;
+import static io.sentinelha.server.lua.library.LuaArguments.define;
 
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
+import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
  */
 public final class BaseLibrary {
 
-  private final Lua lua;
+  private final LuaState lua;
 
-  private BaseLibrary(Lua lua) {
+  private BaseLibrary(LuaState lua) {
     this.lua = lua;
   }
 
-  public static void install(Lua lua, Dice dice) {
+  public static void install(LuaState lua, LuaRandom random) {
     LuaTable globals = lua.globals();
     LuaTable strings = StringLibrary.of(lua);
     lua.stringMetatable().set("__index", strings).freeze();
@@ -35,22 +35,22 @@ public final class BaseLibrary {
         .set("_VERSION", "Lua 5.1")
         .set("string", strings)
         .set("table", TableLibrary.of(lua))
-        .set("math", MathLibrary.math(dice))
+        .set("math", MathLibrary.math(random))
         .set("bit", MathLibrary.bit())
-        .set("struct", Struct.library())
+        .set("struct", StructLibrary.library())
         .set("cjson", JsonLibrary.of(lua))
-        .set("cmsgpack", MessagePack.library(lua));
+        .set("cmsgpack", MessagePackLibrary.library(lua));
     new BaseLibrary(lua).functions(globals);
     iterators(globals);
   }
 
   private void functions(LuaTable globals) {
-    define(globals, "type", a -> Values.type(a.any(1)));
+    define(globals, "type", a -> LuaValues.type(a.any(1)));
     define(globals, "tostring", a -> show(a.any(1)));
     define(globals, "tonumber", BaseLibrary::toNumber);
     define(globals, "rawget", a -> a.table(1).get(a.any(2)));
     define(globals, "rawset", a -> a.table(1).set(a.any(2), a.any(3)));
-    define(globals, "rawequal", a -> Values.rawEqual(a.any(1), a.any(2)));
+    define(globals, "rawequal", a -> LuaValues.rawEqual(a.any(1), a.any(2)));
     define(globals, "select", BaseLibrary::select);
     define(globals, "unpack", BaseLibrary::unpack);
     define(globals, "getmetatable", a -> metatable(a.any(1)));
@@ -60,33 +60,33 @@ public final class BaseLibrary {
         globals,
         "assert",
         a ->
-            Values.isTrue(a.any(1))
+            LuaValues.isTrue(a.any(1))
                 ? a.from(1)
                 : raise(a.has(2) ? a.text(2) : "assertion failed!", 1));
     define(globals, "pcall", a -> attempt(a.any(1), a.from(2), BaseLibrary::messageOf));
-    define(globals, "xpcall", a -> attempt(a.get(1), several(), error -> handle(a.any(2), error)));
+    define(globals, "xpcall", a -> attempt(a.get(1), results(), error -> handle(a.any(2), error)));
     define(globals, "loadstring", this::load);
     // A no-op: the JVM collects garbage.
     define(globals, "collectgarbage", a -> 0.0);
   }
 
   private static void iterators(LuaTable globals) {
-    LuaFunction next = Given.function("next", a -> a.table(1).next(a.get(2)));
+    LuaFunction next = LuaArguments.function("next", a -> a.table(1).next(a.get(2)));
     LuaFunction following =
-        Given.function(
+        LuaArguments.function(
             "ipairs",
             a -> {
               Object value = a.table(1).at(a.integer(2) + 1);
-              return value == NIL ? several() : several(a.integer(2) + 1.0, value);
+              return value == NIL ? results() : results(a.integer(2) + 1.0, value);
             });
     globals.set("next", next);
-    define(globals, "pairs", a -> several(next, a.table(1), NIL));
-    define(globals, "ipairs", a -> several(following, a.table(1), 0.0));
+    define(globals, "pairs", a -> results(next, a.table(1), NIL));
+    define(globals, "ipairs", a -> results(following, a.table(1), 0.0));
   }
 
   private static Object raise(Object value, int level) {
     if (value instanceof String text) {
-      Heap.reserve(3L * text.length()); // Prefixing the position copies the message.
+      ScriptHeapGuard.reserve(3L * text.length()); // Prefixing the position copies the message.
     }
     throw new LuaError(value, level);
   }
@@ -101,9 +101,9 @@ public final class BaseLibrary {
 
   private Object[] attempt(Object function, Object[] arguments, UnaryOperator<Object> handler) {
     try {
-      return Lua.prepend(true, lua.call(function, arguments));
+      return LuaState.prepend(true, lua.call(function, arguments));
     } catch (LuaError e) {
-      return several(false, handler.apply(e.value()));
+      return results(false, handler.apply(e.value()));
     }
   }
 
@@ -116,13 +116,13 @@ public final class BaseLibrary {
 
   private Object show(Object value) {
     Object handler = lua.metamethod(value, "__tostring");
-    return handler == NIL ? Values.show(value) : lua.apply(handler, value);
+    return handler == NIL ? LuaValues.show(value) : lua.apply(handler, value);
   }
 
-  private static Object toNumber(Given a) {
+  private static Object toNumber(LuaArguments a) {
     int base = a.integer(2, 10);
     if (base == 10) {
-      return Objects.requireNonNullElse(Values.number(a.any(1)), NIL);
+      return Objects.requireNonNullElse(LuaValues.number(a.any(1)), NIL);
     }
     a.require(base >= 2 && base <= 36, 2, "base out of range");
     String digits = a.text(1).strip().replaceFirst(base == 16 ? "^\\+?(0[xX])?" : "^\\+", "");
@@ -136,7 +136,7 @@ public final class BaseLibrary {
     }
   }
 
-  private static Object select(Given a) {
+  private static Object select(LuaArguments a) {
     if (a.get(1).equals("#")) {
       return a.count() - 1.0;
     }
@@ -145,11 +145,11 @@ public final class BaseLibrary {
     return a.from(index + 1);
   }
 
-  private static Object unpack(Given a) {
+  private static Object unpack(LuaArguments a) {
     LuaTable table = a.table(1);
     int from = a.integer(2, 1);
     int to = a.integer(3, table.length());
-    if (1L + to - from >= Given.MOST_RESULTS) {
+    if (1L + to - from >= LuaArguments.MAX_RESULTS) {
       throw new LuaError("too many results to unpack");
     }
     return IntStream.rangeClosed(from, to).mapToObj(table::at).toArray();
@@ -160,7 +160,7 @@ public final class BaseLibrary {
     return shown != NIL ? shown : Objects.requireNonNullElse(lua.metatable(value), NIL);
   }
 
-  private Object setMetatable(Given a) {
+  private Object setMetatable(LuaArguments a) {
     LuaTable table = a.table(1);
     a.require(
         a.count() >= 2 && (!a.has(2) || a.get(2) instanceof LuaTable), 2, "nil or table expected");
@@ -171,13 +171,13 @@ public final class BaseLibrary {
     return table;
   }
 
-  private Object load(Given a) {
+  private Object load(LuaArguments a) {
     String source = a.text(1);
     String name = a.text(a.has(2) ? 2 : 1).replaceFirst("(?s)^([^\r\n]{0,43}+).+", "$1...");
     try {
       return lua.compile(source, "[string \"" + name + "\"]");
     } catch (LuaError e) {
-      return several(NIL, e.value());
+      return results(NIL, e.value());
     }
   }
 }

@@ -1,37 +1,37 @@
 package io.sentinelha.server.lua.library;
 
-import static io.sentinelha.server.lua.library.Given.define;
+import static io.sentinelha.server.lua.library.LuaArguments.define;
 
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
+import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.LuaValues;
 import io.sentinelha.server.lua.NumberText;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.HexFormat;
 import java.util.Iterator;
 
 /** The Lua library {@code cjson}: its settings and its encoder. */
 final class JsonLibrary {
 
-  private static final int DEEPEST = 5_000;
+  private static final int MAX_DEPTH = 5_000;
 
-  private final Lua lua;
-  private final LuaTable library = LuaTable.of("null", Values.NULL);
+  private final LuaState lua;
+  private final LuaTable library = LuaTable.of("null", LuaValues.NULL);
   private final Object[] sparse =
       setting("encode_sparse_array", 0, Integer.MAX_VALUE, false, 2.0, 10.0);
-  private final Object[] encodeDepth = setting("encode_max_depth", 1, DEEPEST, 1_000.0);
-  private final Object[] decodeDepth = setting("decode_max_depth", 1, DEEPEST, 1_000.0);
+  private final Object[] encodeDepth = setting("encode_max_depth", 1, MAX_DEPTH, 1_000.0);
+  private final Object[] decodeDepth = setting("decode_max_depth", 1, MAX_DEPTH, 1_000.0);
   private final Object[] precision = setting("encode_number_precision", 1, 14, 14.0);
   private final Object[] encodesInvalid = setting("encode_invalid_numbers", 0, 0, false);
   private final Object[] decodesInvalid = setting("decode_invalid_numbers", 0, 0, true);
 
-  private JsonLibrary(Lua lua) {
+  private JsonLibrary(LuaState lua) {
     this.lua = lua;
   }
 
-  static LuaTable of(Lua lua) {
+  static LuaTable of(LuaState lua) {
     JsonLibrary json = new JsonLibrary(lua);
     json.setting("encode_keep_buffer", 0, 0, true);
     define(json.library, "encode", json::encode);
@@ -70,13 +70,14 @@ final class JsonLibrary {
     return ((Double) setting).intValue();
   }
 
-  private Object decode(Given a) {
+  private Object decode(LuaArguments a) {
     a.require(a.count() == 1, 1, "expected 1 argument");
-    return new JsonReader(lua, a.text(1), whole(decodeDepth[0]), Values.isTrue(decodesInvalid[0]))
+    return new JsonReader(
+            lua, a.text(1), whole(decodeDepth[0]), LuaValues.isTrue(decodesInvalid[0]))
         .document();
   }
 
-  private Object encode(Given a) {
+  private Object encode(LuaArguments a) {
     a.require(a.count() == 1, 1, "expected 1 argument");
     StringBuilder out = new StringBuilder();
     write(out, a.get(1), 1);
@@ -88,13 +89,13 @@ final class JsonLibrary {
     if (value instanceof LuaTable table) {
       table(out, table, depth);
     } else if (value instanceof String text) {
-      Heap.append(out, quoted(text));
+      ScriptHeapGuard.append(out, quoted(text));
     } else if (value instanceof Double number) {
-      Heap.append(out, number(number));
+      ScriptHeapGuard.append(out, number(number));
     } else if (value instanceof LuaFunction) {
-      throw unfit(value, "type not supported");
+      throw encodeError(value, "type not supported");
     } else {
-      Heap.append(out, value instanceof Boolean ? value.toString() : "null");
+      ScriptHeapGuard.append(out, value instanceof Boolean ? value.toString() : "null");
     }
   }
 
@@ -105,27 +106,29 @@ final class JsonLibrary {
     int length = arrayLength(table);
     if (length > 0) {
       for (int i = 0; i < length; i++) {
-        Heap.append(out, i == 0 ? "[" : ",");
+        ScriptHeapGuard.append(out, i == 0 ? "[" : ",");
         write(out, table.at(i + 1), depth + 1);
       }
-      Heap.append(out, "]");
+      ScriptHeapGuard.append(out, "]");
       return;
     }
-    Heap.append(out, "{");
+    ScriptHeapGuard.append(out, "{");
     for (Iterator<Object> keys = table.keys().iterator(); keys.hasNext(); ) {
       Object key = keys.next();
-      Heap.append(out, name(key) + ":");
+      ScriptHeapGuard.append(out, name(key) + ":");
       write(out, table.get(key), depth + 1);
-      Heap.append(out, keys.hasNext() ? "," : "");
+      ScriptHeapGuard.append(out, keys.hasNext() ? "," : "");
     }
-    Heap.append(out, "}");
+    ScriptHeapGuard.append(out, "}");
   }
 
   /** 0 for a table that is written as an object. */
   private int arrayLength(LuaTable table) {
     int length = 0;
     long count = 0;
-    for (Object key = table.next(Values.NIL)[0]; key != Values.NIL; key = table.next(key)[0]) {
+    for (Object key = table.next(LuaValues.NIL)[0];
+        key != LuaValues.NIL;
+        key = table.next(key)[0]) {
       lua.step();
       if (!(key instanceof Double n && n >= 1 && n % 1 == 0)) {
         return 0;
@@ -135,8 +138,8 @@ final class JsonLibrary {
     }
     long ratio = whole(sparse[1]);
     boolean isSparse = ratio > 0 && length > ratio * count && length > whole(sparse[2]);
-    if (isSparse && !Values.isTrue(sparse[0])) {
-      throw unfit(table, "excessively sparse array");
+    if (isSparse && !LuaValues.isTrue(sparse[0])) {
+      throw encodeError(table, "excessively sparse array");
     }
     return isSparse ? 0 : length;
   }
@@ -148,7 +151,7 @@ final class JsonLibrary {
     if (key instanceof String text) {
       return quoted(text);
     }
-    throw unfit(key, "table key must be a number or string");
+    throw encodeError(key, "table key must be a number or string");
   }
 
   private String number(double number) {
@@ -156,13 +159,13 @@ final class JsonLibrary {
       return Double.isNaN(number) ? "nan" : NumberText.format(number, 'g', whole(precision[0]));
     }
     if (encodesInvalid[0].equals(false)) {
-      throw unfit(number, "must not be NaN or Inf");
+      throw encodeError(number, "must not be NaN or Inf");
     }
     return "null";
   }
 
   private static CharSequence quoted(String text) {
-    Heap.reserve(12L * text.length());
+    ScriptHeapGuard.reserve(12L * text.length());
     StringBuilder out = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -178,7 +181,7 @@ final class JsonLibrary {
     return out.append('"');
   }
 
-  private static LuaError unfit(Object value, String why) {
-    return new LuaError("Cannot serialise " + Values.type(value) + ": " + why);
+  private static LuaError encodeError(Object value, String why) {
+    return new LuaError("Cannot serialise " + LuaValues.type(value) + ": " + why);
   }
 }

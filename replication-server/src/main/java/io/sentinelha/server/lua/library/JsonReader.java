@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.LuaValues;
 import io.sentinelha.server.lua.NumberText;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class JsonReader {
   private static final List<String> SYMBOL_NAMES =
       List.of("T_OBJ_BEGIN", "T_OBJ_END", "T_ARR_BEGIN", "T_ARR_END", "T_COLON", "T_COMMA");
   private static final Map<String, Object> WORDS =
-      Map.of("true", true, "false", false, "null", Values.NULL);
+      Map.of("true", true, "false", false, "null", LuaValues.NULL);
   private static final Pattern STRICT =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d*)?([eE][+-]?\\d+)?");
   private static final Pattern LENIENT =
@@ -35,7 +35,7 @@ final class JsonReader {
       Pattern.compile(
           "\\\\u((?i)d[89ab][\\da-f]{2})\\\\u((?i)d[c-f][\\da-f]{2})|\\\\u(?i:(?!d[89a-f])[\\da-f]{4})");
 
-  private final Lua lua;
+  private final LuaState lua;
   private final String text;
   private final int deepest;
   private final Matcher number;
@@ -45,9 +45,9 @@ final class JsonReader {
   private int start;
 
   private String kind = "";
-  private Object scalar = Values.NIL;
+  private Object scalar = LuaValues.NIL;
 
-  JsonReader(Lua lua, String text, int deepest, boolean isLenient) {
+  JsonReader(LuaState lua, String text, int deepest, boolean isLenient) {
     this.lua = lua;
     this.text = text;
     this.deepest = deepest;
@@ -55,7 +55,7 @@ final class JsonReader {
   }
 
   Object document() {
-    Heap.reserve(3L * text.length());
+    ScriptHeapGuard.reserve(3L * text.length());
     advance();
     Object value = value(1);
     expect("T_END", "the end");
@@ -64,7 +64,7 @@ final class JsonReader {
 
   private Object value(int depth) {
     Object value = scalar;
-    if (value != Values.NIL) {
+    if (value != LuaValues.NIL) {
       advance();
       return value;
     }
@@ -107,7 +107,7 @@ final class JsonReader {
       at++;
     }
     start = at;
-    scalar = Values.NIL;
+    scalar = LuaValues.NIL;
     kind = at == text.length() ? "T_END" : scan(text.charAt(at));
   }
 

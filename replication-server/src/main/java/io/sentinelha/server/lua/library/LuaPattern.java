@@ -1,10 +1,10 @@
 package io.sentinelha.server.lua.library;
 
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaState;
+import io.sentinelha.server.lua.LuaValues;
 import io.sentinelha.server.lua.NumberText;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** A backtracking matcher for Lua patterns, which finds successive matches in one string. */
 final class LuaPattern {
 
-  private static final int MOST_CAPTURES = 32;
-  private static final int MOST_ITEMS = 5_000;
+  private static final int MAX_CAPTURES = 32;
+  private static final int MAX_ITEMS = 5_000;
   private static final int POSITION = -1;
 
   /** The character class of {@code %x} for each byte x. */
@@ -36,11 +36,11 @@ final class LuaPattern {
     int match(int at);
   }
 
-  private final Lua lua;
+  private final LuaState lua;
   private final String pattern;
   private final String text;
-  private final int[] starts = new int[MOST_CAPTURES];
-  private final int[] ends = new int[MOST_CAPTURES];
+  private final int[] starts = new int[MAX_CAPTURES];
+  private final int[] ends = new int[MAX_CAPTURES];
   private final Deque<Integer> open = new ArrayDeque<>();
   private final boolean isAnchored;
   private final Rest whole;
@@ -51,7 +51,7 @@ final class LuaPattern {
   private int start;
   private int end;
 
-  LuaPattern(Lua lua, String pattern, String text, int from) {
+  LuaPattern(LuaState lua, String pattern, String text, int from) {
     this.lua = lua;
     this.pattern = pattern;
     this.text = text;
@@ -98,11 +98,11 @@ final class LuaPattern {
 
   /** The captures, or the whole match if there are none. */
   Object[] results() {
-    return captures == 0 ? Values.several(whole()) : captures();
+    return captures == 0 ? LuaValues.results(whole()) : captures();
   }
 
   private String part(int first, int behind) {
-    Heap.reserve((long) behind - first);
+    ScriptHeapGuard.reserve((long) behind - first);
     return text.substring(first, behind);
   }
 
@@ -125,15 +125,15 @@ final class LuaPattern {
 
   /** As in Lua, a malformed item raises an error only when matching reaches it. */
   private Rest rest() {
-    require(++items < MOST_ITEMS, "pattern too complex");
+    require(++items < MAX_ITEMS, "pattern too complex");
     try {
       return itemAndRest();
-    } catch (LuaError mistake) {
-      if (items >= MOST_ITEMS) {
-        throw mistake;
+    } catch (LuaError error) {
+      if (items >= MAX_ITEMS) {
+        throw error;
       }
       return at -> {
-        throw new LuaError(mistake.getMessage());
+        throw new LuaError(error.getMessage());
       };
     }
   }
@@ -159,7 +159,7 @@ final class LuaPattern {
   /** An item that matches in one way only; null if a character class comes next. */
   private @Nullable Rest fixedItem() {
     if (accept("(")) {
-      require(captures < MOST_CAPTURES, "too many captures");
+      require(captures < MAX_CAPTURES, "too many captures");
       ends[captures] = POSITION;
       if (!accept(")")) {
         open.push(captures);
@@ -243,14 +243,14 @@ final class LuaPattern {
     };
   }
 
-  private Rest longest(IntPredicate wanted, int least, int most, Rest next) {
+  private Rest longest(IntPredicate wanted, int min, int max, Rest next) {
     return at -> {
       int count = 0;
-      while (count < most && has(wanted, at + count)) {
+      while (count < max && has(wanted, at + count)) {
         count++;
       }
       int found = -1;
-      for (; found < 0 && count >= least; count--) {
+      for (; found < 0 && count >= min; count--) {
         found = next.match(at + count);
       }
       return found;

@@ -1,10 +1,10 @@
 package io.sentinelha.server.lua.library;
 
-import static io.sentinelha.server.lua.Values.several;
-import static io.sentinelha.server.lua.library.Given.define;
+import static io.sentinelha.server.lua.LuaValues.results;
+import static io.sentinelha.server.lua.library.LuaArguments.define;
 
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
@@ -16,7 +16,7 @@ final class MathLibrary {
 
   private MathLibrary() {}
 
-  static LuaTable math(Dice dice) {
+  static LuaTable math(LuaRandom random) {
     LuaTable math = LuaTable.of("pi", Math.PI).set("huge", Double.POSITIVE_INFINITY);
     unary(
         math,
@@ -61,7 +61,7 @@ final class MathLibrary {
             "tanh",
             Math::tanh));
     define(math, "atan2", a -> Math.atan2(a.number(1), a.number(2)));
-    define(math, "pow", a -> Values.power(a.number(1), a.number(2)));
+    define(math, "pow", a -> LuaValues.power(a.number(1), a.number(2)));
     define(math, "fmod", a -> a.number(1) % a.number(2));
     define(math, "ldexp", a -> Math.scalb(a.number(1), a.integer(2)));
     define(math, "modf", a -> wholeAndFraction(a.number(1)));
@@ -69,8 +69,8 @@ final class MathLibrary {
     define(math, "min", a -> fold(a, (least, next) -> next < least ? next : least));
     define(math, "max", a -> fold(a, (most, next) -> next > most ? next : most));
 
-    define(math, "random", dice::draw);
-    define(math, "randomseed", dice::seed);
+    define(math, "random", random::draw);
+    define(math, "randomseed", random::seed);
     return math.set("mod", math.get("fmod"));
   }
 
@@ -128,12 +128,12 @@ final class MathLibrary {
     functions.forEach((name, f) -> define(library, name, a -> f.applyAsDouble(a.number(1))));
   }
 
-  private static double fold(Given a, DoubleBinaryOperator f) {
+  private static double fold(LuaArguments a, DoubleBinaryOperator f) {
     return IntStream.rangeClosed(2, a.count()).mapToDouble(a::number).reduce(a.number(1), f);
   }
 
   private static Object[] wholeAndFraction(double x) {
-    return several(
+    return results(
         x < 0 ? Math.ceil(x) : Math.floor(x), Double.isInfinite(x) ? Math.copySign(0, x) : x % 1);
   }
 
@@ -141,6 +141,6 @@ final class MathLibrary {
     int shift = Math.abs(x) < 1 ? 64 : 0; // Out of the subnormal range.
     int exponent =
         x == 0 || !Double.isFinite(x) ? 0 : Math.getExponent(Math.scalb(x, shift)) + 1 - shift;
-    return several(Math.scalb(x, -exponent), (double) exponent);
+    return results(Math.scalb(x, -exponent), (double) exponent);
   }
 }

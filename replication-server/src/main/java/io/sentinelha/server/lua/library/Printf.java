@@ -1,9 +1,9 @@
 package io.sentinelha.server.lua.library;
 
-import io.sentinelha.server.lua.Heap;
 import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaValues;
 import io.sentinelha.server.lua.NumberText;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +18,7 @@ record Printf(String flags, int width, int precision, String conversion) {
   private static final Pattern SPECIFICATION =
       Pattern.compile("(?s)%([-+ #0]{0,5})(\\d{0,2})(?:\\.(\\d{0,2}))?(.?)");
 
-  static String format(Given a) {
+  static String format(LuaArguments a) {
     String template = a.text(1);
     StringBuilder result = new StringBuilder();
     int copied = 0;
@@ -30,17 +30,17 @@ record Printf(String flags, int width, int precision, String conversion) {
               Integer.parseInt("0" + found.group(2)),
               found.group(3) == null ? -1 : Integer.parseInt("0" + found.group(3)),
               found.group(4));
-      Heap.append(result, template.substring(copied, found.start()));
-      Heap.append(result, found.group().equals("%%") ? "%" : one.convert(a, ++position));
+      ScriptHeapGuard.append(result, template.substring(copied, found.start()));
+      ScriptHeapGuard.append(result, found.group().equals("%%") ? "%" : one.convert(a, ++position));
     }
-    Heap.append(result, template.substring(copied));
+    ScriptHeapGuard.append(result, template.substring(copied));
     return result.toString();
   }
 
-  private String convert(Given a, int position) {
+  private String convert(LuaArguments a, int position) {
     a.require(position <= a.count(), position, "no value");
     return switch (conversion) {
-      case "d", "i" -> signed(Long.toString(Values.truncate(a.number(position))), true);
+      case "d", "i" -> signed(Long.toString(LuaValues.truncate(a.number(position))), true);
       case "u" -> unsigned(a.number(position), 10, "");
       case "o" -> unsigned(a.number(position), 8, "0");
       case "x" -> unsigned(a.number(position), 16, "0x");
@@ -65,7 +65,7 @@ record Printf(String flags, int width, int precision, String conversion) {
   }
 
   private static String quoted(String text) {
-    Heap.reserve(8L * text.length());
+    ScriptHeapGuard.reserve(8L * text.length());
     return '"'
         + text.replaceAll("[\"\\\\\n]", "\\\\$0").replace("\r", "\\r").replace("\0", "\\000")
         + '"';
@@ -76,7 +76,7 @@ record Printf(String flags, int width, int precision, String conversion) {
   }
 
   private String unsigned(double number, int radix, String prefix) {
-    long bits = Binary.bits(number);
+    long bits = BinaryNumbers.bits(number);
     return number(
         flags.contains("#") && bits != 0 ? prefix : "", Long.toUnsignedString(bits, radix), true);
   }

@@ -1,28 +1,28 @@
 package io.sentinelha.server.lua.library;
 
-import static io.sentinelha.server.lua.Values.NIL;
-import static io.sentinelha.server.lua.Values.several;
-import static io.sentinelha.server.lua.library.Given.define;
+import static io.sentinelha.server.lua.LuaValues.NIL;
+import static io.sentinelha.server.lua.LuaValues.results;
+import static io.sentinelha.server.lua.library.LuaArguments.define;
 
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
+import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 
 /** The Lua library {@code string}. Each character of a string represents one byte. */
 final class StringLibrary {
 
   private static final int SHORT_SEARCH = 32;
 
-  private final Lua lua;
+  private final LuaState lua;
 
-  private StringLibrary(Lua lua) {
+  private StringLibrary(LuaState lua) {
     this.lua = lua;
   }
 
-  static LuaTable of(Lua lua) {
+  static LuaTable of(LuaState lua) {
     StringLibrary strings = new StringLibrary(lua);
     LuaTable library = new LuaTable();
     define(library, "len", a -> (double) a.text(1).length());
@@ -48,12 +48,12 @@ final class StringLibrary {
   private static String part(String text, int first, int last) {
     int from = Math.max(1, position(text, first));
     int to = Math.min(text.length(), position(text, last));
-    Heap.reserve((long) to - from);
+    ScriptHeapGuard.reserve((long) to - from);
     return from > to ? "" : text.substring(from - 1, to);
   }
 
   private static StringBuilder copy(String text) {
-    Heap.reserve(2L * text.length());
+    ScriptHeapGuard.reserve(2L * text.length());
     return new StringBuilder(text);
   }
 
@@ -68,20 +68,20 @@ final class StringLibrary {
     return shifted.toString();
   }
 
-  private static Object repeat(Given a) {
-    Heap.reserve((long) a.text(1).length() * a.integer(2));
+  private static Object repeat(LuaArguments a) {
+    ScriptHeapGuard.reserve((long) a.text(1).length() * a.integer(2));
     return a.text(1).repeat(Math.max(0, a.integer(2)));
   }
 
-  private static Object codes(Given a) {
+  private static Object codes(LuaArguments a) {
     String part = part(a.text(1), a.integer(2, 1), a.integer(3, a.integer(2, 1)));
-    if (part.length() >= Given.MOST_RESULTS) {
+    if (part.length() >= LuaArguments.MAX_RESULTS) {
       throw new LuaError("stack overflow (string slice too long)");
     }
     return part.chars().asDoubleStream().boxed().toArray();
   }
 
-  private static Object characters(Given a) {
+  private static Object characters(LuaArguments a) {
     StringBuilder text = new StringBuilder();
     for (int i = 1; i <= a.count(); i++) {
       a.require(a.integer(i) >= 0 && a.integer(i) <= 255, i, "invalid value");
@@ -90,20 +90,21 @@ final class StringLibrary {
     return text.toString();
   }
 
-  private Object search(Given a, boolean wantsPlace) {
+  private Object search(LuaArguments a, boolean wantsPlace) {
     String text = a.text(1);
     String pattern = a.text(2);
     int from = Math.max(0, Math.min(text.length(), position(text, a.integer(3, 1)) - 1));
-    if (wantsPlace && (Values.isTrue(a.get(4)) || LuaPattern.isPlain(pattern))) {
+    if (wantsPlace && (LuaValues.isTrue(a.get(4)) || LuaPattern.isPlain(pattern))) {
       int at = indexOf(text, pattern, from);
-      return at < 0 ? NIL : several(at + 1.0, (double) at + pattern.length());
+      return at < 0 ? NIL : results(at + 1.0, (double) at + pattern.length());
     }
     LuaPattern match = new LuaPattern(lua, pattern, text, from);
     if (!match.find()) {
       return NIL;
     }
     return wantsPlace
-        ? Lua.prepend(match.start() + 1.0, Lua.prepend((double) match.end(), match.captures()))
+        ? LuaState.prepend(
+            match.start() + 1.0, LuaState.prepend((double) match.end(), match.captures()))
         : match.results();
   }
 
@@ -121,17 +122,17 @@ final class StringLibrary {
     return at;
   }
 
-  private LuaFunction matches(Given a) {
+  private LuaFunction matches(LuaArguments a) {
     String text = a.text(1);
     LuaPattern match =
         new LuaPattern(lua, (a.text(2).startsWith("^") ? "%" : "") + a.text(2), text, 0);
-    return unused -> match.find() ? match.results() : several();
+    return unused -> match.find() ? match.results() : results();
   }
 
-  private Object substitute(Given a) {
+  private Object substitute(LuaArguments a) {
     String text = a.text(1);
     LuaPattern match = new LuaPattern(lua, a.text(2), text, 0);
-    String template = Values.text(a.get(3));
+    String template = LuaValues.text(a.get(3));
     a.require(
         template != null || a.get(3) instanceof LuaTable || a.get(3) instanceof LuaFunction,
         3,
@@ -140,12 +141,13 @@ final class StringLibrary {
     int count = 0;
     int copied = 0;
     for (; count < a.integer(4, Integer.MAX_VALUE) && match.find(); count++) {
-      Heap.append(result, text.substring(copied, match.start()));
-      Heap.append(result, template != null ? expand(template, match) : lookUp(a.get(3), match));
+      ScriptHeapGuard.append(result, text.substring(copied, match.start()));
+      ScriptHeapGuard.append(
+          result, template != null ? expand(template, match) : lookUp(a.get(3), match));
       copied = match.end();
     }
-    Heap.append(result, text.substring(copied));
-    return several(result.toString(), (double) count);
+    ScriptHeapGuard.append(result, text.substring(copied));
+    return results(result.toString(), (double) count);
   }
 
   private static CharSequence expand(String template, LuaPattern match) {
@@ -154,11 +156,11 @@ final class StringLibrary {
       boolean isEscaped = template.charAt(i) == '%' && i + 1 < template.length();
       char next = template.charAt(isEscaped ? ++i : i);
       if (isEscaped && next >= '0' && next <= '9') {
-        Object capture = next == '0' ? match.whole() : Values.at(match.results(), next - '1');
+        Object capture = next == '0' ? match.whole() : LuaValues.at(match.results(), next - '1');
         if (capture == NIL) {
           throw new LuaError("invalid capture index");
         }
-        Heap.append(result, Values.show(capture));
+        ScriptHeapGuard.append(result, LuaValues.show(capture));
       } else {
         result.append(next);
       }
@@ -171,9 +173,9 @@ final class StringLibrary {
         source instanceof LuaTable
             ? lua.index(source, match.results()[0], "")
             : lua.apply(source, match.results());
-    String text = Values.isTrue(value) ? Values.text(value) : match.whole();
+    String text = LuaValues.isTrue(value) ? LuaValues.text(value) : match.whole();
     if (text == null) {
-      throw new LuaError("invalid replacement value (a " + Values.type(value) + ")");
+      throw new LuaError("invalid replacement value (a " + LuaValues.type(value) + ")");
     }
     return text;
   }

@@ -1,14 +1,14 @@
 package io.sentinelha.server.lua.library;
 
-import static io.sentinelha.server.lua.Values.NIL;
-import static io.sentinelha.server.lua.Values.several;
-import static io.sentinelha.server.lua.library.Given.define;
+import static io.sentinelha.server.lua.LuaValues.NIL;
+import static io.sentinelha.server.lua.LuaValues.results;
+import static io.sentinelha.server.lua.library.LuaArguments.define;
 
-import io.sentinelha.server.lua.Heap;
-import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
-import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.function.BiPredicate;
@@ -17,13 +17,13 @@ import java.util.stream.IntStream;
 /** The Lua library {@code table}: insert, remove, concat, sort and their older relatives. */
 final class TableLibrary {
 
-  private final Lua lua;
+  private final LuaState lua;
 
-  private TableLibrary(Lua lua) {
+  private TableLibrary(LuaState lua) {
     this.lua = lua;
   }
 
-  static LuaTable of(Lua lua) {
+  static LuaTable of(LuaState lua) {
     TableLibrary tables = new TableLibrary(lua);
     LuaTable library = new LuaTable();
     define(library, "getn", a -> (double) a.table(1).length());
@@ -49,7 +49,7 @@ final class TableLibrary {
     return library;
   }
 
-  private Object insert(Given a) {
+  private Object insert(LuaArguments a) {
     LuaTable table = a.table(1);
     if (a.count() != 2 && a.count() != 3) {
       throw new LuaError("wrong number of arguments to 'insert'");
@@ -61,15 +61,15 @@ final class TableLibrary {
       table.setAt(i, table.at(i - 1));
     }
     table.setAt(position, a.get(a.count()));
-    return several();
+    return results();
   }
 
-  private static Object remove(Given a) {
+  private static Object remove(LuaArguments a) {
     LuaTable table = a.table(1);
     int last = table.length();
     int position = a.integer(2, last);
     if (position < 1 || position > last) {
-      return several();
+      return results();
     }
     Object removed = table.at(position);
     for (int i = position; i <= last; i++) {
@@ -78,34 +78,34 @@ final class TableLibrary {
     return removed;
   }
 
-  private static Object concat(Given a) {
+  private static Object concat(LuaArguments a) {
     LuaTable table = a.table(1);
     String separator = a.has(2) ? a.text(2) : "";
     int last = a.integer(4, table.length());
     StringBuilder all = new StringBuilder();
     for (long i = a.integer(3, 1); i <= last; i++) {
-      String text = Values.text(table.at((int) i));
+      String text = LuaValues.text(table.at((int) i));
       if (text == null) {
         throw new LuaError(
             "invalid value ("
-                + Values.type(table.at((int) i))
+                + LuaValues.type(table.at((int) i))
                 + ") at index "
                 + i
                 + " in table for 'concat'");
       }
-      Heap.append(all, text);
-      Heap.append(all, i < last ? separator : "");
+      ScriptHeapGuard.append(all, text);
+      ScriptHeapGuard.append(all, i < last ? separator : "");
     }
     return all.toString();
   }
 
-  private Object sort(Given a) {
+  private Object sort(LuaArguments a) {
     LuaTable table = a.table(1);
     BiPredicate<Object, Object> isLess =
         a.has(2)
-            ? (x, y) -> Values.isTrue(lua.apply(a.get(2), x, y))
+            ? (x, y) -> LuaValues.isTrue(lua.apply(a.get(2), x, y))
             : (x, y) -> lua.isLess(x, y, false);
-    Heap.reserve(2L * Long.BYTES * table.length());
+    ScriptHeapGuard.reserve(2L * Long.BYTES * table.length());
     Object[] items = IntStream.rangeClosed(1, table.length()).mapToObj(table::at).toArray();
     try {
       Arrays.sort(items, (x, y) -> isLess.test(x, y) ? -1 : isLess.test(y, x) ? 1 : 0);
@@ -115,10 +115,10 @@ final class TableLibrary {
     for (int i = 0; i < items.length; i++) {
       table.setAt(i + 1, items[i]);
     }
-    return several();
+    return results();
   }
 
-  private Object visit(Given a, Iterator<?> keys) {
+  private Object visit(LuaArguments a, Iterator<?> keys) {
     while (keys.hasNext()) {
       Object key = keys.next();
       Object result = lua.apply(a.get(2), key, a.table(1).get(key));
@@ -126,6 +126,6 @@ final class TableLibrary {
         return result;
       }
     }
-    return several();
+    return results();
   }
 }

@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HelperThread implements Executor, AutoCloseable {
 
-  private static final int PATIENCE_SECONDS = 10;
+  private static final int CLOSE_TIMEOUT_SECONDS = 10;
 
   private final ExecutorService service;
   private final boolean yields;
 
   /** Used only by the helper thread. */
-  private final Naps naps = new Naps();
+  private final CpuYielder yielder = new CpuYielder();
 
   /**
    * Creates the executor.
@@ -44,13 +44,13 @@ public final class HelperThread implements Executor, AutoCloseable {
   /** Throws {@link RejectedExecutionException} after {@link #close}. */
   @Override
   public void execute(Runnable task) {
-    service.execute(yields ? () -> runAndNap(task) : task);
+    service.execute(yields ? () -> runAndYield(task) : task);
   }
 
-  private void runAndNap(Runnable task) {
-    naps.begin();
+  private void runAndYield(Runnable task) {
+    yielder.begin();
     task.run();
-    naps.breathe();
+    yielder.yieldIfDue();
   }
 
   /** Waits up to ten seconds for the queued tasks, then interrupts the thread. */
@@ -58,7 +58,7 @@ public final class HelperThread implements Executor, AutoCloseable {
   public void close() {
     service.shutdown();
     try {
-      if (!service.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!service.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         service.shutdownNow();
       }
     } catch (InterruptedException e) {

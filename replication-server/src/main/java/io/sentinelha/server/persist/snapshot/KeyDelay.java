@@ -2,7 +2,7 @@ package io.sentinelha.server.persist.snapshot;
 
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Settings;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +19,7 @@ public enum KeyDelay {
     this.directive = directive;
   }
 
-  public static void register(Registry registry) {
+  public static void register(DataCommandRegistry registry) {
     for (KeyDelay each : values()) {
       registry.setting(
           LongSetting.of(each.directive, 0, Integer.MIN_VALUE, Integer.MAX_VALUE).hidden());
@@ -31,7 +31,7 @@ public enum KeyDelay {
     return settings.find(directive) instanceof LongSetting delay ? Math.max(0, delay.value()) : 0;
   }
 
-  public static void pass(long micros, BooleanSupplier isCancelled) {
+  public static void sleep(long micros, BooleanSupplier isCancelled) {
     for (long left = micros; left > 0 && !isCancelled.getAsBoolean(); left -= SLICE_MICROS) {
       LockSupport.parkNanos(1000 * Math.min(left, SLICE_MICROS));
     }

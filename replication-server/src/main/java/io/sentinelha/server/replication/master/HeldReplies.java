@@ -1,18 +1,18 @@
 package io.sentinelha.server.replication.master;
 
-import io.sentinelha.resp.server.Client;
-import io.sentinelha.resp.server.loop.Outlet;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.OutputGate;
 import java.util.ArrayDeque;
 
 /**
  * Buffers one client's replies while they wait for replica acknowledgements. Replies after a held
  * one are held too, which preserves their order.
  */
-final class HeldReplies implements Outlet {
+final class HeldReplies implements OutputGate {
 
   private static final byte[] EMPTY = new byte[0];
-  private static final int MOST = 16 << 20;
-  private static final int KEPT = 64 << 10;
+  private static final int MAX_HELD_BYTES = 16 << 20;
+  private static final int RETAINED_BUFFER_BYTES = 64 << 10;
 
   /** Stands for "no error": the reply is sent unchanged. */
   static final byte[] CONFIRMED = EMPTY;
@@ -25,7 +25,7 @@ final class HeldReplies implements Outlet {
     final long offset;
     final long deadlineMillis;
     final boolean isRead;
-    private byte[] instead = CONFIRMED;
+    private byte[] replacement = CONFIRMED;
     private boolean settled;
 
     private Held(
@@ -48,12 +48,12 @@ final class HeldReplies implements Outlet {
      * @param error replaces the reply; {@link #CONFIRMED} keeps it
      */
     void settle(byte[] error) {
-      instead = from == to ? CONFIRMED : error; // No error either if replies are off.
+      replacement = from == to ? CONFIRMED : error; // No error either if replies are off.
       settled = true;
     }
   }
 
-  private final Client client;
+  private final ServerClient client;
   private final ArrayDeque<Held> waiting = new ArrayDeque<>();
   private byte[] bytes = EMPTY;
 
@@ -69,19 +69,19 @@ final class HeldReplies implements Outlet {
   private long runningFrom;
   private long writtenBefore;
 
-  private HeldReplies(Client client) {
+  private HeldReplies(ServerClient client) {
     this.client = client;
     client.reply().drain();
     first = client.reply().written();
   }
 
   /** Returns the client's instance, which is installed as its outlet at the first call. */
-  static HeldReplies of(Client client) {
+  static HeldReplies of(ServerClient client) {
     HeldReplies held = client.attachment(HeldReplies.class);
     if (held == null) {
       held = new HeldReplies(client);
       client.attach(HeldReplies.class, held);
-      client.outlet(held);
+      client.outputGate(held);
     }
     return held;
   }
@@ -115,7 +115,7 @@ final class HeldReplies implements Outlet {
 
   @Override
   public boolean isFull() {
-    return end - start > MOST;
+    return end - start > MAX_HELD_BYTES;
   }
 
   void begin() {
@@ -138,7 +138,7 @@ final class HeldReplies implements Outlet {
   void end() {
     undecided = false;
     if (waiting.isEmpty()) {
-      passAll();
+      sendAll();
     }
   }
 
@@ -151,12 +151,12 @@ final class HeldReplies implements Outlet {
     undecided = false;
     if (isFirst) {
       client.reply().drain();
-      pass(held.from); // Earlier output need not wait.
+      sendUpTo(held.from); // Earlier output need not wait.
     }
     return held;
   }
 
-  private void passAll() {
+  private void sendAll() {
     int length = end - start;
     if (length > 0) {
       client.transport().write(bytes, start, length);
@@ -164,7 +164,7 @@ final class HeldReplies implements Outlet {
       start = 0;
       end = 0;
     }
-    if (bytes.length > KEPT) {
+    if (bytes.length > RETAINED_BUFFER_BYTES) {
       bytes = EMPTY;
     }
   }
@@ -178,27 +178,27 @@ final class HeldReplies implements Outlet {
     boolean wasFull = isFull();
     client.reply().drain(); // The reply buffer may still hold part of those replies.
     for (; next != null && next.settled; next = waiting.peek()) {
-      if (next.instead.length > 0) {
-        pass(next.from);
-        client.transport().write(next.instead, 0, next.instead.length);
+      if (next.replacement.length > 0) {
+        sendUpTo(next.from);
+        client.transport().write(next.replacement, 0, next.replacement.length);
         skip(next.to);
       }
       waiting.poll();
     }
     if (next != null) {
-      pass(next.from);
+      sendUpTo(next.from);
     } else if (undecided) {
-      pass(runningFrom);
+      sendUpTo(runningFrom);
     } else {
-      passAll();
+      sendAll();
     }
-    client.transport().wake();
+    client.transport().scheduleFlush();
     if (wasFull && !isFull()) {
       client.transport().resume();
     }
   }
 
-  private void pass(long upTo) {
+  private void sendUpTo(long upTo) {
     int length = (int) (upTo - first);
     if (length > 0) {
       client.transport().write(bytes, start, length);

@@ -4,8 +4,8 @@ import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.View;
-import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.view.Participant;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.replication.view.LosslessParticipant;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -19,14 +19,14 @@ public final class ReplicaSetKeeper {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicaSetKeeper.class);
 
-  private final Engine engine;
-  private final OwnParts parts;
-  private final Participant participant;
+  private final DataEngine engine;
+  private final ReplicationContext parts;
+  private final LosslessParticipant participant;
 
   /** By member ID, the time since which the member has been disconnected. */
   private final Map<String, Long> absentSince = new HashMap<>();
 
-  public ReplicaSetKeeper(OwnParts parts) {
+  public ReplicaSetKeeper(ReplicationContext parts) {
     this.engine = parts.engine();
     this.parts = parts;
     this.participant = parts.participant();
@@ -43,7 +43,7 @@ public final class ReplicaSetKeeper {
     if (id.equals(participant.state().id())) {
       return parts.history().offset();
     }
-    Replica replica = parts.replicas().member(id);
+    ConnectedReplica replica = parts.replicas().member(id);
     return replica == null ? -1 : replica.acknowledgedInTerm();
   }
 

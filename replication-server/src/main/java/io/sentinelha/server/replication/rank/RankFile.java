@@ -37,29 +37,29 @@ final class RankFile {
    * @param history the replication ID under which the rank grows with the offset; null if frozen
    * @param awaited the replicas that have writes which this master lost in a restart
    */
-  record Notes(@Nullable Rank rank, @Nullable String history, List<String> awaited) {
-    static final Notes EMPTY = new Notes(null, null, List.of());
+  record Content(@Nullable Rank rank, @Nullable String history, List<String> awaited) {
+    static final Content EMPTY = new Content(null, null, List.of());
   }
 
   private final Path path;
 
-  RankFile(Path folder) {
-    this.path = folder.resolve(NAME);
+  RankFile(Path directory) {
+    this.path = directory.resolve(NAME);
   }
 
   boolean exists() {
     return Files.exists(path);
   }
 
-  Notes read() {
+  Content read() {
     if (!exists()) {
-      return Notes.EMPTY;
+      return Content.EMPTY;
     }
     String why = "unrecognized format";
     try {
       Matcher lines = TEXT.matcher(Files.readString(path, ISO_8859_1).replace("\r\n", "\n"));
       if (lines.matches()) {
-        return new Notes(
+        return new Content(
             ViewText.rank(lines.group(1)).orElse(null),
             lines.group(2).equals(NONE) ? null : lines.group(2),
             Arrays.stream(lines.group(3).split(" ", -1)).skip(1).toList());
@@ -68,17 +68,17 @@ final class RankFile {
       why = e.toString();
     }
     log.warn("Ignoring {}: {}. The data has no rank until a master announces a term", path, why);
-    return Notes.EMPTY;
+    return Content.EMPTY;
   }
 
-  void write(Notes notes) {
+  void write(Content content) {
     String text =
         "format 1\nrank "
-            + Objects.toString(notes.rank(), NONE)
+            + Objects.toString(content.rank(), NONE)
             + "\nhistory "
-            + Objects.toString(notes.history(), NONE)
+            + Objects.toString(content.history(), NONE)
             + "\nawaits"
-            + notes.awaited().stream().map(name -> " " + name).collect(Collectors.joining())
+            + content.awaited().stream().map(name -> " " + name).collect(Collectors.joining())
             + "\n";
     try {
       Persistence.writeFile(path, text.getBytes(ISO_8859_1));

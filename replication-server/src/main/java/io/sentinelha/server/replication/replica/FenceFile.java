@@ -22,9 +22,9 @@ final class FenceFile {
    * The content of the file.
    *
    * @param epoch 0 if the server has never been fenced
-   * @param isUp whether it is fenced now
+   * @param isFenced whether it is fenced now
    */
-  record Fence(long epoch, boolean isUp) {
+  record Fence(long epoch, boolean isFenced) {
     static final Fence NONE = new Fence(0, false);
 
     Fence lifted() {
@@ -34,8 +34,8 @@ final class FenceFile {
 
   private final Path path;
 
-  FenceFile(Path folder) {
-    this.path = folder.resolve(NAME);
+  FenceFile(Path directory) {
+    this.path = directory.resolve(NAME);
   }
 
   /** Throws {@link IllegalArgumentException} with a message for the user if it is unreadable. */
@@ -56,7 +56,7 @@ final class FenceFile {
   }
 
   void write(Fence fence) throws IOException {
-    String text = "epoch " + fence.epoch() + "\nfenced " + (fence.isUp() ? "yes" : "no") + "\n";
+    String text = "epoch " + fence.epoch() + "\nfenced " + (fence.isFenced() ? "yes" : "no") + "\n";
     Persistence.writeFile(path, text.getBytes(UTF_8));
   }
 }

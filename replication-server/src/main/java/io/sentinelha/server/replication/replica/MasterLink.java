@@ -3,19 +3,19 @@ package io.sentinelha.server.replication.replica;
 import static io.sentinelha.server.keyspace.NotificationClass.STREAM;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.engine.Engine;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.DataSession;
-import io.sentinelha.server.persist.load.SideLoad;
-import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
-import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.persist.load.FullSyncLoad;
+import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationStream;
-import io.sentinelha.server.replication.wire.Dialer;
-import io.sentinelha.server.replication.wire.IncomingDump;
-import io.sentinelha.server.replication.wire.LineBuffer;
-import io.sentinelha.server.replication.wire.LinkOutput;
-import io.sentinelha.server.replication.wire.MasterWire;
+import io.sentinelha.server.replication.wire.IncomingRdb;
+import io.sentinelha.server.replication.wire.MasterLineBuffer;
+import io.sentinelha.server.replication.wire.MasterLinkOutput;
+import io.sentinelha.server.replication.wire.MasterTransport;
+import io.sentinelha.server.replication.wire.ReplicationDialer;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,32 +25,33 @@ import org.slf4j.LoggerFactory;
  * One connection from a replica to its master, through all stages: handshake, optional RDB
  * transfer, and command stream. Its {@link MasterLinkOwner} decides what happens to the data.
  */
-final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.Listener {
+final class MasterLink
+    implements ReplicationDialer.Receiver, ReplicationHandshake.Listener, RdbReceiver.Listener {
 
   private static final Logger log = LoggerFactory.getLogger(MasterLink.class);
 
   /** The time allowed for the rest of a partly received line. */
   private static final long LINE_MILLIS = 5000;
 
-  private static final long PAUSE_LOOK_MILLIS = 2;
+  private static final long PAUSE_POLL_MILLIS = 2;
 
-  private final Engine engine;
+  private final DataEngine engine;
   private final ReplicationStream stream;
   private final MasterLinkOwner owner;
-  private final LinkOutput output = new LinkOutput();
-  private final LineBuffer line = new LineBuffer();
-  private final Handshake handshake;
+  private final MasterLinkOutput output = new MasterLinkOutput();
+  private final MasterLineBuffer line = new MasterLineBuffer();
+  private final ReplicationHandshake handshake;
   private final ByteArrayOutputStream held = new ByteArrayOutputStream();
-  private LinkStage stage = LinkStage.CONNECTING;
-  private @Nullable MasterWire wire;
-  private @Nullable Reception reception;
-  private @Nullable Client client;
-  private @Nullable Applier applier;
-  private String dumpId = "";
-  private long dumpOffset;
+  private MasterLinkStage stage = MasterLinkStage.CONNECTING;
+  private @Nullable MasterTransport wire;
+  private @Nullable RdbReceiver reception;
+  private @Nullable ServerClient client;
+  private @Nullable ReplicationStreamApplier applier;
+  private String snapshotId = "";
+  private long snapshotOffset;
 
   /** Whether the master supports only SYNC, and therefore no acknowledgements. */
-  private boolean isOld;
+  private boolean isLegacySync;
 
   private long lastReadMillis;
   private long upMillis;
@@ -62,8 +63,8 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
    * @param handsOver whether to promote the peer with PSYNC FAILOVER
    */
   MasterLink(
-      Engine engine,
-      History history,
+      DataEngine engine,
+      ReplicationHistory history,
       ReplicationStream stream,
       MasterLinkOwner owner,
       String id,
@@ -73,20 +74,20 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     this.owner = owner;
     this.lastReadMillis = engine.now();
     long from = id.equals("?") ? -1 : history.offset() + 1;
-    this.handshake = new Handshake(this, output, id, from, handsOver);
+    this.handshake = new ReplicationHandshake(this, output, id, from, handsOver);
   }
 
-  void open(MasterWire connection) {
+  void open(MasterTransport connection) {
     wire = connection;
     output.to(connection);
   }
 
-  LinkStage stage() {
+  MasterLinkStage stage() {
     return stage;
   }
 
   boolean isUp() {
-    return stage == LinkStage.STREAM;
+    return stage == MasterLinkStage.STREAM;
   }
 
   long lastReadMillis() {
@@ -99,49 +100,49 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   }
 
   /** The RDB being received or loaded, or null. */
-  @Nullable IncomingDump dump() {
-    Reception running = reception;
+  @Nullable IncomingRdb dump() {
+    RdbReceiver running = reception;
     return running == null ? null : running.dump();
   }
 
   /** The number of received stream bytes that are not yet part of the offset. */
   long pending() {
-    Applier running = applier;
+    ReplicationStreamApplier running = applier;
     return running == null ? 0 : running.pending() + held.size();
   }
 
   /** The database that the stream has selected. */
   int database() {
-    Client running = client;
+    ServerClient running = client;
     return running == null ? 0 : DataSession.of(running).db().index();
   }
 
   /** The command that stopped the stream, or null. */
-  @Nullable Refusal refusal() {
-    Applier running = applier;
-    return running == null ? null : running.refusal();
+  @Nullable FailedMasterCommand refusal() {
+    ReplicationStreamApplier running = applier;
+    return running == null ? null : running.failure();
   }
 
   /** Whether the master supports only SYNC. */
-  boolean isOld() {
-    return isOld;
+  boolean isLegacySync() {
+    return isLegacySync;
   }
 
-  String dumpId() {
-    return dumpId;
+  String snapshotId() {
+    return snapshotId;
   }
 
-  long dumpOffset() {
-    return dumpOffset;
+  long snapshotOffset() {
+    return snapshotOffset;
   }
 
   // --- Input ---
 
   @Override
   public void connected() {
-    if (stage == LinkStage.CONNECTING) {
+    if (stage == MasterLinkStage.CONNECTING) {
       log.info("Non blocking connect for SYNC fired the event.");
-      stage = LinkStage.HANDSHAKE;
+      stage = MasterLinkStage.HANDSHAKE;
       lastReadMillis = engine.now();
       handshake.begin();
     }
@@ -151,9 +152,9 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   public void received(byte[] bytes, int from, int to) {
     lastReadMillis = engine.now();
     int at = from;
-    while (at < to && stage != LinkStage.OVER) {
+    while (at < to && stage != MasterLinkStage.CLOSED) {
       switch (stage) {
-        case HANDSHAKE, ANNOUNCEMENT -> at = lineFrom(bytes, at, to);
+        case HANDSHAKE, AWAITING_RDB -> at = lineFrom(bytes, at, to);
         case TRANSFER -> at = transferred(bytes, at, to);
         case STREAM -> {
           streamed(bytes, at, to);
@@ -173,31 +174,31 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     if (text != null) {
       take(text);
     } else if (line.isTooLong()) {
-      lose(Loss.UNUSABLE, "the master sent an overlong line");
+      close(CloseReason.UNUSABLE, "the master sent an overlong line");
     }
     return at;
   }
 
   private void take(String text) {
-    if (stage == LinkStage.HANDSHAKE) {
+    if (stage == MasterLinkStage.HANDSHAKE) {
       handshake.line(text);
       return;
     }
     if (text.isEmpty()) {
       return; // A keep-alive while the master prepares the RDB.
     }
-    IncomingDump announced = IncomingDump.announced(text);
+    IncomingRdb announced = IncomingRdb.announced(text);
     if (announced == null) {
       String what =
           text.startsWith("-") ? "MASTER aborted replication" : "Bad protocol from MASTER";
-      lose(Loss.BROKEN, what + ": '" + Handshake.shown(text) + "'");
+      close(CloseReason.BROKEN, what + ": '" + ReplicationHandshake.printable(text) + "'");
       return;
     }
     log.info(
         "MASTER <-> REPLICA sync: receiving {} from master",
         announced.hasMark() ? "streamed RDB" : announced.size() + " bytes");
-    stage = LinkStage.TRANSFER;
-    reception = new Reception(engine, announced, owner::load, this);
+    stage = MasterLinkStage.TRANSFER;
+    reception = new RdbReceiver(engine, announced, owner::load, this);
     if (announced.isComplete()) {
       beginLoading();
       reception.arrived();
@@ -205,12 +206,12 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   }
 
   private int transferred(byte[] bytes, int from, int to) {
-    Reception running = reception;
+    RdbReceiver running = reception;
     if (running == null) {
       throw new IllegalStateException("no dump was announced");
     }
     int at = running.take(bytes, from, to);
-    if (stage == LinkStage.TRANSFER && running.dump().isComplete()) {
+    if (stage == MasterLinkStage.TRANSFER && running.dump().isComplete()) {
       beginLoading();
       running.arrived();
     }
@@ -219,66 +220,66 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
 
   private void beginLoading() {
     log.info("MASTER <-> REPLICA sync: Loading DB in memory while serving the current data");
-    stage = LinkStage.LOADING;
+    stage = MasterLinkStage.LOADING;
   }
 
   @Override
   public void reading(boolean on) {
-    MasterWire to = wire;
+    MasterTransport to = wire;
     if (to != null) {
       to.reading(on);
     }
   }
 
   @Override
-  public void complete(SideLoad load) {
+  public void complete(FullSyncLoad load) {
     String refusal = owner.install(this, load);
     if (refusal == null) {
       reception = null;
-      flow(load.streamDatabase());
+      startStream(load.streamDatabase());
     } else {
       load.cancel();
-      lose(Loss.UNUSABLE, refusal);
+      close(CloseReason.UNUSABLE, refusal);
     }
   }
 
   @Override
   public void unusable(String why) {
-    lose(Loss.UNUSABLE, why);
+    close(CloseReason.UNUSABLE, why);
   }
 
   private void streamed(byte[] bytes, int from, int to) {
-    Applier running = applier;
+    ReplicationStreamApplier running = applier;
     if (running == null) {
       throw new IllegalStateException("the command stream has no applier");
     }
-    if (held.size() > 0 || engine.pause().isOrdered()) {
+    if (held.size() > 0 || engine.pause().isRequestedByClient()) {
       hold(bytes, from, to);
       return;
     }
     String problem = running.receive(bytes, from, to);
     if (problem != null) {
-      lose(running.refusal() == null ? Loss.UNUSABLE : Loss.REFUSED, problem);
+      close(running.failure() == null ? CloseReason.UNUSABLE : CloseReason.COMMAND_FAILED, problem);
     }
   }
 
   /** Enters the command stream stage. */
-  private void flow(int database) {
-    MasterWire to = wire;
+  private void startStream(int database) {
+    MasterTransport to = wire;
     if (to == null) {
       throw new IllegalStateException("no connection");
     }
-    Client master = engine.clients().open(to);
+    ServerClient master = engine.clients().open(to);
     master.authenticate(true, "default");
-    master.replyMode(Client.ReplyMode.OFF);
+    master.replyMode(ServerClient.ReplyMode.OFF);
     master.attach(LinkRole.class, LinkRole.MASTER);
     DataSession.of(master).select(engine.databases().get(database));
     client = master;
-    applier = new Applier(engine, stream, master, this::asked);
-    stage = LinkStage.STREAM;
+    applier = new ReplicationStreamApplier(engine, stream, master, this::onGetAck);
+    stage = MasterLinkStage.STREAM;
     upMillis = engine.now();
     lastReadMillis = engine.now();
-    owner.up(this);
+    owner.onLinkUp(this);
     acknowledge();
     runHeld();
   }
@@ -293,16 +294,16 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   }
 
   private void awaitEndOfPause() {
-    if (stage != LinkStage.STREAM) {
+    if (stage != MasterLinkStage.STREAM) {
       return;
     }
     engine.updateTime();
     lastReadMillis = engine.now();
-    if (engine.pause().isOrdered()) {
-      engine.scheduler().after(PAUSE_LOOK_MILLIS, this::awaitEndOfPause);
+    if (engine.pause().isRequestedByClient()) {
+      engine.scheduler().after(PAUSE_POLL_MILLIS, this::awaitEndOfPause);
     } else {
       runHeld();
-      engine.endTurn();
+      engine.endIteration();
     }
   }
 
@@ -310,7 +311,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     reading(true);
     byte[] early = held.toByteArray();
     held.reset();
-    if (early.length > 0 && stage == LinkStage.STREAM) {
+    if (early.length > 0 && stage == MasterLinkStage.STREAM) {
       streamed(early, 0, early.length);
     }
   }
@@ -319,35 +320,35 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
 
   /** Checks the timeouts. Runs every 100 ms. */
   void tick(long timeoutMillis) {
-    Reception running = reception;
+    RdbReceiver running = reception;
     long silence = engine.now() - lastReadMillis;
-    if (stage == LinkStage.LOADING || (running != null && running.waits())) {
+    if (stage == MasterLinkStage.LOADING || (running != null && running.isSuspended())) {
       lastReadMillis = engine.now();
     } else if (silence > timeoutMillis) {
-      lose(Loss.BROKEN, stage.timeoutText());
+      close(CloseReason.BROKEN, stage.timeoutText());
     } else if (line.age(engine.now()) > LINE_MILLIS) {
-      lose(Loss.BROKEN, "Timeout in the middle of a line from MASTER");
+      close(CloseReason.BROKEN, "Timeout in the middle of a line from MASTER");
     }
   }
 
   void everySecond() {
-    if (stage == LinkStage.STREAM) {
+    if (stage == MasterLinkStage.STREAM) {
       acknowledge();
-    } else if (stage == LinkStage.LOADING) {
+    } else if (stage == MasterLinkStage.LOADING) {
       output.raw("\n");
     }
   }
 
-  private void asked(Args question) {
-    if (question.count() > 2 && question.length(2) > 1) {
-      owner.toldTerm(question.text(2));
+  private void onGetAck(Args getAck) {
+    if (getAck.count() > 2 && getAck.length(2) > 1) {
+      owner.onTermAnnounced(getAck.text(2));
     }
     acknowledge();
   }
 
   /** Sends REPLCONF ACK. */
   void acknowledge() {
-    if (!isOld) {
+    if (!isLegacySync) {
       output.send("REPLCONF", "ACK", Long.toString(owner.acknowledgeable()));
     }
   }
@@ -356,39 +357,42 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
 
   @Override
   public void closed(String reason) {
-    IncomingDump half = stage == LinkStage.TRANSFER ? dump() : null;
-    lose(
-        Loss.BROKEN,
-        half == null
+    IncomingRdb incomplete = stage == MasterLinkStage.TRANSFER ? dump() : null;
+    close(
+        CloseReason.BROKEN,
+        incomplete == null
             ? reason
-            : "the connection was lost after " + half.read() + " bytes of the RDB: " + reason);
+            : "the connection was lost after "
+                + incomplete.read()
+                + " bytes of the RDB: "
+                + reason);
   }
 
   /** Closes the link deliberately. */
   void end() {
-    lose(Loss.ENDED, "closed by this replica");
+    close(CloseReason.CLOSED_LOCALLY, "closed by this replica");
   }
 
-  private void lose(Loss loss, String why) {
-    if (stage == LinkStage.OVER) {
+  private void close(CloseReason loss, String why) {
+    if (stage == MasterLinkStage.CLOSED) {
       return;
     }
-    Applier running = applier;
+    ReplicationStreamApplier running = applier;
     if (running != null) {
       running.end();
     }
-    Reception half = reception;
-    if (half != null) {
-      half.cancel(why);
+    RdbReceiver incomplete = reception;
+    if (incomplete != null) {
+      incomplete.cancel(why);
     }
-    owner.lost(this, loss, why);
-    stage = LinkStage.OVER;
+    owner.onLinkClosed(this, loss, why);
+    stage = MasterLinkStage.CLOSED;
     held.reset();
-    MasterWire to = wire;
+    MasterTransport to = wire;
     if (to != null) {
       to.close();
     }
-    Client gone = client;
+    ServerClient gone = client;
     if (gone != null) {
       engine.clients().close(gone);
     }
@@ -397,35 +401,35 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   // --- Handshake callbacks ---
 
   @Override
-  public void introduce(Handshake talk) {
+  public void introduce(ReplicationHandshake introduction) {
     log.info("Master replied to PING, replication can continue...");
-    owner.introduce(talk);
+    owner.introduce(introduction);
   }
 
   @Override
   public void full(String id, long offset) {
     log.info("Full resync from master: {}:{}", id, offset);
-    dumpId = id;
-    dumpOffset = offset;
-    stage = LinkStage.ANNOUNCEMENT;
+    snapshotId = id;
+    snapshotOffset = offset;
+    stage = MasterLinkStage.AWAITING_RDB;
   }
 
   @Override
   public void partial(@Nullable String id) {
-    flow(owner.goOn(id));
+    startStream(owner.resume(id));
   }
 
   @Override
-  public void old() {
+  public void legacySync() {
     log.info("Master does not understand PSYNC; asking with SYNC");
-    isOld = true;
-    dumpId = engine.newId();
-    dumpOffset = 0;
-    stage = LinkStage.ANNOUNCEMENT;
+    isLegacySync = true;
+    snapshotId = engine.newId();
+    snapshotOffset = 0;
+    stage = MasterLinkStage.AWAITING_RDB;
   }
 
   @Override
-  public void failed(Loss loss, String why) {
-    lose(loss, why);
+  public void failed(CloseReason loss, String why) {
+    close(loss, why);
   }
 }

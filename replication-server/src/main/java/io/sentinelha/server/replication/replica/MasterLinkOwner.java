@@ -1,16 +1,16 @@
 package io.sentinelha.server.replication.replica;
 
-import io.sentinelha.server.persist.load.SideLoad;
-import io.sentinelha.server.replication.wire.IncomingDump;
+import io.sentinelha.server.persist.load.FullSyncLoad;
+import io.sentinelha.server.replication.wire.IncomingRdb;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the events of a {@link MasterLink}, and applies the received data to this server. */
 interface MasterLinkOwner {
 
-  void introduce(Handshake handshake);
+  void introduce(ReplicationHandshake handshake);
 
   /** Installs the data of a completed full sync. Returns the reason for refusing it, or null. */
-  @Nullable String install(MasterLink link, SideLoad load);
+  @Nullable String install(MasterLink link, FullSyncLoad load);
 
   /**
    * Accepts a partial resync.
@@ -18,29 +18,29 @@ interface MasterLinkOwner {
    * @param id the master's replication ID, if it sent one
    * @return the database that the stream has selected
    */
-  int goOn(@Nullable String id);
+  int resume(@Nullable String id);
 
   /** Starts loading the master's RDB. */
-  SideLoad load(IncomingDump payload, SideLoad.Listener listener);
+  FullSyncLoad load(IncomingRdb payload, FullSyncLoad.Listener listener);
 
   /** The offset that may be acknowledged to the master. */
   long acknowledgeable();
 
   /** The master has announced its term or view in the stream. */
-  void toldTerm(String term);
+  void onTermAnnounced(String term);
 
   /** The command stream has started. */
-  void up(MasterLink link);
+  void onLinkUp(MasterLink link);
 
   /** The link has closed. */
-  void lost(MasterLink link, Loss loss, String why);
+  void onLinkClosed(MasterLink link, CloseReason loss, String why);
 
   /** Why a link closed, which determines the next attempt. */
-  enum Loss {
+  enum CloseReason {
     /** A network or protocol error. */
     BROKEN,
     /** The peer is temporarily unable to sync. */
-    NOT_NOW,
+    UNAVAILABLE,
     /** The master lacks writes that this replica has. */
     OUTDATED,
     /** The peer has refused to be promoted. */
@@ -48,8 +48,8 @@ interface MasterLinkOwner {
     /** The received data is unusable, so repeating the same request would not help. */
     UNUSABLE,
     /** A replicated command cannot be executed here, so a full sync is needed. */
-    REFUSED,
+    COMMAND_FAILED,
     /** This server closed the link deliberately. */
-    ENDED
+    CLOSED_LOCALLY
   }
 }

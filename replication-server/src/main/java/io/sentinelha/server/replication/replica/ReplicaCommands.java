@@ -2,18 +2,18 @@ package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.Guard;
+import io.sentinelha.resp.server.CommandGuard;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
-import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Executor;
-import io.sentinelha.server.engine.Registry;
-import io.sentinelha.server.replication.master.Announcement;
-import io.sentinelha.server.replication.master.OwnParts;
-import io.sentinelha.server.replication.replica.ReplicaOf.Master;
-import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandExecutor;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.replication.master.ReplicaDeclaration;
+import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,19 +34,20 @@ final class ReplicaCommands {
           "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
 
   /** The epoch that a client has set for its next REPLICAOF. */
-  private record OrderEpoch(long value) {}
+  private record CommandEpoch(long value) {}
 
-  private final OwnParts parts;
-  private final Upstream upstream;
+  private final ReplicationContext parts;
+  private final RoleManager upstream;
 
-  ReplicaCommands(OwnParts parts, Upstream upstream) {
+  ReplicaCommands(ReplicationContext parts, RoleManager upstream) {
     this.parts = parts;
     this.upstream = upstream;
   }
 
-  void register(Registry registry) {
-    Guard.Switch readOnly = registry.guard(Guard.Place.READ_ONLY, this::mayWrite);
-    Guard.Switch stale = registry.guard(Guard.Place.STALE, this::mayRead);
+  void register(DataCommandRegistry registry) {
+    CommandGuard.Switch readOnly =
+        registry.guard(CommandGuard.GuardStage.READ_ONLY, this::mayWrite);
+    CommandGuard.Switch stale = registry.guard(CommandGuard.GuardStage.STALE, this::mayRead);
     registry.onRole(
         isReplica -> {
           readOnly.set(isReplica);
@@ -64,34 +65,34 @@ final class ReplicaCommands {
         .on("replication|help", ReplicaCommands::help);
   }
 
-  private @Nullable CommandError mayWrite(Client client, Command command, Args args) {
+  private @Nullable CommandError mayWrite(ServerClient client, Command command, Args args) {
     return parts.engine().isReplica()
             && parts.settings().readOnly.value()
-            && Executor.changesData(client, command)
+            && DataCommandExecutor.changesData(client, command)
         ? READ_ONLY
         : null;
   }
 
-  private @Nullable CommandError mayRead(Client client, Command command, Args args) {
+  private @Nullable CommandError mayRead(ServerClient client, Command command, Args args) {
     return parts.engine().isReplica()
             && !parts.settings().serveStale.value()
             && !upstream.isLinkUp()
             && !fetches(client, command)
-            && !Executor.has(client, command, CommandFlag.STALE)
+            && !DataCommandExecutor.has(client, command, CommandFlag.STALE)
         ? STALE
         : null;
   }
 
-  private static boolean fetches(Client client, Command command) {
-    Announcement said = client.attachment(Announcement.class);
-    return said != null && said.fencedIn != 0 && command.name().equals("psync");
+  private static boolean fetches(ServerClient client, Command command) {
+    ReplicaDeclaration declared = client.attachment(ReplicaDeclaration.class);
+    return declared != null && declared.fencedIn != 0 && command.name().equals("psync");
   }
 
   /** REPLICAOF host port, REPLICAOF NO ONE. */
-  private void replicaOf(Call call) {
+  private void replicaOf(DataCall call) {
     Args args = call.args();
-    OrderEpoch given = call.client().attachment(OrderEpoch.class);
-    call.client().detach(OrderEpoch.class);
+    CommandEpoch given = call.client().attachment(CommandEpoch.class);
+    call.client().detach(CommandEpoch.class);
     if (upstream.failover().isActive()) {
       throw CommandError.of("ERR REPLICAOF not allowed while failing over.");
     }
@@ -108,13 +109,13 @@ final class ReplicaCommands {
     }
     // Supervisors, including Redis Sentinel, send REPLICAOF in a transaction. Such a command may be
     // a retry or predate the fence, so it does not count as an operator's override.
-    boolean byHand = given == null && !call.engine().isInTransaction();
+    boolean byOperator = given == null && !call.engine().isInTransaction();
     if (args.is(1, "NO") && args.is(2, "ONE")) {
       if (parts.engine().isReplica()) {
         log.info(
             "MASTER MODE enabled (user request from '{}')", call.client().transport().remote());
         upstream.promote();
-      } else if (byHand && !parts.participant().state().leading()) {
+      } else if (byOperator && !parts.participant().state().leading()) {
         parts.participant().leave();
         // The operator accepts the loss of those replicas' writes.
         parts.ranking().await(List.of());
@@ -123,19 +124,22 @@ final class ReplicaCommands {
       return;
     }
     Master master = address(args, 1);
-    if (given != null && upstream.fencing().isUp() && given.value() < upstream.fencing().epoch()) {
+    if (given != null
+        && upstream.fencing().isFenced()
+        && given.value() < upstream.fencing().epoch()) {
       throw stale(given.value());
     }
     boolean sameAsNow = parts.engine().isReplica() && master.sameAs(upstream.master());
-    boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
-    if (sameAsNow && !(byHand && (refuses || upstream.fencing().isUp()))) {
+    boolean refuses =
+        upstream.emptyMasterGuard().hasRefused() || upstream.lostWrites().hasRefused();
+    if (sameAsNow && !(byOperator && (refuses || upstream.fencing().isFenced()))) {
       log.info(
           "REPLICAOF would result into synchronization with the master we are already"
               + " connected with. No operation performed.");
       call.reply().simple("OK Already connected to specified master");
       return;
     }
-    upstream.follow(master, byHand);
+    upstream.replicateFrom(master, byOperator);
     log.info(
         "REPLICAOF {}:{} enabled (user request from '{}')",
         master.host(),
@@ -153,7 +157,7 @@ final class ReplicaCommands {
     return new Master(args.text(at), (int) port);
   }
 
-  private static long anyEpochOf(Call call) {
+  private static long anyEpochOf(DataCall call) {
     long epoch = call.args().number(2);
     if (epoch < 1) {
       throw CommandError.of("ERR the epoch must be positive");
@@ -161,7 +165,7 @@ final class ReplicaCommands {
     return epoch;
   }
 
-  private long epochOf(Call call) {
+  private long epochOf(DataCall call) {
     long epoch = anyEpochOf(call);
     if (!parts.engine().isReplica()) {
       throw CommandError.of("NOTREPLICA This server is a master, and only a replica can be fenced");
@@ -178,27 +182,27 @@ final class ReplicaCommands {
   /**
    * REPLICATION EPOCH epoch: marks the next REPLICAOF as a supervisor's. It lifts no later fence.
    */
-  private static void epoch(Call call) {
+  private static void epoch(DataCall call) {
     long epoch = call.args().number(2);
     if (epoch < 0) {
       throw CommandError.of("ERR the epoch must not be negative");
     }
-    call.client().attach(OrderEpoch.class, new OrderEpoch(epoch));
+    call.client().attach(CommandEpoch.class, new CommandEpoch(epoch));
     call.reply().ok();
   }
 
   /** REPLICATION UNFENCE epoch: resumes replication, unless a later epoch has fenced it since. */
-  private void unfence(Call call) {
+  private void unfence(DataCall call) {
     long epoch = epochOf(call);
     MasterLink link = upstream.link();
-    if (upstream.fencing().isUp()) {
+    if (upstream.fencing().isFenced()) {
       if (epoch < upstream.fencing().epoch()) {
         throw stale(epoch);
       }
       upstream.unfence();
     } else if (parts.participant().isManaged()
         && epoch >= parts.participant().state().promised().epoch()
-        && (link == null || link.stage() == LinkStage.HANDSHAKE)) {
+        && (link == null || link.stage() == MasterLinkStage.HANDSHAKE)) {
       // The running handshake may have started before the master led its term.
       upstream.reconnect();
     }
@@ -206,25 +210,25 @@ final class ReplicaCommands {
   }
 
   /** REPLICATION FENCE epoch. */
-  private void fence(Call call) {
+  private void fence(DataCall call) {
     long epoch = epochOf(call);
-    Fencing now = upstream.fencing();
-    if (epoch < now.epoch() || (epoch == now.epoch() && !now.isUp())) {
+    FenceState now = upstream.fencing();
+    if (epoch < now.epoch() || (epoch == now.epoch() && !now.isFenced())) {
       throw stale(epoch);
     }
     if (epoch > now.epoch()) {
       try {
         upstream.fence(epoch);
       } catch (IOException e) {
-        throw unwritten(epoch, e);
+        throw fenceWriteFailed(epoch, e);
       }
     }
-    History history = parts.history();
+    ReplicationHistory history = parts.history();
     call.reply().array(3).bulk(history.id()).integer(history.offset()).integer(epoch);
   }
 
   /** REPLICATION DEMOTE epoch host port. */
-  private void demote(Call call) {
+  private void demote(DataCall call) {
     long epoch = anyEpochOf(call);
     Master master = address(call.args(), 3);
     if (upstream.failover().isActive()) {
@@ -237,19 +241,19 @@ final class ReplicaCommands {
       try {
         upstream.demote(epoch, master);
       } catch (IOException e) {
-        throw unwritten(epoch, e);
+        throw fenceWriteFailed(epoch, e);
       }
     }
     fence(call);
   }
 
-  private static CommandError unwritten(long epoch, IOException cause) {
+  private static CommandError fenceWriteFailed(long epoch, IOException cause) {
     log.error("the fence of epoch {} cannot be written: {}", epoch, cause.toString());
     return CommandError.of("ERR the fence cannot be written, so nothing is fenced: see the log");
   }
 
   /** REPLICATION FETCH epoch host port offset [history]. */
-  private void fetch(Call call) {
+  private void fetch(DataCall call) {
     long epoch = epochOf(call);
     Master source = address(call.args(), 3);
     long offset = call.args().number(5);
@@ -264,10 +268,10 @@ final class ReplicaCommands {
     if (!promised && epoch < upstream.fencing().epoch()) {
       throw stale(epoch);
     }
-    if (!promised && (!upstream.fencing().isUp() || epoch != upstream.fencing().epoch())) {
+    if (!promised && (!upstream.fencing().isFenced() || epoch != upstream.fencing().epoch())) {
       throw CommandError.of("ERR this replica is not fenced in epoch " + epoch);
     }
-    String obstacle = upstream.fetch().obstacle(epoch, promised);
+    String obstacle = upstream.fetch().refusalReason(epoch, promised);
     if (obstacle != null) {
       throw CommandError.of("ERR " + obstacle);
     }
@@ -275,7 +279,7 @@ final class ReplicaCommands {
     call.reply().ok();
   }
 
-  private static void help(Call call) {
+  private static void help(DataCall call) {
     String[] lines = {
       "REPLICATION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "ADD <id>@<host>:<port>",

@@ -2,9 +2,9 @@ package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
-import io.sentinelha.server.replication.master.Terms;
-import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
-import io.sentinelha.server.replication.view.Participant;
+import io.sentinelha.server.replication.master.TermAnnouncer;
+import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
+import io.sentinelha.server.replication.view.LosslessParticipant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,25 +20,25 @@ public final class ViewFollower {
   public static final String LEADING = "VIEW";
   public static final String NOT_LEADING = "NOTLEADING";
 
-  private final Participant participant;
+  private final LosslessParticipant participant;
 
   /** The master's offset when the link began; announcements before it come from the backlog. */
   private long linkedAt = Long.MAX_VALUE;
 
   private @Nullable View announced;
 
-  ViewFollower(Participant participant) {
+  ViewFollower(LosslessParticipant participant) {
     this.participant = participant;
   }
 
   /** Checks the master's reply to {@link #OPTION}. Returns null if the handshake may continue. */
-  Handshake.@Nullable Objection judge(String reply) {
-    String[] words = reply.split(" ", -1);
+  ReplicationHandshake.@Nullable Rejection checkReply(String reply) {
+    String[] fields = reply.split(" ", -1);
     boolean leads =
-        words.length == 3 && words[0].equals("+" + LEADING) && words[2].matches("\\d{1,18}");
-    Optional<View> view = leads ? ViewText.view(words[1]) : Optional.empty();
+        fields.length == 3 && fields[0].equals("+" + LEADING) && fields[2].matches("\\d{1,18}");
+    Optional<View> view = leads ? ViewText.view(fields[1]) : Optional.empty();
     if (view.filter(participant.state()::mayFollow).isPresent()) {
-      linkedAt = Long.parseLong(words[2]);
+      linkedAt = Long.parseLong(fields[2]);
       return null;
     }
     if (!participant.isManaged()) {
@@ -47,35 +47,38 @@ public final class ViewFollower {
     long era = participant.state().view().map(View::era).orElse(0L);
     boolean sameGroup = view.map(v -> v.era() == era).orElse(reply.startsWith("-" + NOT_LEADING));
     return sameGroup || era == 0
-        ? new Handshake.Objection(
-            Loss.NOT_NOW, "it does not lead term " + participant.state().promised() + " or later")
-        : new Handshake.Objection(Loss.OUTDATED, "it is not a master of this lossless group");
+        ? new ReplicationHandshake.Rejection(
+            CloseReason.UNAVAILABLE,
+            "it does not lead term " + participant.state().promised() + " or later")
+        : new ReplicationHandshake.Rejection(
+            CloseReason.OUTDATED, "it is not a master of this lossless group");
   }
 
   /** Checks the reply of a FAILOVER target, which leads no term yet but must be managed. */
-  Handshake.@Nullable Objection judgeSuccessor(String reply) {
+  ReplicationHandshake.@Nullable Rejection checkFailoverTargetReply(String reply) {
     return !participant.isManaged() || reply.startsWith("-" + NOT_LEADING)
         ? null
-        : new Handshake.Objection(Loss.REJECTED, "it is not a replica of this lossless group");
+        : new ReplicationHandshake.Rejection(
+            CloseReason.REJECTED, "it is not a replica of this lossless group");
   }
 
   /** Handles an announcement in the stream. Returns false if it is not part of this protocol. */
-  boolean announced(String word) {
+  boolean announced(String announcement) {
     if (participant.position().offset() < linkedAt) {
       return participant.isManaged();
     }
-    if (word.equals(Terms.DISSOLVED)) {
+    if (announcement.equals(TermAnnouncer.DISSOLVED)) {
       participant.leave();
       linkedAt = Long.MAX_VALUE;
     }
-    announced = ViewText.view(word).orElse(null);
+    announced = ViewText.view(announcement).orElse(null);
     return true;
   }
 
   /** Whether the replica may acknowledge its offset. Stores an announced view first. */
   boolean mayAcknowledge() {
     View view = announced;
-    if (view != null && !participant.follow(view)) {
+    if (view != null && !participant.storeView(view)) {
       return false;
     }
     announced = null;

@@ -4,14 +4,14 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.engine.DataCommandRegistry;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The replication configuration directives. */
 public final class ReplicationSettings {
 
-  private static final long MOST = Integer.MAX_VALUE;
+  private static final long MAX = Integer.MAX_VALUE;
 
   private final List<Setting> all = new ArrayList<>();
 
@@ -24,29 +24,28 @@ public final class ReplicationSettings {
   public final LongSetting backlogTtl =
       add(LongSetting.of("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE));
 
-  public final LongSetting pingPeriod =
-      add(LongSetting.of("repl-ping-replica-period", 10, 1, MOST));
+  public final LongSetting pingPeriod = add(LongSetting.of("repl-ping-replica-period", 10, 1, MAX));
   public final BoolSetting diskless = add(new BoolSetting("repl-diskless-sync", true));
   public final LongSetting disklessDelay =
-      add(LongSetting.of("repl-diskless-sync-delay", 5, 0, MOST));
-  public final LongSetting disklessMost =
-      add(LongSetting.of("repl-diskless-sync-max-replicas", 0, 0, MOST));
-  public final LongSetting minReplicas = add(LongSetting.of("min-replicas-to-write", 0, 0, MOST));
-  public final LongSetting maxLag = add(LongSetting.of("min-replicas-max-lag", 10, 0, MOST));
-  public final LongSetting shutdownTimeout = add(LongSetting.of("shutdown-timeout", 10, 0, MOST));
+      add(LongSetting.of("repl-diskless-sync-delay", 5, 0, MAX));
+  public final LongSetting disklessMaxReplicas =
+      add(LongSetting.of("repl-diskless-sync-max-replicas", 0, 0, MAX));
+  public final LongSetting minReplicas = add(LongSetting.of("min-replicas-to-write", 0, 0, MAX));
+  public final LongSetting maxLag = add(LongSetting.of("min-replicas-max-lag", 10, 0, MAX));
+  public final LongSetting shutdownTimeout = add(LongSetting.of("shutdown-timeout", 10, 0, MAX));
 
   /** Whether a master asks its supervisors to promote a replica before it shuts down. */
-  public final BoolSetting handsOver = add(new BoolSetting("hand-over-on-shutdown", true));
+  public final BoolSetting handOverOnShutdown = add(new BoolSetting("hand-over-on-shutdown", true));
 
   /** How many replicas must acknowledge a write before the client gets the reply; 0 = none. */
-  public final LongSetting syncReplicas = add(LongSetting.of("sync-replicas", 0, 0, MOST));
+  public final LongSetting syncReplicas = add(LongSetting.of("sync-replicas", 0, 0, MAX));
 
   /** Milliseconds after which a held reply becomes an UNCONFIRMED error. */
   public final LongSetting syncTimeout =
-      add(LongSetting.of("sync-replicas-timeout", 10_000, 1, MOST));
+      add(LongSetting.of("sync-replicas-timeout", 10_000, 1, MAX));
 
   /** Seconds after which an absent replica leaves the replica set; 0 = never. */
-  public final LongSetting memberTimeout = add(LongSetting.of("sync-member-timeout", 60, 0, MOST));
+  public final LongSetting memberTimeout = add(LongSetting.of("sync-member-timeout", 60, 0, MAX));
 
   /** Whether, with sync-replicas, replies that reveal data wait for replicas too. */
   public final BoolSetting syncReads = add(new BoolSetting("sync-reads", false));
@@ -54,7 +53,7 @@ public final class ReplicationSettings {
   // --- On both sides ---
 
   /** Seconds of silence after which a link is closed. */
-  public final LongSetting timeout = add(LongSetting.of("repl-timeout", 60, 1, MOST));
+  public final LongSetting timeout = add(LongSetting.of("repl-timeout", 60, 1, MAX));
 
   // --- As a replica ---
 
@@ -62,7 +61,7 @@ public final class ReplicationSettings {
   public final TextSetting masterAuth = add(TextSetting.of("masterauth", ""));
   public final TextSetting disklessLoad =
       add(TextSetting.oneOf("repl-diskless-load", "disabled", "disabled", "on-empty-db", "swapdb"));
-  public final LongSetting priority = add(LongSetting.of("replica-priority", 100, 0, MOST));
+  public final LongSetting priority = add(LongSetting.of("replica-priority", 100, 0, MAX));
   public final TextSetting sourceAddress = add(TextSetting.of("bind-source-addr", ""));
   public final TextSetting announceIp = add(TextSetting.of("replica-announce-ip", ""));
   public final LongSetting announcePort =
@@ -100,7 +99,7 @@ public final class ReplicationSettings {
     return setting;
   }
 
-  public void register(Registry registry) {
+  public void register(DataCommandRegistry registry) {
     all.forEach(registry::setting);
     // Accepted for compatibility: here a flush is always immediate, and TCP_NODELAY is always on.
     registry.setting(new BoolSetting("replica-lazy-flush", false).alias("slave-lazy-flush"));

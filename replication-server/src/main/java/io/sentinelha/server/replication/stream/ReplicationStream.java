@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>As in Redis, the first byte of the stream has offset 1.
  *
- * @see History#offset()
+ * @see ReplicationHistory#offset()
  */
 public final class ReplicationStream {
 
@@ -17,9 +17,9 @@ public final class ReplicationStream {
   private static final int LARGEST_BLOCK = 1 << 20;
 
   /** How many dropped blocks to keep for reuse. */
-  private static final int MOST_SPARES = 4;
+  private static final int MAX_SPARE_BLOCKS = 4;
 
-  private final History history;
+  private final ReplicationHistory history;
   private final ReplicationSettings settings;
   private @Nullable Block first;
   private @Nullable Block last;
@@ -50,11 +50,11 @@ public final class ReplicationStream {
 
   /** Receives bytes of the stream. It must not modify or keep the array. */
   @FunctionalInterface
-  public interface Taker {
+  public interface ByteConsumer {
     public void take(byte[] bytes, int from, int length);
   }
 
-  public ReplicationStream(History history, ReplicationSettings settings) {
+  public ReplicationStream(ReplicationHistory history, ReplicationSettings settings) {
     this.history = history;
     this.settings = settings;
   }
@@ -119,7 +119,7 @@ public final class ReplicationStream {
   }
 
   private void keepSpare(Block dropped) {
-    if (spares < MOST_SPARES) {
+    if (spares < MAX_SPARE_BLOCKS) {
       dropped.next = spare;
       spare = dropped;
       spares++;
@@ -135,15 +135,15 @@ public final class ReplicationStream {
     int at = from;
     int left = count;
     while (left > 0) {
-      int room = to.bytes.length - to.length;
-      if (room == 0) {
+      int space = to.bytes.length - to.length;
+      if (space == 0) {
         Block fresh = block(to.start + to.length);
         to.next = fresh;
         to = fresh;
         last = to;
-        room = to.bytes.length;
+        space = to.bytes.length;
       }
-      int part = Math.min(room, left);
+      int part = Math.min(space, left);
       System.arraycopy(bytes, at, to.bytes, to.length, part);
       to.length += part;
       at += part;
@@ -228,8 +228,8 @@ public final class ReplicationStream {
       return block == null ? 0 : firstByte() + length - next();
     }
 
-    /** Passes up to {@code most} bytes to the consumer, and returns their number. */
-    public int take(int most, Taker taker) {
+    /** Passes up to {@code maxBytes} bytes to the consumer, and returns their number. */
+    public int take(int maxBytes, ByteConsumer consumer) {
       Block here = block;
       if (here == null) {
         return 0;
@@ -244,9 +244,9 @@ public final class ReplicationStream {
           trim();
         }
       }
-      int count = Math.min(most, here.length - at);
+      int count = Math.min(maxBytes, here.length - at);
       if (count > 0) {
-        taker.take(here.bytes, at, count);
+        consumer.take(here.bytes, at, count);
         at += count;
       }
       return count;

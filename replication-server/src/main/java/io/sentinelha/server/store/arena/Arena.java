@@ -35,7 +35,7 @@ public final class Arena {
           .toArray();
 
   /** The size class for each record length divided by 8. */
-  private static final byte[] ROWS = rowsByLength();
+  private static final byte[] SIZE_CLASS_BY_LENGTH = sizeClassesByLength();
 
   /** Holds record addresses and is notified when a record moves. */
   @FunctionalInterface
@@ -43,30 +43,30 @@ public final class Arena {
     void moved(long from, long to);
   }
 
-  private final Pages pages;
+  private final PagePool pages;
   private final Owner owner;
-  private final Cells[] rows = new Cells[SIZES.length];
+  private final SizeClass[] sizeClasses = new SizeClass[SIZES.length];
 
-  public Arena(Pages pages, Owner owner) {
+  public Arena(PagePool pages, Owner owner) {
     this.pages = pages;
     this.owner = owner;
   }
 
-  private static byte[] rowsByLength() {
+  private static byte[] sizeClassesByLength() {
     byte[] table = new byte[LARGEST / 8 + 1];
-    byte row = 0;
+    byte sizeClass = 0;
     for (int i = 0; i < table.length; i++) {
-      if (SIZES[row] < 8 * (i + 1)) {
-        row++;
+      if (SIZES[sizeClass] < 8 * (i + 1)) {
+        sizeClass++;
       }
-      table[i] = row;
+      table[i] = sizeClass;
     }
     return table;
   }
 
   /** Bytes that a record of this length takes. */
   public static int memoryFor(int length) {
-    return SIZES[ROWS[length >> 3]];
+    return SIZES[SIZE_CLASS_BY_LENGTH[length >> 3]];
   }
 
   /** Bytes that the record at an address takes. */
@@ -76,18 +76,18 @@ public final class Arena {
 
   /** Copies a record in and returns its address. */
   public long add(byte[] record) {
-    int row = ROWS[record.length >> 3];
-    if (rows[row] == null) {
-      rows[row] = new Cells(SIZES[row], pages);
+    int sizeClass = SIZE_CLASS_BY_LENGTH[record.length >> 3];
+    if (sizeClasses[sizeClass] == null) {
+      sizeClasses[sizeClass] = new SizeClass(SIZES[sizeClass], pages);
     }
-    long address = ((long) row << 32) + rows[row].take();
+    long address = ((long) sizeClass << 32) + sizeClasses[sizeClass].take();
     overwrite(address, record);
     return address;
   }
 
   /** Overwrites a record of the same size class; returns false if the class differs. */
   public boolean overwrite(long address, byte[] record) {
-    if (ROWS[record.length >> 3] != address >>> 32) {
+    if (SIZE_CLASS_BY_LENGTH[record.length >> 3] != address >>> 32) {
       return false;
     }
     ByteBuffer page = page(address);
@@ -108,29 +108,29 @@ public final class Arena {
 
   /** The little-endian page that holds a record. Do not retain it. */
   public ByteBuffer page(long address) {
-    return row(address).page((int) address);
+    return sizeClass(address).page((int) address);
   }
 
   /** Where in its page a record begins. */
   public int start(long address) {
-    return row(address).offset((int) address) + HEADER;
+    return sizeClass(address).offset((int) address) + HEADER;
   }
 
   /** Frees a record. Others may move, so the owner must already have dropped this address. */
   public void free(long address) {
-    Cells row = row(address);
-    if (row.free((int) address)) {
-      row.compact(address >>> 32 << 32, owner);
+    SizeClass sizeClass = sizeClass(address);
+    if (sizeClass.free((int) address)) {
+      sizeClass.compact(address >>> 32 << 32, owner);
     }
   }
 
   /** Frees all records. */
   public void release() {
-    Arrays.stream(rows).filter(Objects::nonNull).forEach(Cells::release);
-    Arrays.fill(rows, null);
+    Arrays.stream(sizeClasses).filter(Objects::nonNull).forEach(SizeClass::release);
+    Arrays.fill(sizeClasses, null);
   }
 
-  private Cells row(long address) {
-    return rows[(int) (address >>> 32)];
+  private SizeClass sizeClass(long address) {
+    return sizeClasses[(int) (address >>> 32)];
   }
 }

@@ -9,31 +9,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Redis hash. A small one is a listpack of alternating fields and values in insertion order; a
- * larger one is a {@link Table}.
+ * larger one is a {@link CollectionTable}.
  */
 public final class HashValue implements Value {
 
   private static final int OVERHEAD = 32;
 
-  private final Forms forms;
-  private @Nullable Listpack packed;
-  private @Nullable Table table;
+  private final EncodingLimits limits;
+  private @Nullable MutableListpack packed;
+  private @Nullable CollectionTable table;
 
   /** Whether a copy shares the listpack, which must then be copied before a write. */
   private boolean shared;
 
-  public HashValue(Forms forms) {
-    this.forms = forms;
-    this.packed = new Listpack();
+  public HashValue(EncodingLimits limits) {
+    this.limits = limits;
+    this.packed = new MutableListpack();
   }
 
-  HashValue(Forms forms, Listpack packed) {
-    this.forms = forms;
+  HashValue(EncodingLimits limits, MutableListpack packed) {
+    this.limits = limits;
     this.packed = packed;
   }
 
-  private HashValue(Forms forms, @Nullable Listpack packed, @Nullable Table table) {
-    this.forms = forms;
+  private HashValue(
+      EncodingLimits limits, @Nullable MutableListpack packed, @Nullable CollectionTable table) {
+    this.limits = limits;
     this.packed = packed;
     this.table = table;
     this.shared = true;
@@ -45,27 +46,27 @@ public final class HashValue implements Value {
    * @return null if a field occurs twice
    * @throws IllegalArgumentException if the listpack is corrupt
    */
-  public static @Nullable HashValue ofListpack(Forms forms, byte[] encoded) {
-    Listpack row = Listpack.decode(encoded);
-    if (row.count() % 2 != 0) {
+  public static @Nullable HashValue ofListpack(EncodingLimits limits, byte[] encoded) {
+    MutableListpack listpack = MutableListpack.decode(encoded);
+    if (listpack.count() % 2 != 0) {
       throw new IllegalArgumentException("listpack: a hash field has no value");
     }
-    HashValue hash = new HashValue(forms);
-    boolean fits = row.count() / 2 <= forms.hashEntries;
-    Text name = new Text();
-    Text value = new Text();
-    Table seen = new Table(Layout.PAIR, forms.hash);
-    for (int at = row.first(); at < row.end(); at = row.next(at)) {
-      row.read(at, name);
-      at = row.next(at);
-      row.read(at, value);
-      fits &= name.length() <= forms.hashValue && value.length() <= forms.hashValue;
+    HashValue hash = new HashValue(limits);
+    boolean fits = listpack.count() / 2 <= limits.hashEntries;
+    ElementView name = new ElementView();
+    ElementView value = new ElementView();
+    CollectionTable seen = new CollectionTable(ItemLayout.PAIR, limits.hash);
+    for (int at = listpack.first(); at < listpack.end(); at = listpack.next(at)) {
+      listpack.read(at, name);
+      at = listpack.next(at);
+      listpack.read(at, value);
+      fits &= name.length() <= limits.hashValue && value.length() <= limits.hashValue;
       if (seen.put(pair(name, value)) != null) {
         return null;
       }
     }
     if (fits) {
-      hash.packed = row;
+      hash.packed = listpack;
     } else {
       hash.packed = null;
       hash.table = seen;
@@ -73,8 +74,8 @@ public final class HashValue implements Value {
     return hash;
   }
 
-  private static byte[] pair(Text name, Text value) {
-    return Layout.pair(
+  private static byte[] pair(ElementView name, ElementView value) {
+    return ItemLayout.pair(
         name.array(), name.start(), name.length(), value.array(), value.start(), value.length());
   }
 
@@ -83,7 +84,7 @@ public final class HashValue implements Value {
     return packed == null ? null : packed.encoded();
   }
 
-  private Table table() {
+  private CollectionTable table() {
     if (table == null) {
       throw new IllegalStateException("the hash has no encoding");
     }
@@ -91,14 +92,14 @@ public final class HashValue implements Value {
   }
 
   /** Reads a field's value; returns whether the field exists. */
-  public boolean get(byte[] name, int from, int length, Text into) {
-    Listpack row = packed;
-    if (row != null) {
-      int at = row.find(row.first(), 2, name, from, length);
-      if (at == row.end()) {
+  public boolean get(byte[] name, int from, int length, ElementView into) {
+    MutableListpack listpack = packed;
+    if (listpack != null) {
+      int at = listpack.find(listpack.first(), 2, name, from, length);
+      if (at == listpack.end()) {
         return false;
       }
-      row.read(row.next(at), into);
+      listpack.read(listpack.next(at), into);
       return true;
     }
     byte[] pair = table().find(name, from, length);
@@ -109,19 +110,19 @@ public final class HashValue implements Value {
     return true;
   }
 
-  private static void readName(byte[] pair, Text into) {
-    into.set(pair, Layout.PAIR.keyStart(pair), Layout.PAIR.keyLength(pair));
+  private static void readName(byte[] pair, ElementView into) {
+    into.set(pair, ItemLayout.PAIR.keyStart(pair), ItemLayout.PAIR.keyLength(pair));
   }
 
-  private static void readValue(byte[] pair, Text into) {
-    int start = Layout.valueStart(pair);
+  private static void readValue(byte[] pair, ElementView into) {
+    int start = ItemLayout.valueStart(pair);
     into.set(pair, start, pair.length - start);
   }
 
   public boolean has(byte[] name, int from, int length) {
-    Listpack row = packed;
-    return row != null
-        ? row.find(row.first(), 2, name, from, length) != row.end()
+    MutableListpack listpack = packed;
+    return listpack != null
+        ? listpack.find(listpack.first(), 2, name, from, length) != listpack.end()
         : table().find(name, from, length) != null;
   }
 
@@ -133,21 +134,21 @@ public final class HashValue implements Value {
   /** Sets a field; returns whether it is new. */
   public boolean put(
       byte[] name, int nameFrom, int nameLength, byte[] value, int valueFrom, int valueLength) {
-    if (packed != null && (nameLength > forms.hashValue || valueLength > forms.hashValue)) {
+    if (packed != null && (nameLength > limits.hashValue || valueLength > limits.hashValue)) {
       unpack();
     }
     if (packed == null) {
       return table().putPair(name, nameFrom, nameLength, value, valueFrom, valueLength);
     }
-    Listpack row = own(packed);
-    int at = row.find(row.first(), 2, name, nameFrom, nameLength);
-    if (at != row.end()) {
-      row.replace(row.next(at), value, valueFrom, valueLength);
+    MutableListpack listpack = writable(packed);
+    int at = listpack.find(listpack.first(), 2, name, nameFrom, nameLength);
+    if (at != listpack.end()) {
+      listpack.replace(listpack.next(at), value, valueFrom, valueLength);
       return false;
     }
-    row.append(name, nameFrom, nameLength);
-    row.append(value, valueFrom, valueLength);
-    if (row.count() / 2 > forms.hashEntries) {
+    listpack.append(name, nameFrom, nameLength);
+    listpack.append(value, valueFrom, valueLength);
+    if (listpack.count() / 2 > limits.hashEntries) {
       unpack();
     }
     return true;
@@ -163,23 +164,23 @@ public final class HashValue implements Value {
       return false;
     }
     int distance = found - packed.first();
-    Listpack row = own(packed);
-    row.remove(row.first() + distance, 2);
+    MutableListpack listpack = writable(packed);
+    listpack.remove(listpack.first() + distance, 2);
     return true;
   }
 
-  private Listpack own(Listpack row) {
+  private MutableListpack writable(MutableListpack listpack) {
     if (!shared) {
-      return row;
+      return listpack;
     }
-    Listpack mine = row.copy();
+    MutableListpack mine = listpack.copy();
     packed = mine;
     shared = false;
     return mine;
   }
 
   private void unpack() {
-    Table all = new Table(Layout.PAIR, forms.hash);
+    CollectionTable all = new CollectionTable(ItemLayout.PAIR, limits.hash);
     for (Cursor cursor = cursor(); cursor.next(); ) {
       all.put(pair(cursor.name, cursor.value));
     }
@@ -191,28 +192,28 @@ public final class HashValue implements Value {
   /** Iterates over all fields and values. The hash must not change meanwhile. */
   public final class Cursor {
 
-    private final Text name = new Text();
-    private final Text value = new Text();
+    private final ElementView name = new ElementView();
+    private final ElementView value = new ElementView();
     private long position = packed == null ? 0 : packed.first();
 
     private Cursor() {}
 
     /** Advances to the next pair; false at the end. */
     public boolean next() {
-      Listpack row = packed;
-      if (row != null) {
+      MutableListpack listpack = packed;
+      if (listpack != null) {
         int at = (int) position;
-        if (at >= row.end()) {
+        if (at >= listpack.end()) {
           return false;
         }
-        row.read(at, name);
-        at = row.next(at);
-        row.read(at, value);
-        position = row.next(at);
+        listpack.read(at, name);
+        at = listpack.next(at);
+        listpack.read(at, value);
+        position = listpack.next(at);
         return true;
       }
       position = table().next(position);
-      if (position == Part.NONE) {
+      if (position == TableSegment.NONE) {
         return false;
       }
       byte[] pair = table().item(position++);
@@ -221,11 +222,11 @@ public final class HashValue implements Value {
       return true;
     }
 
-    public Text name() {
+    public ElementView name() {
       return name;
     }
 
-    public Text value() {
+    public ElementView value() {
       return value;
     }
   }
@@ -235,9 +236,9 @@ public final class HashValue implements Value {
   }
 
   @FunctionalInterface
-  public interface Taker {
+  public interface FieldVisitor {
     /** The arguments are valid only during this call. */
-    void accept(Text name, Text value);
+    void accept(ElementView name, ElementView value);
   }
 
   /**
@@ -246,19 +247,19 @@ public final class HashValue implements Value {
    * @param from the cursor; 0 to start
    * @return the next cursor; 0 at the end
    */
-  public long scan(long from, long most, Taker into) {
+  public long scan(long from, long count, FieldVisitor into) {
     if (packed != null) {
       for (Cursor cursor = cursor(); cursor.next(); ) {
         into.accept(cursor.name, cursor.value);
       }
       return 0;
     }
-    Text name = new Text();
-    Text value = new Text();
+    ElementView name = new ElementView();
+    ElementView value = new ElementView();
     return table()
         .scan(
             from,
-            most,
+            count,
             pair -> {
               readName(pair, name);
               readValue(pair, value);
@@ -267,12 +268,12 @@ public final class HashValue implements Value {
   }
 
   /** Reads a uniformly random pair. The hash must not be empty. */
-  public void random(RandomGenerator random, Text name, Text value) {
-    Listpack row = packed;
-    if (row != null) {
-      int at = row.at(2 * random.nextInt(row.count() / 2));
-      row.read(at, name);
-      row.read(row.next(at), value);
+  public void random(RandomGenerator random, ElementView name, ElementView value) {
+    MutableListpack listpack = packed;
+    if (listpack != null) {
+      int at = listpack.at(2 * random.nextInt(listpack.count() / 2));
+      listpack.read(at, name);
+      listpack.read(listpack.next(at), value);
     } else {
       byte[] pair = table().random(random);
       readName(pair, name);
@@ -292,7 +293,8 @@ public final class HashValue implements Value {
 
   @Override
   public long memory() {
-    return OVERHEAD + (packed != null ? Listpack.OVERHEAD + packed.capacity() : table().memory());
+    return OVERHEAD
+        + (packed != null ? MutableListpack.OVERHEAD + packed.capacity() : table().memory());
   }
 
   @Override
@@ -303,7 +305,7 @@ public final class HashValue implements Value {
   @Override
   public HashValue copy() {
     shared = true;
-    return new HashValue(forms, packed, table == null ? null : table.twin());
+    return new HashValue(limits, packed, table == null ? null : table.twin());
   }
 
   @Override
@@ -313,11 +315,11 @@ public final class HashValue implements Value {
 
   @Override
   public int packedLength() {
-    return PackedForm.length(packed);
+    return PackedEncoding.length(packed);
   }
 
   @Override
   public void pack(byte[] into, int at) {
-    PackedForm.HASH.write(Objects.requireNonNull(packed), into, at);
+    PackedEncoding.HASH.write(Objects.requireNonNull(packed), into, at);
   }
 }

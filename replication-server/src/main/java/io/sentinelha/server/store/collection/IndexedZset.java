@@ -2,23 +2,26 @@ package io.sentinelha.server.store.collection;
 
 import io.sentinelha.server.store.SipHash;
 
-/** A large sorted set: a {@link Table} for lookup by member and a {@link Ranking} for order. */
+/**
+ * A large sorted set: a {@link CollectionTable} for lookup by member and a {@link RankTree} for
+ * order.
+ */
 final class IndexedZset {
 
-  private final Table table;
-  private final Ranking ranking;
+  private final CollectionTable table;
+  private final RankTree ranking;
 
   IndexedZset(SipHash hash) {
-    this(new Table(Layout.SCORED, hash), new Ranking());
+    this(new CollectionTable(ItemLayout.SCORED, hash), new RankTree());
   }
 
-  private IndexedZset(Table table, Ranking ranking) {
+  private IndexedZset(CollectionTable table, RankTree ranking) {
     this.table = table;
     this.ranking = ranking;
   }
 
-  IndexedZset twin() {
-    return new IndexedZset(table.twin(), ranking.twin());
+  IndexedZset copy() {
+    return new IndexedZset(table.twin(), ranking.copy());
   }
 
   int size() {
@@ -31,18 +34,18 @@ final class IndexedZset {
 
   double score(byte[] member, int from, int length) {
     byte[] item = table.find(member, from, length);
-    return item == null ? Double.NaN : Layout.score(item);
+    return item == null ? Double.NaN : ItemLayout.score(item);
   }
 
   boolean put(double score, byte[] member, int from, int length) {
     byte[] there = table.find(member, from, length);
     if (there != null) {
-      if (Layout.score(there) == score) {
+      if (ItemLayout.score(there) == score) {
         return false;
       }
       ranking.remove(there);
     }
-    byte[] item = Layout.scored(score, member, from, length);
+    byte[] item = ItemLayout.scored(score, member, from, length);
     table.put(item);
     ranking.add(item);
     return there == null;
@@ -70,18 +73,18 @@ final class IndexedZset {
     return ranking.belowText(text, from, length, orEqual);
   }
 
-  Ranking.Cursor cursor(long from, boolean backwards) {
+  RankTree.Cursor cursor(long from, boolean backwards) {
     return ranking.new Cursor(from, backwards);
   }
 
-  long scan(long from, long most, ZsetValue.Taker into) {
-    Text member = new Text();
+  long scan(long from, long most, ZsetValue.MemberVisitor into) {
+    ElementView member = new ElementView();
     return table.scan(
         from,
         most,
         item -> {
-          member.set(item, Layout.SCORE, item.length - Layout.SCORE);
-          into.accept(member, Layout.score(item));
+          member.set(item, ItemLayout.SCORE, item.length - ItemLayout.SCORE);
+          into.accept(member, ItemLayout.score(item));
         });
   }
 }

@@ -154,11 +154,11 @@ final class IntSet {
   }
 
   int packedLength() {
-    return PackedForm.HEADER + width * count;
+    return PackedEncoding.HEADER + width * count;
   }
 
   void pack(byte[] into, int at) {
-    System.arraycopy(bytes, 0, into, PackedForm.NUMBERS.begin(into, at, count), width * count);
+    System.arraycopy(bytes, 0, into, PackedEncoding.NUMBERS.begin(into, at, count), width * count);
   }
 
   static IntSet unpack(byte[] bytes, int from, int count) {

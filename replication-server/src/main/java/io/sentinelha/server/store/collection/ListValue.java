@@ -3,7 +3,7 @@ package io.sentinelha.server.store.collection;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
-import io.sentinelha.server.store.packed.PackedEntry;
+import io.sentinelha.server.store.packed.ListpackEntry;
 
 /** A Redis list, stored like a quicklist: a sequence of listpack chunks of a few kilobytes. */
 public final class ListValue implements Value {
@@ -11,26 +11,26 @@ public final class ListValue implements Value {
   private static final int OVERHEAD = 56;
 
   /** The most to preallocate for a new chunk: the default chunk size. */
-  private static final int MOST_ROOM = 8 << 10;
+  private static final int MAX_PREALLOCATION = 8 << 10;
 
-  private final Forms forms;
-  private final Nodes nodes;
+  private final EncodingLimits limits;
+  private final ListChunks nodes;
   private long size;
 
-  public ListValue(Forms forms) {
-    this.forms = forms;
-    this.nodes = new Nodes();
+  public ListValue(EncodingLimits limits) {
+    this.limits = limits;
+    this.nodes = new ListChunks();
   }
 
-  ListValue(Forms forms, Listpack only) {
-    this(forms);
+  ListValue(EncodingLimits limits, MutableListpack only) {
+    this(limits);
     nodes.insert(0, only);
     size = only.count();
   }
 
   private ListValue(ListValue other) {
-    forms = other.forms;
-    nodes = other.nodes.twin();
+    limits = other.limits;
+    nodes = other.nodes.copy();
     size = other.size;
   }
 
@@ -40,18 +40,18 @@ public final class ListValue implements Value {
    * @throws IllegalArgumentException if the listpack is corrupt
    */
   public void addListpack(byte[] encoded) {
-    Listpack row = Listpack.decode(encoded);
-    if (row.count() == 0) {
+    MutableListpack chunk = MutableListpack.decode(encoded);
+    if (chunk.count() == 0) {
       return;
     }
-    if (forms.fitsNode(row.count(), row.size() + Listpack.FRAME)) {
-      nodes.insert(nodes.count(), row);
-      size += row.count();
+    if (limits.fitsNode(chunk.count(), chunk.size() + MutableListpack.FRAME)) {
+      nodes.insert(nodes.count(), chunk);
+      size += chunk.count();
       return;
     }
-    Text element = new Text();
-    for (int at = row.first(); at < row.end(); at = row.next(at)) {
-      row.read(at, element);
+    ElementView element = new ElementView();
+    for (int at = chunk.first(); at < chunk.end(); at = chunk.next(at)) {
+      chunk.read(at, element);
       push(true, element.array(), element.start(), element.length());
     }
   }
@@ -69,24 +69,24 @@ public final class ListValue implements Value {
   /** Adds an element at the tail, or at the head. */
   public void push(boolean tail, byte[] text, int from, int length) {
     if (nodes.count() == 0) {
-      nodes.insert(0, new Listpack());
+      nodes.insert(0, new MutableListpack());
     }
     int end = tail ? nodes.count() - 1 : 0;
-    Listpack row = nodes.get(end);
-    if (row.count() > 0 && !fits(row, text, from, length)) {
+    MutableListpack chunk = nodes.get(end);
+    if (chunk.count() > 0 && !fits(chunk, text, from, length)) {
       nodes.trim(end);
       // A list that filled one chunk will probably fill the next, so preallocate it.
-      int room = Math.min((row.size() + 7) & ~7, MOST_ROOM);
+      int capacity = Math.min((chunk.size() + 7) & ~7, MAX_PREALLOCATION);
       end = tail ? nodes.count() : 0;
-      nodes.insert(end, new Listpack(room, !tail));
+      nodes.insert(end, new MutableListpack(capacity, !tail));
     }
-    row = nodes.own(end);
+    chunk = nodes.writable(end);
     if (tail) {
-      row.append(text, from, length);
+      chunk.append(text, from, length);
     } else {
-      row.prepend(text, from, length);
+      chunk.prepend(text, from, length);
     }
-    nodes.changed(row);
+    nodes.changed(chunk);
     size++;
   }
 
@@ -94,48 +94,50 @@ public final class ListValue implements Value {
     push(tail, element.array(), element.start(), element.length());
   }
 
-  private boolean fits(Listpack row, byte[] text, int from, int length) {
-    return forms.fitsNode(
-        row.count() + 1, row.size() + Listpack.FRAME + PackedEntry.size(text, from, length));
+  private boolean fits(MutableListpack chunk, byte[] text, int from, int length) {
+    return limits.fitsNode(
+        chunk.count() + 1,
+        chunk.size() + MutableListpack.FRAME + ListpackEntry.size(text, from, length));
   }
 
   /** Removes the element at the tail, or at the head, and reads it. There must be one. */
-  public void pop(boolean tail, Text into) {
+  public void pop(boolean tail, ElementView into) {
     int end = tail ? nodes.count() - 1 : 0;
-    Listpack row = nodes.own(end);
-    int at = tail ? row.previous(row.end()) : row.first();
-    row.read(at, into);
-    row.remove(at, 1);
-    nodes.changed(row);
-    if (row.count() == 0) {
+    MutableListpack chunk = nodes.writable(end);
+    int at = tail ? chunk.previous(chunk.end()) : chunk.first();
+    chunk.read(at, into);
+    chunk.remove(at, 1);
+    nodes.changed(chunk);
+    if (chunk.count() == 0) {
       nodes.remove(end);
     }
     size--;
   }
 
   /** Reads the element with an index, which must be there. */
-  public void get(long index, Text into) {
+  public void get(long index, ElementView into) {
     int node = nodes.find(index, size);
-    Listpack row = nodes.get(node);
-    row.read(row.at(nodes.foundIndex()), into);
+    MutableListpack chunk = nodes.get(node);
+    chunk.read(chunk.at(nodes.foundIndex()), into);
   }
 
   /** Replaces the element with an index, which must be there. */
   public void set(long index, Slice element) {
     int node = nodes.find(index, size);
-    Listpack row = nodes.own(node);
-    int at = row.at(nodes.foundIndex());
+    MutableListpack chunk = nodes.writable(node);
+    int at = chunk.at(nodes.foundIndex());
     int more =
-        PackedEntry.size(element.array(), element.start(), element.length()) - (row.next(at) - at);
-    if (row.count() == 1
+        ListpackEntry.size(element.array(), element.start(), element.length())
+            - (chunk.next(at) - at);
+    if (chunk.count() == 1
         || more <= 0
-        || forms.fitsNode(row.count(), row.size() + Listpack.FRAME + more)) {
-      row.replace(at, element.array(), element.start(), element.length());
-      nodes.changed(row);
+        || limits.fitsNode(chunk.count(), chunk.size() + MutableListpack.FRAME + more)) {
+      chunk.replace(at, element.array(), element.start(), element.length());
+      nodes.changed(chunk);
       return;
     }
-    row.remove(at, 1);
-    nodes.changed(row);
+    chunk.remove(at, 1);
+    nodes.changed(chunk);
     size--;
     insert(index, element);
   }
@@ -148,71 +150,71 @@ public final class ListValue implements Value {
     }
     int node = nodes.find(index, size);
     int inside = nodes.foundIndex();
-    Listpack row = nodes.own(node);
-    if (!fits(row, element.array(), element.start(), element.length())) {
+    MutableListpack chunk = nodes.writable(node);
+    if (!fits(chunk, element.array(), element.start(), element.length())) {
       if (inside > 0) {
-        Listpack tail = row.cut(row.at(inside));
-        nodes.changed(row);
+        MutableListpack tail = chunk.cut(chunk.at(inside));
+        nodes.changed(chunk);
         nodes.insert(node + 1, tail);
-        if (!fits(row, element.array(), element.start(), element.length())) {
-          nodes.insert(++node, new Listpack());
+        if (!fits(chunk, element.array(), element.start(), element.length())) {
+          nodes.insert(++node, new MutableListpack());
           inside = 0;
         }
       } else if (fits(nodes.get(node - 1), element.array(), element.start(), element.length())) {
         inside = nodes.get(--node).count();
       } else {
-        nodes.insert(node, new Listpack());
+        nodes.insert(node, new MutableListpack());
       }
-      row = nodes.own(node);
+      chunk = nodes.writable(node);
     }
-    row.insert(row.at(inside), element.array(), element.start(), element.length());
-    nodes.changed(row);
+    chunk.insert(chunk.at(inside), element.array(), element.start(), element.length());
+    nodes.changed(chunk);
     size++;
   }
 
   /**
    * Implements LREM.
    *
-   * @param most the maximum to remove, from the head; from the tail if negative; 0 for all
+   * @param limit the maximum to remove, from the head; from the tail if negative; 0 for all
    * @return the number removed
    */
-  public long remove(Slice text, long most) {
-    boolean all = most == 0 || most == Long.MIN_VALUE; // The latter has no absolute value.
-    long left = all ? Long.MAX_VALUE : Math.abs(most);
+  public long remove(Slice text, long limit) {
+    boolean all = limit == 0 || limit == Long.MIN_VALUE; // The latter has no absolute value.
+    long left = all ? Long.MAX_VALUE : Math.abs(limit);
     long before = size;
-    boolean backwards = most < 0;
+    boolean backwards = limit < 0;
     int node = backwards ? nodes.count() - 1 : 0;
     while (left > 0 && node >= 0 && node < nodes.count()) {
       int removed = removeIn(node, text, (int) Math.min(left, Integer.MAX_VALUE), backwards);
       left -= removed;
       size -= removed;
-      boolean gone = removed > 0 && nodes.tidy(node, forms);
+      boolean gone = removed > 0 && nodes.dropOrMerge(node, limits);
       node = backwards ? node - 1 : gone ? node : node + 1;
     }
     return before - size;
   }
 
-  private int removeIn(int node, Slice text, int most, boolean backwards) {
-    Listpack row = nodes.get(node);
-    int there = row.find(row.first(), 1, text.array(), text.start(), text.length());
-    if (there == row.end()) {
+  private int removeIn(int node, Slice text, int limit, boolean backwards) {
+    MutableListpack chunk = nodes.get(node);
+    int there = chunk.find(chunk.first(), 1, text.array(), text.start(), text.length());
+    if (there == chunk.end()) {
       return 0;
     }
-    row = nodes.own(node);
+    chunk = nodes.writable(node);
     int removed = 0;
-    int at = backwards ? row.end() : row.first();
-    while (removed < most && (backwards ? at > row.first() : at < row.end())) {
+    int at = backwards ? chunk.end() : chunk.first();
+    while (removed < limit && (backwards ? at > chunk.first() : at < chunk.end())) {
       if (backwards) {
-        at = row.previous(at);
+        at = chunk.previous(at);
       }
-      if (row.is(at, text.array(), text.start(), text.length())) {
-        at = row.remove(at, 1);
+      if (chunk.is(at, text.array(), text.start(), text.length())) {
+        at = chunk.remove(at, 1);
         removed++;
       } else if (!backwards) {
-        at = row.next(at);
+        at = chunk.next(at);
       }
     }
-    nodes.changed(row);
+    nodes.changed(chunk);
     return removed;
   }
 
@@ -226,9 +228,9 @@ public final class ListValue implements Value {
         nodes.remove(end);
         left -= there;
       } else {
-        Listpack row = nodes.own(end);
-        row.remove(tail ? row.at(there - (int) left) : row.first(), (int) left);
-        nodes.changed(row);
+        MutableListpack chunk = nodes.writable(end);
+        chunk.remove(tail ? chunk.at(there - (int) left) : chunk.first(), (int) left);
+        nodes.changed(chunk);
         left = 0;
       }
     }
@@ -238,7 +240,7 @@ public final class ListValue implements Value {
   /** Iterates in either direction. The list must not change meanwhile. */
   public final class Cursor {
 
-    private final Text element = new Text();
+    private final ElementView element = new ElementView();
     private final boolean backwards;
     private long left;
     private int node;
@@ -249,10 +251,10 @@ public final class ListValue implements Value {
       this.left = backwards ? from + 1 : size - from;
       if (left > 0) {
         node = nodes.find(from, size);
-        Listpack row = nodes.get(node);
-        at = row.at(nodes.foundIndex());
+        MutableListpack chunk = nodes.get(node);
+        at = chunk.at(nodes.foundIndex());
         if (backwards) {
-          at = row.next(at);
+          at = chunk.next(at);
         }
       }
     }
@@ -263,26 +265,26 @@ public final class ListValue implements Value {
         return false;
       }
       left--;
-      Listpack row = nodes.get(node);
+      MutableListpack chunk = nodes.get(node);
       if (backwards) {
-        if (at == row.first()) {
-          row = nodes.get(--node);
-          at = row.end();
+        if (at == chunk.first()) {
+          chunk = nodes.get(--node);
+          at = chunk.end();
         }
-        at = row.previous(at);
-        row.read(at, element);
+        at = chunk.previous(at);
+        chunk.read(at, element);
       } else {
-        if (at == row.end()) {
-          row = nodes.get(++node);
-          at = row.first();
+        if (at == chunk.end()) {
+          chunk = nodes.get(++node);
+          at = chunk.first();
         }
-        row.read(at, element);
-        at = row.next(at);
+        chunk.read(at, element);
+        at = chunk.next(at);
       }
       return true;
     }
 
-    public Text element() {
+    public ElementView element() {
       return element;
     }
   }
@@ -324,11 +326,11 @@ public final class ListValue implements Value {
 
   @Override
   public int packedLength() {
-    return PackedForm.length(nodes.count() == 1 ? nodes.get(0) : null);
+    return PackedEncoding.length(nodes.count() == 1 ? nodes.get(0) : null);
   }
 
   @Override
   public void pack(byte[] into, int at) {
-    PackedForm.LIST.write(nodes.get(0), into, at);
+    PackedEncoding.LIST.write(nodes.get(0), into, at);
   }
 }

@@ -8,18 +8,18 @@ import java.util.Arrays;
 /** A small sorted set: a listpack of members and a parallel array of scores. */
 final class PackedZset {
 
-  private static final int ROOM = 4;
+  private static final int INITIAL_CAPACITY = 4;
   private static final VarHandle DOUBLES =
       MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
 
-  final Listpack members;
+  final MutableListpack members;
   private double[] scores;
 
   PackedZset() {
-    this(new Listpack(), new double[ROOM]);
+    this(new MutableListpack(), new double[INITIAL_CAPACITY]);
   }
 
-  private PackedZset(Listpack members, double[] scores) {
+  private PackedZset(MutableListpack members, double[] scores) {
     this.members = members;
     this.scores = scores;
   }
@@ -33,7 +33,7 @@ final class PackedZset {
   }
 
   long memory() {
-    return Listpack.OVERHEAD + 40L + members.capacity() + 8L * scores.length;
+    return MutableListpack.OVERHEAD + 40L + members.capacity() + 8L * scores.length;
   }
 
   double score(int index) {
@@ -41,21 +41,21 @@ final class PackedZset {
   }
 
   /** Adds a new member; returns its rank. */
-  int add(double score, byte[] member, int from, int length, Text scratch) {
+  int add(double score, byte[] member, int from, int length, ElementView scratch) {
     int size = size();
     int at = (int) below(score, false);
-    int place = members.at(at);
+    int offset = members.at(at);
     while (at < size && scores[at] == score) {
-      members.read(place, scratch);
+      members.read(offset, scratch);
       if (compare(scratch, member, from, length) > 0) {
         break;
       }
-      place = members.next(place);
+      offset = members.next(offset);
       at++;
     }
-    members.insert(place, member, from, length);
+    members.insert(offset, member, from, length);
     if (size == scores.length) {
-      scores = Arrays.copyOf(scores, size + Math.max(ROOM, size / 2));
+      scores = Arrays.copyOf(scores, size + Math.max(INITIAL_CAPACITY, size / 2));
     }
     System.arraycopy(scores, at, scores, at + 1, size - at);
     scores[at] = score + 0.0; // Turns -0 into 0, as Redis's listpacks do.
@@ -78,7 +78,8 @@ final class PackedZset {
   }
 
   /** Counts members from rank {@code first} on that sort before, or equal, the given bytes. */
-  long belowText(int first, byte[] text, int from, int length, boolean orEqual, Text scratch) {
+  long belowText(
+      int first, byte[] text, int from, int length, boolean orEqual, ElementView scratch) {
     int index = first;
     for (int at = members.at(first); at < members.end(); at = members.next(at)) {
       members.read(at, scratch);
@@ -91,17 +92,17 @@ final class PackedZset {
     return (long) index - first;
   }
 
-  private static int compare(Text one, byte[] text, int from, int length) {
+  private static int compare(ElementView one, byte[] text, int from, int length) {
     return Arrays.compareUnsigned(
         one.array(), one.start(), one.start() + one.length(), text, from, from + length);
   }
 
   int packedLength() {
-    return PackedForm.length(members) + Double.BYTES * size();
+    return PackedEncoding.length(members) + Double.BYTES * size();
   }
 
   void pack(byte[] into, int at) {
-    int start = PackedForm.ZSET.begin(into, at, size());
+    int start = PackedEncoding.ZSET.begin(into, at, size());
     for (int i = 0; i < size(); i++) {
       DOUBLES.set(into, start + Double.BYTES * i, scores[i]);
     }
@@ -113,6 +114,6 @@ final class PackedZset {
     for (int i = 0; i < count; i++) {
       scores[i] = (double) DOUBLES.get(bytes, from + Double.BYTES * i);
     }
-    return new PackedZset(Listpack.over(bytes, from + Double.BYTES * count, count), scores);
+    return new PackedZset(MutableListpack.over(bytes, from + Double.BYTES * count, count), scores);
   }
 }

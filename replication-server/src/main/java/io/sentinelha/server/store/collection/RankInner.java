@@ -3,7 +3,7 @@ package io.sentinelha.server.store.collection;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** An inner node of a {@link Ranking}: ordered children, each but the first with a lower bound. */
+/** An inner node of a {@link RankTree}: ordered children, each but the first with a lower bound. */
 final class RankInner extends RankNode {
 
   final RankNode[] children;
@@ -18,7 +18,7 @@ final class RankInner extends RankNode {
   }
 
   private RankInner(int epoch) {
-    this(epoch, new RankNode[MOST], new double[MOST], new byte[MOST][]);
+    this(epoch, new RankNode[MAX_SIZE], new double[MAX_SIZE], new byte[MAX_SIZE][]);
   }
 
   static RankInner of(RankNode left, RankNode right, int epoch) {
@@ -34,13 +34,13 @@ final class RankInner extends RankNode {
     System.arraycopy(bounds, at, bounds, at + 1, size - at);
     children[at] = child;
     bounds[at] = child.lowest();
-    scores[at] = Layout.score(bounds[at]);
+    scores[at] = ItemLayout.score(bounds[at]);
     size++;
     count += child.count;
   }
 
   @Override
-  RankNode own(int newEpoch) {
+  RankNode writable(int newEpoch) {
     if (newEpoch == epoch) {
       return this;
     }
@@ -74,7 +74,7 @@ final class RankInner extends RankNode {
       return null;
     }
     count -= split.count; // Counted again by put.
-    if (size < MOST) {
+    if (size < MAX_SIZE) {
       put(at + 1, split);
       return null;
     }
@@ -92,7 +92,7 @@ final class RankInner extends RankNode {
 
   private RankNode ownChild(int at, int newEpoch) {
     if (children[at].epoch != newEpoch) {
-      children[at] = children[at].own(newEpoch);
+      children[at] = children[at].writable(newEpoch);
     }
     return children[at];
   }
@@ -107,7 +107,7 @@ final class RankInner extends RankNode {
 
   private RankInner cut(int newEpoch) {
     RankInner right = new RankInner(newEpoch);
-    int from = MOST / 2;
+    int from = MAX_SIZE / 2;
     right.size = size - from;
     System.arraycopy(children, from, right.children, 0, right.size);
     System.arraycopy(scores, from, right.scores, 0, right.size);
@@ -126,7 +126,7 @@ final class RankInner extends RankNode {
     RankNode child = ownChild(at, newEpoch);
     child.remove(score, item, newEpoch);
     count--;
-    if (child.size < FEW) {
+    if (child.size < MERGE_THRESHOLD) {
       joinSmall(at, newEpoch);
     }
   }
@@ -138,7 +138,7 @@ final class RankInner extends RankNode {
       return;
     }
     int left = at > 0 ? at - 1 : at;
-    if (left + 1 < size && children[left].size + children[left + 1].size <= MOST / 4 * 3) {
+    if (left + 1 < size && children[left].size + children[left + 1].size <= MAX_SIZE / 4 * 3) {
       ownChild(left, newEpoch).join(children[left + 1]);
       drop(left + 1);
     }
@@ -198,7 +198,7 @@ final class RankInner extends RankNode {
     System.arraycopy(other.scores, 0, scores, size, other.size);
     System.arraycopy(other.bounds, 0, bounds, size, other.size);
     bounds[size] = bound;
-    scores[size] = Layout.score(bound);
+    scores[size] = ItemLayout.score(bound);
     size += other.size;
     count += other.count;
   }

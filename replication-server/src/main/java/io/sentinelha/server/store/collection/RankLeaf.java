@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leaf of a {@link Ranking}. Scores are kept sorted, but each item stays in its slot, because the
- * garbage collector's write barrier makes moving references expensive.
+ * A leaf of a {@link RankTree}. Scores are kept sorted, but each item stays in its slot, because
+ * the garbage collector's write barrier makes moving references expensive.
  */
 final class RankLeaf extends RankNode {
 
@@ -19,8 +19,8 @@ final class RankLeaf extends RankNode {
     this(epoch, 8);
   }
 
-  private RankLeaf(int epoch, int room) {
-    this(epoch, new double[room], new byte[room][], numbered(new byte[0], room));
+  private RankLeaf(int epoch, int capacity) {
+    this(epoch, new double[capacity], new byte[capacity][], numbered(new byte[0], capacity));
   }
 
   private RankLeaf(int epoch, double[] scores, byte[][] items, byte[] slots) {
@@ -31,9 +31,9 @@ final class RankLeaf extends RankNode {
   }
 
   /** Extends the slot array with new free slots. */
-  private static byte[] numbered(byte[] slots, int room) {
-    byte[] all = Arrays.copyOf(slots, room);
-    for (int i = slots.length; i < room; i++) {
+  private static byte[] numbered(byte[] slots, int capacity) {
+    byte[] all = Arrays.copyOf(slots, capacity);
+    for (int i = slots.length; i < capacity; i++) {
       all[i] = (byte) i;
     }
     return all;
@@ -45,7 +45,7 @@ final class RankLeaf extends RankNode {
   }
 
   @Override
-  RankNode own(int newEpoch) {
+  RankNode writable(int newEpoch) {
     if (newEpoch == epoch) {
       return this;
     }
@@ -71,7 +71,7 @@ final class RankLeaf extends RankNode {
   }
 
   /** Finds an item among equal scores by identity, which avoids reading the others. */
-  private int place(double score, byte[] item) {
+  private int indexOf(double score, byte[] item) {
     for (int at = firstNotBelow(scores, 0, size, score); at < size && scores[at] == score; at++) {
       if (item(at) == item) {
         return at;
@@ -83,15 +83,15 @@ final class RankLeaf extends RankNode {
   @Override
   @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch) {
     int at = search(score, item);
-    if (size < MOST) {
+    if (size < MAX_SIZE) {
       insert(at, score, item);
       return null;
     }
     // Ascending inserts fill the last leaf completely. Other leaves split in half, or descending
     // scores would each get their own leaf.
-    int from = at == MOST && isLast ? MOST : MOST / 2;
+    int from = at == MAX_SIZE && isLast ? MAX_SIZE : MAX_SIZE / 2;
     RankLeaf right = cut(from, newEpoch);
-    if (at > from || at == MOST) {
+    if (at > from || at == MAX_SIZE) {
       right.insert(at - from, score, item);
     } else {
       insert(at, score, item);
@@ -100,7 +100,7 @@ final class RankLeaf extends RankNode {
   }
 
   private RankLeaf cut(int from, int newEpoch) {
-    RankLeaf right = new RankLeaf(newEpoch, MOST);
+    RankLeaf right = new RankLeaf(newEpoch, MAX_SIZE);
     right.append(this, from);
     while (size > from) {
       delete(size - 1);
@@ -142,7 +142,7 @@ final class RankLeaf extends RankNode {
 
   @Override
   void remove(double score, byte[] item, int newEpoch) {
-    delete(place(score, item));
+    delete(indexOf(score, item));
   }
 
   @Override

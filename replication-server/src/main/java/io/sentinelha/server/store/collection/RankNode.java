@@ -3,13 +3,13 @@ package io.sentinelha.server.store.collection;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the B+ tree that orders a large sorted set; see {@link Ranking}. */
+/** A node of the B+ tree that orders a large sorted set; see {@link RankTree}. */
 abstract sealed class RankNode permits RankInner, RankLeaf {
 
   /** The maximum items of a leaf, or children of an inner node. */
-  static final int MOST = 64;
+  static final int MAX_SIZE = 64;
 
-  static final int FEW = MOST / 4;
+  static final int MERGE_THRESHOLD = MAX_SIZE / 4;
 
   /** Scores per CPU cache line. */
   private static final int STRIDE = 8;
@@ -28,7 +28,7 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
   }
 
   /** Returns this node for writing, or a copy if it belongs to another epoch. */
-  abstract RankNode own(int newEpoch);
+  abstract RankNode writable(int newEpoch);
 
   /**
    * Adds an item; returns the new right node after a split.
@@ -77,7 +77,7 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
 
   static int compareMembers(byte[] item, byte[] other) {
     return Arrays.compareUnsigned(
-        item, Layout.SCORE, item.length, other, Layout.SCORE, other.length);
+        item, ItemLayout.SCORE, item.length, other, ItemLayout.SCORE, other.length);
   }
 
   static boolean isBelow(double there, double score, boolean orEqual) {
@@ -85,7 +85,8 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
   }
 
   static boolean isBelow(byte[] item, byte[] text, int from, int length, boolean orEqual) {
-    int order = Arrays.compareUnsigned(item, Layout.SCORE, item.length, text, from, from + length);
+    int order =
+        Arrays.compareUnsigned(item, ItemLayout.SCORE, item.length, text, from, from + length);
     return orEqual ? order <= 0 : order < 0;
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.server.store.collection;
 
-import io.sentinelha.resp.Digits;
+import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Redis set. It is an {@link IntSet} while it holds few members, all integers; otherwise a
- * listpack while small, then a {@link Table}. Clients see the last two as {@code hashtable}.
+ * listpack while small, then a {@link CollectionTable}. Clients see the last two as {@code
+ * hashtable}.
  */
 public final class SetValue implements Value {
 
@@ -20,31 +21,31 @@ public final class SetValue implements Value {
   private static final int PACKED_MEMBERS = 64;
   private static final int PACKED_LENGTH = 64;
 
-  private final Forms forms;
+  private final EncodingLimits limits;
   private @Nullable IntSet numbers;
-  private @Nullable Listpack packed;
-  private @Nullable Table table;
+  private @Nullable MutableListpack packed;
+  private @Nullable CollectionTable table;
 
   /** Whether a copy shares the intset or listpack, which must then be copied before a write. */
   private boolean shared;
 
-  public SetValue(Forms forms) {
-    this.forms = forms;
+  public SetValue(EncodingLimits limits) {
+    this.limits = limits;
     this.numbers = new IntSet();
   }
 
-  SetValue(Forms forms, Listpack packed) {
-    this.forms = forms;
+  SetValue(EncodingLimits limits, MutableListpack packed) {
+    this.limits = limits;
     this.packed = packed;
   }
 
-  SetValue(Forms forms, IntSet numbers) {
-    this.forms = forms;
+  SetValue(EncodingLimits limits, IntSet numbers) {
+    this.limits = limits;
     this.numbers = numbers;
   }
 
   private SetValue(SetValue other) {
-    forms = other.forms;
+    limits = other.limits;
     numbers = other.numbers;
     packed = other.packed;
     table = other.table == null ? null : other.table.twin();
@@ -52,12 +53,12 @@ public final class SetValue implements Value {
   }
 
   /** Builds a set from an RDB intset; throws {@link IllegalArgumentException} if it is corrupt. */
-  public static SetValue ofIntset(Forms forms, byte[] encoded) {
-    SetValue set = new SetValue(forms);
+  public static SetValue ofIntset(EncodingLimits limits, byte[] encoded) {
+    SetValue set = new SetValue(limits);
     IntSet members = IntSet.decode(encoded);
     set.numbers = members;
-    if (members.count() > forms.setIntegers) {
-      set.toTexts();
+    if (members.count() > limits.setIntegers) {
+      set.convertFromIntset();
     }
     return set;
   }
@@ -67,7 +68,7 @@ public final class SetValue implements Value {
     return numbers == null ? null : numbers.encoded();
   }
 
-  private Table table() {
+  private CollectionTable table() {
     if (table == null) {
       throw new IllegalStateException("the set has no encoding");
     }
@@ -76,16 +77,16 @@ public final class SetValue implements Value {
 
   public boolean has(byte[] member, int from, int length) {
     if (numbers != null) {
-      return Digits.isNumber(member, from, length)
-          && numbers.has(Digits.parse(member, from, length));
+      return DecimalLongs.isNumber(member, from, length)
+          && numbers.has(DecimalLongs.parse(member, from, length));
     }
-    Listpack row = packed;
-    return row != null
-        ? row.find(row.first(), 1, member, from, length) != row.end()
+    MutableListpack listpack = packed;
+    return listpack != null
+        ? listpack.find(listpack.first(), 1, member, from, length) != listpack.end()
         : table().find(member, from, length) != null;
   }
 
-  public boolean has(Text member) {
+  public boolean has(ElementView member) {
     return has(member.array(), member.start(), member.length());
   }
 
@@ -93,25 +94,25 @@ public final class SetValue implements Value {
     return add(member.array(), member.start(), member.length());
   }
 
-  public boolean add(Text member) {
+  public boolean add(ElementView member) {
     return add(member.array(), member.start(), member.length());
   }
 
   /** Adds a member; returns whether it is new. */
   public boolean add(byte[] member, int from, int length) {
     if (numbers != null) {
-      if (Digits.isNumber(member, from, length)) {
-        return addNumber(numbers, Digits.parse(member, from, length));
+      if (DecimalLongs.isNumber(member, from, length)) {
+        return addNumber(numbers, DecimalLongs.parse(member, from, length));
       }
-      toTexts();
+      convertFromIntset();
     }
-    Listpack row = packed;
-    if (row != null) {
-      if (row.find(row.first(), 1, member, from, length) != row.end()) {
+    MutableListpack listpack = packed;
+    if (listpack != null) {
+      if (listpack.find(listpack.first(), 1, member, from, length) != listpack.end()) {
         return false;
       }
-      if (row.count() < PACKED_MEMBERS && length <= PACKED_LENGTH) {
-        own(row).append(member, from, length);
+      if (listpack.count() < PACKED_MEMBERS && length <= PACKED_LENGTH) {
+        writable(listpack).append(member, from, length);
         return true;
       }
       toTable();
@@ -124,10 +125,10 @@ public final class SetValue implements Value {
     if (set.has(value)) {
       return false;
     }
-    IntSet mine = own(set);
-    mine.add(value);
-    if (mine.count() > forms.setIntegers) {
-      toTexts();
+    IntSet copy = writable(set);
+    copy.add(value);
+    if (copy.count() > limits.setIntegers) {
+      convertFromIntset();
     }
     return true;
   }
@@ -135,9 +136,9 @@ public final class SetValue implements Value {
   /** Removes a member; returns whether it was there. */
   public boolean remove(byte[] member, int from, int length) {
     if (numbers != null) {
-      return Digits.isNumber(member, from, length)
-          && numbers.has(Digits.parse(member, from, length))
-          && own(numbers).remove(Digits.parse(member, from, length));
+      return DecimalLongs.isNumber(member, from, length)
+          && numbers.has(DecimalLongs.parse(member, from, length))
+          && writable(numbers).remove(DecimalLongs.parse(member, from, length));
     }
     if (packed == null) {
       return table().remove(member, from, length) != null;
@@ -147,49 +148,49 @@ public final class SetValue implements Value {
       return false;
     }
     int distance = found - packed.first();
-    Listpack row = own(packed);
-    row.remove(row.first() + distance, 1);
+    MutableListpack listpack = writable(packed);
+    listpack.remove(listpack.first() + distance, 1);
     return true;
   }
 
-  private Listpack own(Listpack row) {
+  private MutableListpack writable(MutableListpack listpack) {
     if (!shared) {
-      return row;
+      return listpack;
     }
-    Listpack mine = row.copy();
-    packed = mine;
+    MutableListpack copy = listpack.copy();
+    packed = copy;
     shared = false;
-    return mine;
+    return copy;
   }
 
-  private IntSet own(IntSet set) {
+  private IntSet writable(IntSet set) {
     if (!shared) {
       return set;
     }
-    IntSet mine = set.copy();
-    numbers = mine;
+    IntSet copy = set.copy();
+    numbers = copy;
     shared = false;
-    return mine;
+    return copy;
   }
 
   /** Converts the intset to an encoding that can hold any string. */
-  private void toTexts() {
+  private void convertFromIntset() {
     if (size() > PACKED_MEMBERS) {
       toTable();
       return;
     }
-    Listpack row = new Listpack();
+    MutableListpack listpack = new MutableListpack();
     for (Cursor cursor = cursor(); cursor.next(); ) {
-      Text member = cursor.member;
-      row.append(member.array(), member.start(), member.length());
+      ElementView member = cursor.member;
+      listpack.append(member.array(), member.start(), member.length());
     }
-    packed = row;
+    packed = listpack;
     numbers = null;
     shared = false;
   }
 
   private void toTable() {
-    Table all = new Table(Layout.MEMBER, forms.hash);
+    CollectionTable all = new CollectionTable(ItemLayout.MEMBER, limits.hash);
     for (Cursor cursor = cursor(); cursor.next(); ) {
       all.put(cursor.member.toArray());
     }
@@ -202,7 +203,7 @@ public final class SetValue implements Value {
   /** Iterates over all members. The set must not change meanwhile. */
   public final class Cursor {
 
-    private final Text member = new Text();
+    private final ElementView member = new ElementView();
     private long position = packed == null ? 0 : packed.first();
 
     private Cursor() {}
@@ -216,18 +217,18 @@ public final class SetValue implements Value {
         member.set(numbers.get((int) position++));
         return true;
       }
-      Listpack row = packed;
-      if (row != null) {
+      MutableListpack listpack = packed;
+      if (listpack != null) {
         int at = (int) position;
-        if (at >= row.end()) {
+        if (at >= listpack.end()) {
           return false;
         }
-        row.read(at, member);
-        position = row.next(at);
+        listpack.read(at, member);
+        position = listpack.next(at);
         return true;
       }
       position = table().next(position);
-      if (position == Part.NONE) {
+      if (position == TableSegment.NONE) {
         return false;
       }
       byte[] item = table().item(position++);
@@ -235,7 +236,7 @@ public final class SetValue implements Value {
       return true;
     }
 
-    public Text member() {
+    public ElementView member() {
       return member;
     }
   }
@@ -251,17 +252,17 @@ public final class SetValue implements Value {
    * @param into its argument is valid only during the call
    * @return the next cursor; 0 at the end
    */
-  public long scan(long from, long most, Consumer<Text> into) {
+  public long scan(long from, long count, Consumer<ElementView> into) {
     if (table == null) {
       for (Cursor cursor = cursor(); cursor.next(); ) {
         into.accept(cursor.member);
       }
       return 0;
     }
-    Text member = new Text();
+    ElementView member = new ElementView();
     return table.scan(
         from,
-        most,
+        count,
         item -> {
           member.set(item, 0, item.length);
           into.accept(member);
@@ -269,7 +270,7 @@ public final class SetValue implements Value {
   }
 
   /** Reads a uniformly random member. The set must not be empty. */
-  public void random(RandomGenerator random, Text into) {
+  public void random(RandomGenerator random, ElementView into) {
     if (numbers != null) {
       into.set(numbers.get(random.nextInt(numbers.count())));
     } else if (packed != null) {
@@ -295,7 +296,8 @@ public final class SetValue implements Value {
     if (numbers != null) {
       return OVERHEAD + 40L + numbers.capacity();
     }
-    return OVERHEAD + (packed != null ? Listpack.OVERHEAD + packed.capacity() : table().memory());
+    return OVERHEAD
+        + (packed != null ? MutableListpack.OVERHEAD + packed.capacity() : table().memory());
   }
 
   @Override
@@ -316,7 +318,7 @@ public final class SetValue implements Value {
 
   @Override
   public int packedLength() {
-    return numbers != null ? numbers.packedLength() : PackedForm.length(packed);
+    return numbers != null ? numbers.packedLength() : PackedEncoding.length(packed);
   }
 
   @Override
@@ -324,7 +326,7 @@ public final class SetValue implements Value {
     if (numbers != null) {
       numbers.pack(into, at);
     } else {
-      PackedForm.SET.write(Objects.requireNonNull(packed), into, at);
+      PackedEncoding.SET.write(Objects.requireNonNull(packed), into, at);
     }
   }
 }

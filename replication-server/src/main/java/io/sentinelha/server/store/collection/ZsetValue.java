@@ -16,30 +16,30 @@ import org.jspecify.annotations.Nullable;
 public final class ZsetValue implements Value {
 
   private static final int OVERHEAD = 40;
-  private static final long MOST_WHOLE = Long.MAX_VALUE / 2;
+  private static final long MAX_INTEGER_SCORE = Long.MAX_VALUE / 2;
 
-  private final Forms forms;
-  private final Text scratch = new Text();
+  private final EncodingLimits limits;
+  private final ElementView scratch = new ElementView();
   private @Nullable PackedZset packed;
   private @Nullable IndexedZset indexed;
 
   /** Whether a copy shares the packed encoding, which must then be copied before a write. */
   private boolean shared;
 
-  public ZsetValue(Forms forms) {
-    this.forms = forms;
+  public ZsetValue(EncodingLimits limits) {
+    this.limits = limits;
     this.packed = new PackedZset();
   }
 
-  ZsetValue(Forms forms, PackedZset packed) {
-    this.forms = forms;
+  ZsetValue(EncodingLimits limits, PackedZset packed) {
+    this.limits = limits;
     this.packed = packed;
   }
 
   private ZsetValue(ZsetValue other) {
-    forms = other.forms;
+    limits = other.limits;
     packed = other.packed;
-    indexed = other.indexed == null ? null : other.indexed.twin();
+    indexed = other.indexed == null ? null : other.indexed.copy();
     shared = true;
   }
 
@@ -59,12 +59,12 @@ public final class ZsetValue implements Value {
     if (packed == null) {
       return null;
     }
-    Listpack row = new Listpack();
+    MutableListpack row = new MutableListpack();
     for (Cursor cursor = cursor(0, false); cursor.next(); ) {
-      Text member = cursor.member();
+      ElementView member = cursor.member();
       row.append(member.array(), member.start(), member.length());
       double score = cursor.score();
-      boolean whole = Math.abs(score) <= MOST_WHOLE && score == (long) score;
+      boolean whole = Math.abs(score) <= MAX_INTEGER_SCORE && score == (long) score;
       byte[] text =
           (whole ? Long.toString((long) score) : format.apply(score)).getBytes(ISO_8859_1);
       row.append(text, 0, text.length);
@@ -99,14 +99,14 @@ public final class ZsetValue implements Value {
       return indexed().put(score, member, from, length);
     }
     int index = packed.members.indexOf(member, from, length);
-    if (index < 0 && (packed.size() >= forms.zsetEntries || length > forms.zsetValue)) {
+    if (index < 0 && (packed.size() >= limits.zsetEntries || length > limits.zsetValue)) {
       unpack(packed);
       return indexed().put(score, member, from, length);
     }
     if (index >= 0 && packed.score(index) == score) {
       return false;
     }
-    PackedZset small = own(packed);
+    PackedZset small = writable(packed);
     if (index >= 0) {
       small.remove(index);
     }
@@ -121,25 +121,25 @@ public final class ZsetValue implements Value {
     }
     int index = packed.members.indexOf(member, from, length);
     if (index >= 0) {
-      own(packed).remove(index);
+      writable(packed).remove(index);
     }
     return index >= 0;
   }
 
-  private PackedZset own(PackedZset small) {
+  private PackedZset writable(PackedZset small) {
     if (!shared) {
       return small;
     }
-    PackedZset mine = small.copy();
-    packed = mine;
+    PackedZset copy = small.copy();
+    packed = copy;
     shared = false;
-    return mine;
+    return copy;
   }
 
   private void unpack(PackedZset small) {
-    IndexedZset large = new IndexedZset(forms.hash);
+    IndexedZset large = new IndexedZset(limits.hash);
     for (Cursor cursor = cursor(0, false); cursor.next(); ) {
-      Text member = cursor.member();
+      ElementView member = cursor.member();
       large.put(cursor.score(), member.array(), member.start(), member.length());
     }
     if (large.size() != small.size()) {
@@ -151,20 +151,20 @@ public final class ZsetValue implements Value {
   }
 
   /** Converts to the large encoding regardless of size. */
-  public void spread() {
+  public void convertToLarge() {
     if (packed != null) {
       unpack(packed);
     }
   }
 
   /** Returns an equal value in the packed encoding if it fits, otherwise this one. */
-  public ZsetValue settled() {
-    if (packed != null || size() > forms.zsetEntries) {
+  public ZsetValue compacted() {
+    if (packed != null || size() > limits.zsetEntries) {
       return this;
     }
-    ZsetValue small = new ZsetValue(forms);
+    ZsetValue small = new ZsetValue(limits);
     for (Cursor cursor = cursor(0, false); cursor.next(); ) {
-      Text member = cursor.member();
+      ElementView member = cursor.member();
       small.put(cursor.score(), member.array(), member.start(), member.length());
       if (small.packed == null) {
         return this;
@@ -192,7 +192,8 @@ public final class ZsetValue implements Value {
   public long belowText(long first, Slice text, boolean orEqual) {
     byte[] array = text.array();
     if (packed != null) {
-      return packed.belowText((int) first, array, text.start(), text.length(), orEqual, new Text());
+      return packed.belowText(
+          (int) first, array, text.start(), text.length(), orEqual, new ElementView());
     }
     return indexed().belowText(array, text.start(), text.length(), orEqual) - first;
   }
@@ -200,9 +201,9 @@ public final class ZsetValue implements Value {
   /** Iterates in either direction. The set must not change meanwhile. */
   public final class Cursor {
 
-    private final Text member = new Text();
+    private final ElementView member = new ElementView();
     private final boolean backwards;
-    private final Ranking.@Nullable Cursor items;
+    private final RankTree.@Nullable Cursor items;
     private double score;
     private long left;
     private int index;
@@ -228,14 +229,14 @@ public final class ZsetValue implements Value {
       left--;
       if (items != null) {
         byte[] item = items.next();
-        member.set(item, Layout.SCORE, item.length - Layout.SCORE);
-        score = Layout.score(item);
+        member.set(item, ItemLayout.SCORE, item.length - ItemLayout.SCORE);
+        score = ItemLayout.score(item);
         return true;
       }
       if (packed == null) {
         throw new IllegalStateException("the sorted set changed during iteration");
       }
-      Listpack row = packed.members;
+      MutableListpack row = packed.members;
       row.read(at, member);
       if (backwards) {
         score = packed.score(index--);
@@ -247,7 +248,7 @@ public final class ZsetValue implements Value {
       return true;
     }
 
-    public Text member() {
+    public ElementView member() {
       return member;
     }
 
@@ -262,9 +263,9 @@ public final class ZsetValue implements Value {
   }
 
   @FunctionalInterface
-  public interface Taker {
+  public interface MemberVisitor {
     /** The member is valid only during this call. */
-    void accept(Text member, double score);
+    void accept(ElementView member, double score);
   }
 
   /**
@@ -273,14 +274,14 @@ public final class ZsetValue implements Value {
    * @param from the cursor; 0 to start
    * @return the next cursor; 0 at the end
    */
-  public long scan(long from, long most, Taker into) {
+  public long scan(long from, long count, MemberVisitor into) {
     if (packed != null) {
       for (Cursor cursor = cursor(0, false); cursor.next(); ) {
         into.accept(cursor.member, cursor.score);
       }
       return 0;
     }
-    return indexed().scan(from, most, into);
+    return indexed().scan(from, count, into);
   }
 
   @Override

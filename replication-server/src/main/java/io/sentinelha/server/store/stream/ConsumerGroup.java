@@ -33,19 +33,19 @@ public final class ConsumerGroup {
   private static final int CONSUMER_BYTES = 200;
 
   private final Slice name;
-  private final Sorted<StreamId, Pending> pending;
-  private final Sorted<Slice, Consumer> consumers;
+  private final CopyOnWriteSortedMap<StreamId, PendingEntry> pending;
+  private final CopyOnWriteSortedMap<Slice, StreamConsumer> consumers;
   final Object owner;
-  private final Tally tally;
+  private final MemoryTally tally;
   private StreamId lastId;
   private long entriesRead;
 
   private ConsumerGroup(
       Slice name,
-      Sorted<StreamId, Pending> pending,
-      Sorted<Slice, Consumer> consumers,
+      CopyOnWriteSortedMap<StreamId, PendingEntry> pending,
+      CopyOnWriteSortedMap<Slice, StreamConsumer> consumers,
       Object owner,
-      Tally tally,
+      MemoryTally tally,
       StreamId lastId,
       long entriesRead) {
     this.name = name;
@@ -57,11 +57,11 @@ public final class ConsumerGroup {
     this.entriesRead = entriesRead;
   }
 
-  ConsumerGroup(Slice name, StreamId lastId, long entriesRead, Object owner, Tally tally) {
+  ConsumerGroup(Slice name, StreamId lastId, long entriesRead, Object owner, MemoryTally tally) {
     this(
         name,
-        new Sorted<>(Comparator.<StreamId>naturalOrder()),
-        new Sorted<>(BY_BYTES),
+        new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()),
+        new CopyOnWriteSortedMap<>(BY_BYTES),
         owner,
         tally,
         lastId,
@@ -69,21 +69,21 @@ public final class ConsumerGroup {
   }
 
   /** A copy-on-write copy for a new owner. */
-  ConsumerGroup next(Object forOwner) {
+  ConsumerGroup copyFor(Object forOwner) {
     return new ConsumerGroup(
         name, pending.snapshot(), consumers.snapshot(), forOwner, tally, lastId, entriesRead);
   }
 
-  ConsumerGroup copy(Object forOwner, Tally other) {
-    ConsumerGroup twin = new ConsumerGroup(name, lastId, entriesRead, forOwner, other);
-    forEachConsumer(consumer -> twin.addConsumer(consumer.name, consumer.seenAt()));
+  ConsumerGroup copy(Object forOwner, MemoryTally other) {
+    ConsumerGroup copy = new ConsumerGroup(name, lastId, entriesRead, forOwner, other);
+    forEachConsumer(consumer -> copy.addConsumer(consumer.name, consumer.seenAt()));
     forEachPending(
         StreamId.MIN,
         each -> {
-          twin.pend(each);
+          copy.putPending(each);
           return true;
         });
-    return twin;
+    return copy;
   }
 
   long memory() {
@@ -118,51 +118,55 @@ public final class ConsumerGroup {
     return consumers.size();
   }
 
-  public @Nullable Consumer consumer(Slice who) {
-    return consumers.get(who);
+  public @Nullable StreamConsumer consumer(Slice consumerName) {
+    return consumers.get(consumerName);
   }
 
   /** Visits the consumers in name order. */
-  public void forEachConsumer(java.util.function.Consumer<Consumer> taker) {
-    for (Sorted<Slice, Consumer>.Place at = consumers.first(); !at.isEnd(); at.next()) {
-      taker.accept(at.value());
+  public void forEachConsumer(java.util.function.Consumer<StreamConsumer> visitor) {
+    for (CopyOnWriteSortedMap<Slice, StreamConsumer>.Place at = consumers.first();
+        !at.isEnd();
+        at.next()) {
+      visitor.accept(at.value());
     }
   }
 
   /** Adds a consumer; the name is copied. */
-  public Consumer addConsumer(Slice who, long seenAt) {
-    Consumer consumer = new Consumer(Slice.of(who.toArray()), seenAt, owner);
+  public StreamConsumer addConsumer(Slice consumerName, long seenAt) {
+    StreamConsumer consumer = new StreamConsumer(Slice.of(consumerName.toArray()), seenAt, owner);
     consumers.put(consumer.name, consumer);
     tally.bytes += CONSUMER_BYTES;
     return consumer;
   }
 
   /** Updates a consumer's seen time. */
-  public void seen(Slice who, long at) {
-    Consumer consumer = consumerToChange(who);
+  public void seen(Slice consumerName, long at) {
+    StreamConsumer consumer = consumerToChange(consumerName);
     if (consumer != null) {
       consumer.seen(at);
     }
   }
 
-  private @Nullable Consumer consumerToChange(Slice who) {
-    Consumer consumer = consumers.get(who);
+  private @Nullable StreamConsumer consumerToChange(Slice consumerName) {
+    StreamConsumer consumer = consumers.get(consumerName);
     if (consumer == null || consumer.owner == owner) {
       return consumer;
     }
-    Consumer mine =
-        new Consumer(consumer.name, consumer.seenAt(), consumer.pending.snapshot(), owner);
-    consumers.put(mine.name, mine);
-    return mine;
+    StreamConsumer owned =
+        new StreamConsumer(consumer.name, consumer.seenAt(), consumer.pending.snapshot(), owner);
+    consumers.put(owned.name, owned);
+    return owned;
   }
 
   /** Removes a consumer; returns how many entries it had pending, or -1 if it does not exist. */
-  public long removeConsumer(Slice who) {
-    Consumer consumer = consumers.remove(who);
+  public long removeConsumer(Slice consumerName) {
+    StreamConsumer consumer = consumers.remove(consumerName);
     if (consumer == null) {
       return -1;
     }
-    for (Sorted<StreamId, Pending>.Place at = consumer.pending.first(); !at.isEnd(); at.next()) {
+    for (CopyOnWriteSortedMap<StreamId, PendingEntry>.Place at = consumer.pending.first();
+        !at.isEnd();
+        at.next()) {
       pending.remove(at.key());
     }
     int count = consumer.pending.size();
@@ -176,88 +180,92 @@ public final class ConsumerGroup {
     return pending.size();
   }
 
-  public @Nullable Pending pending(StreamId id) {
+  public @Nullable PendingEntry pending(StreamId id) {
     return pending.get(id);
   }
 
-  public @Nullable Pending firstPending() {
+  public @Nullable PendingEntry firstPending() {
     return pending.isEmpty() ? null : pending.first().value();
   }
 
-  public @Nullable Pending lastPending() {
+  public @Nullable PendingEntry lastPending() {
     return pending.isEmpty() ? null : pending.last().value();
   }
 
   /** Visits the pending entries from an ID on, until the predicate returns false. */
-  public void forEachPending(StreamId from, Predicate<Pending> taker) {
-    forEach(pending, from, taker);
+  public void forEachPending(StreamId from, Predicate<PendingEntry> visitor) {
+    forEach(pending, from, visitor);
   }
 
   /** Like {@link #forEachPending(StreamId, Predicate)}, for one consumer. */
-  public void forEachPending(Consumer of, StreamId from, Predicate<Pending> taker) {
-    forEach(of.pending, from, taker);
+  public void forEachPending(StreamConsumer of, StreamId from, Predicate<PendingEntry> visitor) {
+    forEach(of.pending, from, visitor);
   }
 
   private static void forEach(
-      Sorted<StreamId, Pending> table, StreamId from, Predicate<Pending> taker) {
-    Sorted<StreamId, Pending>.Place at = table.ceiling(from);
-    while (!at.isEnd() && taker.test(at.value())) {
+      CopyOnWriteSortedMap<StreamId, PendingEntry> table,
+      StreamId from,
+      Predicate<PendingEntry> visitor) {
+    CopyOnWriteSortedMap<StreamId, PendingEntry>.Place at = table.ceiling(from);
+    while (!at.isEnd() && visitor.test(at.value())) {
       at.next();
     }
   }
 
-  public List<Pending> pendings(StreamId from, long most) {
-    return first(pending, from, most);
+  public List<PendingEntry> pendingRange(StreamId from, long limit) {
+    return first(pending, from, limit);
   }
 
-  public List<Pending> pendings(Consumer of, StreamId from, long most) {
-    return first(of.pending, from, most);
+  public List<PendingEntry> pendingRange(StreamConsumer of, StreamId from, long limit) {
+    return first(of.pending, from, limit);
   }
 
-  private static List<Pending> first(Sorted<StreamId, Pending> table, StreamId from, long most) {
-    List<Pending> found = new ArrayList<>();
-    for (var at = table.ceiling(from); !at.isEnd() && found.size() < most; at.next()) {
+  private static List<PendingEntry> first(
+      CopyOnWriteSortedMap<StreamId, PendingEntry> table, StreamId from, long limit) {
+    List<PendingEntry> found = new ArrayList<>();
+    for (var at = table.ceiling(from); !at.isEnd() && found.size() < limit; at.next()) {
       found.add(at.value());
     }
     return found;
   }
 
   /** Assigns a pending entry to its consumer, which must exist, removing it from any other. */
-  public void pend(Pending entry) {
-    Consumer consumer = consumerToChange(entry.consumer());
+  public void putPending(PendingEntry entry) {
+    StreamConsumer consumer = consumerToChange(entry.consumer());
     if (consumer == null) {
       throw new IllegalArgumentException("no consumer " + entry.consumer());
     }
-    Pending mine = new Pending(entry.id(), consumer.name, entry.deliveredAt(), entry.count());
-    Pending before = pending.put(mine.id(), mine);
+    PendingEntry owned =
+        new PendingEntry(entry.id(), consumer.name, entry.deliveredAt(), entry.count());
+    PendingEntry before = pending.put(owned.id(), owned);
     if (before == null) {
       tally.bytes += PENDING_BYTES;
-    } else if (!before.consumer().equals(mine.consumer())) {
-      take(before);
+    } else if (!before.consumer().equals(owned.consumer())) {
+      removeFromConsumer(before);
     }
-    consumer.pending.put(mine.id(), mine);
+    consumer.pending.put(owned.id(), owned);
   }
 
   /** Removes a pending entry; returns whether it was pending. */
   public boolean acknowledge(StreamId id) {
-    Pending entry = pending.remove(id);
+    PendingEntry entry = pending.remove(id);
     if (entry == null) {
       return false;
     }
-    take(entry);
+    removeFromConsumer(entry);
     tally.bytes -= PENDING_BYTES;
     return true;
   }
 
-  private void take(Pending entry) {
-    Consumer consumer = consumerToChange(entry.consumer());
+  private void removeFromConsumer(PendingEntry entry) {
+    StreamConsumer consumer = consumerToChange(entry.consumer());
     if (consumer != null) {
       consumer.pending.remove(entry.id());
     }
   }
 
   /** Approximate bytes used by the consumers and pending entries of one stream. */
-  static final class Tally {
+  static final class MemoryTally {
     long bytes;
   }
 }

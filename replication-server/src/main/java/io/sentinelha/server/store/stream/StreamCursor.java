@@ -11,7 +11,7 @@ public final class StreamCursor {
 
   private static final StreamNode NONE = StreamNode.begin(StreamId.MIN, List.of(), new Object());
 
-  private final Sorted<StreamId, StreamNode>.Place place;
+  private final CopyOnWriteSortedMap<StreamId, StreamNode>.Place place;
   private final StreamId start;
   private final StreamId end;
   private final boolean backwards;
@@ -36,11 +36,14 @@ public final class StreamCursor {
   private boolean nameIsNext;
 
   StreamCursor(
-      Sorted<StreamId, StreamNode> nodes, StreamId start, StreamId end, boolean backwards) {
+      CopyOnWriteSortedMap<StreamId, StreamNode> nodes,
+      StreamId start,
+      StreamId end,
+      boolean backwards) {
     this.start = start;
     this.end = end;
     this.backwards = backwards;
-    Sorted<StreamId, StreamNode>.Place floor = nodes.floor(backwards ? end : start);
+    CopyOnWriteSortedMap<StreamId, StreamNode>.Place floor = nodes.floor(backwards ? end : start);
     place = floor.isEnd() && !backwards ? nodes.first() : floor;
     node = place.isEnd() ? NONE : place.value();
   }
@@ -121,7 +124,7 @@ public final class StreamCursor {
 
   private void read(int entryAt) {
     flagsAt = entryAt;
-    StreamPack pack = node.pack;
+    StreamListpack pack = node.pack;
     long flags = pack.number(entryAt);
     int msAt = pack.next(entryAt);
     id = node.idAt(msAt);

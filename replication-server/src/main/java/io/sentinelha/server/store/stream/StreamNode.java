@@ -1,7 +1,7 @@
 package io.sentinelha.server.store.stream;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.store.packed.PackedEntry;
+import io.sentinelha.server.store.packed.ListpackEntry;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -17,17 +17,17 @@ final class StreamNode {
   private static final long SAME_FIELDS = 2;
 
   /** The initial capacity. Unused capacity is released when the node is full. */
-  private static final int ROOM = 256;
+  private static final int INITIAL_CAPACITY = 256;
 
   /** The ID of the first entry ever added; the others are stored relative to it. */
   final StreamId master;
 
-  final StreamPack pack;
+  final StreamListpack pack;
 
   /** The copy-on-write token of the stream that may modify this node. */
   final Object owner;
 
-  private StreamNode(StreamId master, StreamPack pack, Object owner) {
+  private StreamNode(StreamId master, StreamListpack pack, Object owner) {
     this.master = master;
     this.pack = pack;
     this.owner = owner;
@@ -35,7 +35,7 @@ final class StreamNode {
 
   /** Creates a node with its first entry. */
   static StreamNode begin(StreamId id, List<Slice> pairs, Object owner) {
-    StreamPack pack = new StreamPack(ROOM);
+    StreamListpack pack = new StreamListpack(INITIAL_CAPACITY);
     pack.append(1);
     pack.append(0);
     pack.append(pairs.size() / 2);
@@ -50,16 +50,16 @@ final class StreamNode {
 
   /** Wraps bytes that have passed {@link #isValid}. */
   static StreamNode of(StreamId master, byte[] bytes, Object owner) {
-    return new StreamNode(master, new StreamPack(bytes), owner);
+    return new StreamNode(master, new StreamListpack(bytes), owner);
   }
 
   StreamNode copy(Object forOwner) {
-    return new StreamNode(master, new StreamPack(pack.toArray()), forOwner);
+    return new StreamNode(master, new StreamListpack(pack.toArray()), forOwner);
   }
 
   /** The number of live entries. */
   long count() {
-    return pack.number(StreamPack.HEADER);
+    return pack.number(StreamListpack.HEADER);
   }
 
   /** The number of deleted entries that still take space. */
@@ -68,7 +68,7 @@ final class StreamNode {
   }
 
   private int deletedAt() {
-    return pack.next(StreamPack.HEADER);
+    return pack.next(StreamListpack.HEADER);
   }
 
   private int masterCountAt() {
@@ -101,7 +101,7 @@ final class StreamNode {
   }
 
   void append(StreamId id, List<Slice> pairs) {
-    pack.replace(StreamPack.HEADER, count() + 1);
+    pack.replace(StreamListpack.HEADER, count() + 1);
     write(id, pairs, hasMasterFields(pairs));
   }
 
@@ -136,19 +136,19 @@ final class StreamNode {
   /** Marks the entry whose flags are at this offset as deleted. */
   void delete(int flagsAt) {
     pack.replace(flagsAt, pack.number(flagsAt) | DELETED);
-    pack.replace(StreamPack.HEADER, count() - 1);
+    pack.replace(StreamListpack.HEADER, count() - 1);
     pack.replace(deletedAt(), deleted() + 1);
   }
 
   /**
-   * Marks up to {@code most} leading entries as deleted, stopping at the first entry, live or not,
+   * Marks up to {@code limit} leading entries as deleted, stopping at the first entry, live or not,
    * that fails the condition. As in Redis, the node remains even if no live entry does.
    *
    * @return the number marked
    */
-  long deleteFirst(long most, Predicate<StreamId> condition) {
+  long deleteFirst(long limit, Predicate<StreamId> condition) {
     long gone = 0;
-    for (int at = firstEntryAt(); gone < most && !pack.isEnd(at); at = entryAfter(at)) {
+    for (int at = firstEntryAt(); gone < limit && !pack.isEnd(at); at = entryAfter(at)) {
       if (!condition.test(idAt(pack.next(at)))) {
         break;
       }
@@ -159,7 +159,7 @@ final class StreamNode {
       }
     }
     if (gone > 0) {
-      pack.replace(StreamPack.HEADER, count() - gone);
+      pack.replace(StreamListpack.HEADER, count() - gone);
       pack.replace(deletedAt(), deleted() + gone);
     }
     return gone;
@@ -198,19 +198,19 @@ final class StreamNode {
   /** Whether untrusted bytes form a node with at least one entry, live or deleted. */
   static boolean isValid(byte[] bytes) {
     try {
-      PackedEntry.check(bytes);
+      ListpackEntry.check(bytes);
     } catch (IllegalArgumentException e) {
       return false;
     }
-    return new Check(new StreamPack(bytes)).passes();
+    return new Check(new StreamListpack(bytes)).passes();
   }
 
   /** Checks that a valid listpack has the structure of a node. */
   private static final class Check {
-    private final StreamPack pack;
-    private int at = StreamPack.HEADER;
+    private final StreamListpack pack;
+    private int at = StreamListpack.HEADER;
 
-    Check(StreamPack pack) {
+    Check(StreamListpack pack) {
       this.pack = pack;
     }
 

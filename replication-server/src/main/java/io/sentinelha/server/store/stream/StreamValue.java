@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * other collections, it may be empty.
  *
  * <p>To load one, call {@link #addNode} for each node, then {@link #restore}, then {@link
- * #addGroup}, {@link ConsumerGroup#addConsumer} and {@link ConsumerGroup#pend}.
+ * #addGroup}, {@link ConsumerGroup#addConsumer} and {@link ConsumerGroup#putPending}.
  */
 public final class StreamValue implements Value {
 
@@ -26,12 +26,12 @@ public final class StreamValue implements Value {
   private static final int NODE_BYTES = 96;
   private static final int GROUP_BYTES = 240;
 
-  private final Sorted<StreamId, StreamNode> nodes;
-  private final Sorted<Slice, ConsumerGroup> groups;
-  private final ConsumerGroup.Tally tally = new ConsumerGroup.Tally();
+  private final CopyOnWriteSortedMap<StreamId, StreamNode> nodes;
+  private final CopyOnWriteSortedMap<Slice, ConsumerGroup> groups;
+  private final ConsumerGroup.MemoryTally tally = new ConsumerGroup.MemoryTally();
 
   /** The copy-on-write token: nodes and groups with another owner are copied before a write. */
-  private Object edition = new Object();
+  private Object ownerToken = new Object();
 
   private long bytes;
   private long length;
@@ -40,13 +40,17 @@ public final class StreamValue implements Value {
   private StreamId maxDeletedId = StreamId.MIN;
   private long entriesAdded;
 
-  private StreamValue(Sorted<StreamId, StreamNode> nodes, Sorted<Slice, ConsumerGroup> groups) {
+  private StreamValue(
+      CopyOnWriteSortedMap<StreamId, StreamNode> nodes,
+      CopyOnWriteSortedMap<Slice, ConsumerGroup> groups) {
     this.nodes = nodes;
     this.groups = groups;
   }
 
   public StreamValue() {
-    this(new Sorted<>(Comparator.<StreamId>naturalOrder()), new Sorted<>(ConsumerGroup.BY_BYTES));
+    this(
+        new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()),
+        new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES));
   }
 
   @Override
@@ -75,41 +79,44 @@ public final class StreamValue implements Value {
 
   @Override
   public Value copy() {
-    StreamValue twin =
-        twin(
-            new Sorted<>(Comparator.<StreamId>naturalOrder()),
-            new Sorted<>(ConsumerGroup.BY_BYTES));
-    for (Sorted<StreamId, StreamNode>.Place at = nodes.first(); !at.isEnd(); at.next()) {
-      StreamNode node = at.value().copy(twin.edition);
-      twin.nodes.put(node.master, node);
-      twin.bytes += node.pack.capacity();
+    StreamValue duplicate =
+        duplicate(
+            new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()),
+            new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES));
+    for (CopyOnWriteSortedMap<StreamId, StreamNode>.Place at = nodes.first();
+        !at.isEnd();
+        at.next()) {
+      StreamNode node = at.value().copy(duplicate.ownerToken);
+      duplicate.nodes.put(node.master, node);
+      duplicate.bytes += node.pack.capacity();
     }
     forEachGroup(
         group -> {
-          ConsumerGroup other = group.copy(twin.edition, twin.tally);
-          twin.groups.put(other.name(), other);
+          ConsumerGroup other = group.copy(duplicate.ownerToken, duplicate.tally);
+          duplicate.groups.put(other.name(), other);
         });
-    return twin;
+    return duplicate;
   }
 
   @Override
   public Value frozen() {
-    StreamValue twin = twin(nodes.snapshot(), groups.snapshot());
-    twin.bytes = bytes;
-    twin.tally.bytes = tally.bytes;
-    edition = new Object();
-    return twin;
+    StreamValue duplicate = duplicate(nodes.snapshot(), groups.snapshot());
+    duplicate.bytes = bytes;
+    duplicate.tally.bytes = tally.bytes;
+    ownerToken = new Object();
+    return duplicate;
   }
 
-  private StreamValue twin(
-      Sorted<StreamId, StreamNode> withNodes, Sorted<Slice, ConsumerGroup> withGroups) {
-    StreamValue twin = new StreamValue(withNodes, withGroups);
-    twin.length = length;
-    twin.lastId = lastId;
-    twin.firstId = firstId;
-    twin.maxDeletedId = maxDeletedId;
-    twin.entriesAdded = entriesAdded;
-    return twin;
+  private StreamValue duplicate(
+      CopyOnWriteSortedMap<StreamId, StreamNode> withNodes,
+      CopyOnWriteSortedMap<Slice, ConsumerGroup> withGroups) {
+    StreamValue duplicate = new StreamValue(withNodes, withGroups);
+    duplicate.length = length;
+    duplicate.lastId = lastId;
+    duplicate.firstId = firstId;
+    duplicate.maxDeletedId = maxDeletedId;
+    duplicate.entriesAdded = entriesAdded;
+    return duplicate;
   }
 
   /** The greatest id that it ever had. */
@@ -198,11 +205,11 @@ public final class StreamValue implements Value {
       last = null;
     }
     if (last == null) {
-      StreamNode node = StreamNode.begin(id, pairs, edition);
+      StreamNode node = StreamNode.begin(id, pairs, ownerToken);
       nodes.put(id, node);
       bytes += node.pack.capacity();
     } else {
-      StreamNode node = own(last);
+      StreamNode node = writable(last);
       bytes -= node.pack.capacity();
       node.append(id, pairs);
       bytes += node.pack.capacity();
@@ -216,20 +223,20 @@ public final class StreamValue implements Value {
   }
 
   private void close(StreamNode full) {
-    StreamNode mine = own(full);
-    bytes -= mine.pack.capacity();
-    mine.pack.shrink();
-    bytes += mine.pack.capacity();
+    StreamNode owned = writable(full);
+    bytes -= owned.pack.capacity();
+    owned.pack.shrink();
+    bytes += owned.pack.capacity();
   }
 
-  private StreamNode own(StreamNode node) {
-    if (node.owner == edition) {
+  private StreamNode writable(StreamNode node) {
+    if (node.owner == ownerToken) {
       return node;
     }
-    StreamNode mine = node.copy(edition);
-    nodes.put(mine.master, mine);
-    bytes += mine.pack.capacity() - node.pack.capacity();
-    return mine;
+    StreamNode owned = node.copy(ownerToken);
+    nodes.put(owned.master, owned);
+    bytes += owned.pack.capacity() - node.pack.capacity();
+    return owned;
   }
 
   /** Deletes entries; returns how many existed. */
@@ -260,10 +267,10 @@ public final class StreamValue implements Value {
       drop(node);
       return;
     }
-    StreamNode mine = own(node);
-    bytes -= mine.pack.capacity();
-    mine.delete(entry.flagsAt());
-    bytes += mine.pack.capacity();
+    StreamNode owned = writable(node);
+    bytes -= owned.pack.capacity();
+    owned.delete(entry.flagsAt());
+    bytes += owned.pack.capacity();
   }
 
   private void drop(StreamNode node) {
@@ -307,10 +314,10 @@ public final class StreamValue implements Value {
       }
       if (!all.test(node)) {
         if (!whole) {
-          StreamNode mine = own(node);
-          bytes -= mine.pack.capacity();
-          length -= some.applyAsLong(mine);
-          bytes += mine.pack.capacity();
+          StreamNode owned = writable(node);
+          bytes -= owned.pack.capacity();
+          length -= some.applyAsLong(owned);
+          bytes += owned.pack.capacity();
         }
         break;
       }
@@ -330,9 +337,11 @@ public final class StreamValue implements Value {
   }
 
   /** Visits the groups in name order. */
-  public void forEachGroup(Consumer<ConsumerGroup> taker) {
-    for (Sorted<Slice, ConsumerGroup>.Place at = groups.first(); !at.isEnd(); at.next()) {
-      taker.accept(at.value());
+  public void forEachGroup(Consumer<ConsumerGroup> visitor) {
+    for (CopyOnWriteSortedMap<Slice, ConsumerGroup>.Place at = groups.first();
+        !at.isEnd();
+        at.next()) {
+      visitor.accept(at.value());
     }
   }
 
@@ -343,12 +352,12 @@ public final class StreamValue implements Value {
   /** Returns a group for writing, valid until the stream is next frozen. */
   public @Nullable ConsumerGroup groupToChange(Slice name) {
     ConsumerGroup group = groups.get(name);
-    if (group == null || group.owner == edition) {
+    if (group == null || group.owner == ownerToken) {
       return group;
     }
-    ConsumerGroup mine = group.next(edition);
-    groups.put(mine.name(), mine);
-    return mine;
+    ConsumerGroup owned = group.copyFor(ownerToken);
+    groups.put(owned.name(), owned);
+    return owned;
   }
 
   /** Adds a group; the name is copied. Null if there is one of that name. */
@@ -357,7 +366,7 @@ public final class StreamValue implements Value {
       return null;
     }
     ConsumerGroup group =
-        new ConsumerGroup(Slice.of(name.toArray()), last, entriesRead, edition, tally);
+        new ConsumerGroup(Slice.of(name.toArray()), last, entriesRead, ownerToken, tally);
     groups.put(group.name(), group);
     return group;
   }
@@ -374,7 +383,7 @@ public final class StreamValue implements Value {
   // --- RDB ---
 
   @FunctionalInterface
-  public interface NodeTaker {
+  public interface NodeVisitor {
     /** Receives a node's listpack in RDB format, valid only during this call. */
     void accept(StreamId first, byte[] bytes, int length);
   }
@@ -383,10 +392,12 @@ public final class StreamValue implements Value {
     return nodes.size();
   }
 
-  public void forEachNode(NodeTaker taker) {
-    for (Sorted<StreamId, StreamNode>.Place at = nodes.first(); !at.isEnd(); at.next()) {
+  public void forEachNode(NodeVisitor visitor) {
+    for (CopyOnWriteSortedMap<StreamId, StreamNode>.Place at = nodes.first();
+        !at.isEnd();
+        at.next()) {
       StreamNode node = at.value();
-      taker.accept(node.master, node.pack.array(), node.pack.length());
+      visitor.accept(node.master, node.pack.array(), node.pack.length());
     }
   }
 
@@ -398,7 +409,7 @@ public final class StreamValue implements Value {
     if (!nodes.isEmpty() && !first.isAfter(nodes.last().key())) {
       return false;
     }
-    StreamNode node = StreamNode.of(first, listpack, edition);
+    StreamNode node = StreamNode.of(first, listpack, ownerToken);
     nodes.put(first, node);
     bytes += listpack.length;
     length += node.count();

@@ -27,7 +27,7 @@ final class CollectionsTest {
 
   private static final int STEPS = 40_000;
 
-  private final Forms forms = new Forms(new SplittableRandom(3));
+  private final EncodingLimits forms = new EncodingLimits(new SplittableRandom(3));
 
   private static Slice slice(String text) {
     return Slice.of(text.getBytes(ISO_8859_1));
@@ -128,7 +128,7 @@ final class CollectionsTest {
       assertThat(list.size()).isEqualTo(model.size());
       if (!model.isEmpty()) {
         int at = random.nextInt(model.size());
-        Text found = new Text();
+        ElementView found = new ElementView();
         list.get(at, found);
         assertThat(found.toString()).isEqualTo(model.get(at));
       }
@@ -185,7 +185,7 @@ final class CollectionsTest {
       ListValue list, List<String> model, SplittableRandom random, boolean grow) {
     String element = text(random, 300);
     int size = model.size();
-    Text found = new Text();
+    ElementView found = new ElementView();
     switch (random.nextInt(grow ? 5 : 9)) {
       case 0 -> {
         list.push(true, slice(element));

@@ -60,7 +60,7 @@ final class StreamValueTest {
         group -> {
           text.append(group.name())
               .append(group.lastId())
-              .append(group.pendings(StreamId.MIN, 999));
+              .append(group.pendingRange(StreamId.MIN, 999));
           group.forEachConsumer(
               consumer -> {
                 text.append(consumer.name()).append(consumer.seenAt());
@@ -156,7 +156,7 @@ final class StreamValueTest {
           group.addConsumer(who, 1);
         }
         group.seen(who, random.nextInt(100));
-        group.pend(new Pending(new StreamId(random.nextInt(300), 0), who, 5, 1));
+        group.putPending(new PendingEntry(new StreamId(random.nextInt(300), 0), who, 5, 1));
       }
     }
     if (random.nextInt(50) == 0) {

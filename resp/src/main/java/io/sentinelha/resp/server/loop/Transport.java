@@ -7,7 +7,7 @@ public interface Transport {
   void write(byte[] bytes, int from, int length);
 
   /** Schedules a flush for the end of this iteration. */
-  void wake();
+  void scheduleFlush();
 
   /** Resumes executing the buffered requests of a suspended client. */
   void resume();
@@ -46,8 +46,11 @@ public interface Transport {
     return 0;
   }
 
-  /** Whether the connection is writable. If not, {@link Feed#room} is called once it is. */
-  default boolean hasRoom() {
+  /**
+   * Whether the connection is writable. If not, {@link ReplicaFeed#onWritable} is called once it
+   * is.
+   */
+  default boolean isWritable() {
     return true;
   }
 

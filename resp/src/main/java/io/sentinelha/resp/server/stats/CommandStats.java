@@ -9,20 +9,20 @@ public final class CommandStats {
   private long nanos;
   private long rejected;
   private long failed;
-  private @Nullable Histogram latencies;
+  private @Nullable LatencyHistogram latencies;
 
   public CommandStats() {}
 
-  public void ran(long tookNanos, boolean withError, boolean withLatency) {
+  public void recordCall(long tookNanos, boolean withError, boolean withLatency) {
     calls++;
     nanos += tookNanos;
     if (withError) {
       failed++;
     }
     if (withLatency) {
-      Histogram all = latencies;
+      LatencyHistogram all = latencies;
       if (all == null) {
-        all = new Histogram();
+        all = new LatencyHistogram();
         latencies = all;
       }
       all.add(tookNanos);
@@ -30,7 +30,7 @@ public final class CommandStats {
   }
 
   /** Records the resumption of a blocked command, whose call has already been counted. */
-  public void ranOn(long tookNanos, boolean withError) {
+  public void recordResumed(long tookNanos, boolean withError) {
     nanos += tookNanos;
     if (withError) {
       failed++;
@@ -68,7 +68,7 @@ public final class CommandStats {
   }
 
   /** The latency histogram, or null if nothing has been recorded. */
-  public @Nullable Histogram latencies() {
+  public @Nullable LatencyHistogram latencies() {
     return latencies;
   }
 }

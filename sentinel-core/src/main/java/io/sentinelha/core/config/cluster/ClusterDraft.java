@@ -2,7 +2,7 @@ package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.quorum.roster.NodeName;
-import io.sentinelha.resp.lines.BadValue;
+import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,17 +14,17 @@ import java.util.Set;
 public final class ClusterDraft {
 
   private final Map<String, String> texts = new HashMap<>();
-  private final Set<String> unreadable = new HashSet<>();
-  private Optional<BadValue> badNode = Optional.empty();
+  private final Set<String> invalid = new HashSet<>();
+  private Optional<InvalidValueException> badNode = Optional.empty();
 
   /**
    * Validates and stores a value. An invalid {@code node.name} is reported later, because it is
    * ignored when no cluster is configured.
    */
-  public void say(ClusterKey<?> key, String text) throws BadValue {
+  public void set(ClusterKey<?> key, String text) throws InvalidValueException {
     try {
-      take(key, text);
-    } catch (BadValue e) {
+      store(key, text);
+    } catch (InvalidValueException e) {
       if (!key.is(ClusterKeys.NODE)) {
         throw e;
       }
@@ -32,45 +32,45 @@ public final class ClusterDraft {
     }
   }
 
-  private void take(ClusterKey<?> key, String text) throws BadValue {
-    unreadable.add(key.name());
+  private void store(ClusterKey<?> key, String text) throws InvalidValueException {
+    invalid.add(key.name());
     boolean isEmpty = text.replace(',', ' ').isBlank();
-    if (isEmpty && (key.directive().required() || !key.directive().standard().isEmpty())) {
-      throw new BadValue("must not be empty");
+    if (isEmpty && (key.directive().required() || !key.directive().defaultValue().isEmpty())) {
+      throw new InvalidValueException("must not be empty");
     }
     if (!isEmpty) {
-      key.reading().read(text);
+      key.parser().read(text);
     }
-    unreadable.remove(key.name());
+    invalid.remove(key.name());
     texts.put(key.name(), isEmpty ? "" : text);
   }
 
   /** Whether any {@code cluster.*} directive is set. */
-  public boolean isOn() {
+  public boolean isEnabled() {
     return texts.keySet().stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX))
-        || unreadable.stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX));
+        || invalid.stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX));
   }
 
   /** The error in {@code node.name}, if any. */
-  Optional<BadValue> badNode() {
+  Optional<InvalidValueException> badNode() {
     return badNode;
   }
 
-  boolean says(ClusterKey<?> key) {
+  boolean isSet(ClusterKey<?> key) {
     return texts.containsKey(key.name());
   }
 
   /** Whether the directive was set to an invalid value. */
-  boolean isUnreadable(ClusterKey<?> key) {
-    return unreadable.contains(key.name());
+  boolean isInvalid(ClusterKey<?> key) {
+    return invalid.contains(key.name());
   }
 
   /** The configured value or the default; empty if there is neither. */
   <T> Optional<T> find(ClusterKey<T> key) {
-    String text = texts.getOrDefault(key.name(), key.directive().standard());
+    String text = texts.getOrDefault(key.name(), key.directive().defaultValue());
     try {
-      return text.isEmpty() ? Optional.empty() : Optional.of(key.reading().read(text));
-    } catch (BadValue e) {
+      return text.isEmpty() ? Optional.empty() : Optional.of(key.parser().read(text));
+    } catch (InvalidValueException e) {
       throw new AssertionError(key.name() + " was read before", e);
     }
   }
@@ -81,12 +81,17 @@ public final class ClusterDraft {
 
   /** The required directives that are not set. */
   List<ClusterKey<?>> missing() {
-    Search search = get(ClusterKeys.DISCOVERY);
+    DiscoveryMethod search = get(ClusterKeys.DISCOVERY);
     return ClusterKeys.ALL.stream()
-        .filter(key -> !says(key) && !isUnreadable(key))
-        .filter(key -> key.search().isEmpty() || key.search().equals(search.word()))
+        .filter(key -> !isSet(key) && !isInvalid(key))
         .filter(
-            key -> key.directive().required() || (key.is(ClusterKeys.BOOTSTRAP) && search.isOpen()))
+            key ->
+                key.discoveryMethod().isEmpty()
+                    || key.discoveryMethod().equals(search.configName()))
+        .filter(
+            key ->
+                key.directive().required()
+                    || (key.is(ClusterKeys.BOOTSTRAP) && search.hasUnknownSize()))
         .toList();
   }
 
@@ -122,6 +127,6 @@ public final class ClusterDraft {
   }
 
   int safeMinVoters() {
-    return get(ClusterKeys.DISCOVERY) == Search.MANUAL ? 1 : 2;
+    return get(ClusterKeys.DISCOVERY) == DiscoveryMethod.MANUAL ? 1 : 2;
   }
 }

@@ -1,15 +1,15 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.config.directives.Directive;
-import io.sentinelha.resp.lines.BadValue;
+import io.sentinelha.resp.lines.InvalidValueException;
 
 /** A cluster directive together with the parser for its value. */
-public record ClusterKey<T>(Directive directive, Reading<T> reading) {
+public record ClusterKey<T>(Directive directive, ClusterValueParser<T> parser) {
 
   /** Parses and validates a value. */
   @FunctionalInterface
-  interface Reading<T> {
-    T read(String text) throws BadValue;
+  interface ClusterValueParser<T> {
+    T read(String text) throws InvalidValueException;
   }
 
   String name() {
@@ -21,7 +21,7 @@ public record ClusterKey<T>(Directive directive, Reading<T> reading) {
   }
 
   /** The discovery method that it belongs to, which is the middle part of its name; or empty. */
-  String search() {
+  String discoveryMethod() {
     String[] parts = name().split("\\.", -1);
     return parts.length > 2 ? parts[1] : "";
   }

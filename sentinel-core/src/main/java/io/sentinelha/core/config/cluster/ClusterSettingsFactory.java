@@ -19,7 +19,7 @@ public final class ClusterSettingsFactory {
    *     when checking a file for another host
    */
   public static Optional<ClusterSettings> build(ClusterDraft draft, Path directory) {
-    if (!draft.isOn() || !draft.missing().isEmpty()) {
+    if (!draft.isEnabled() || !draft.missing().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -34,7 +34,7 @@ public final class ClusterSettingsFactory {
             draft.find(ClusterKeys.MIN_VOTERS).orElseGet(draft::safeMinVoters),
             draft.get(ClusterKeys.AUTOHEAL),
             draft.get(ClusterKeys.AUTOCLEAN),
-            draft.get(ClusterKeys.AUTOCLEAN_LEAST)));
+            draft.get(ClusterKeys.AUTOCLEAN_MIN_MEMBERS)));
   }
 
   private static Discovery discovery(ClusterDraft draft, Path directory) {

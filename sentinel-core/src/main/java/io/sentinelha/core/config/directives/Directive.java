@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param name in lower case, without the {@code sentinel} prefix
  * @param arguments their syntax, such as {@code <ms>}, without the master's name
- * @param standard the default value; empty if there is none
+ * @param defaultValue the default value; empty if there is none
  * @param aliases other accepted names, which are never written
  * @param secret whether values must not appear in messages
  * @param list whether all arguments may be given in one pair of quotes, as Redis allows
@@ -21,8 +21,8 @@ public record Directive(
     String arguments,
     int minArguments,
     int maxArguments,
-    String standard,
-    String summary,
+    String defaultValue,
+    String description,
     List<String> aliases,
     boolean secret,
     boolean list,
@@ -57,7 +57,7 @@ public record Directive(
     /** Always as one line. */
     ALWAYS,
     /** As one line, which is not added for the default value. */
-    UNLESS_STANDARD,
+    UNLESS_DEFAULT,
     /** As one line per value. */
     MANY,
     /** Never: the operator's line stays as it is. */
@@ -75,10 +75,10 @@ public record Directive(
   }
 
   /** Whether the lines, given by their arguments, only state the default. */
-  public boolean isStandard(List<List<String>> lines) {
-    return shape == Shape.UNLESS_STANDARD
+  public boolean isDefault(List<List<String>> lines) {
+    return shape == Shape.UNLESS_DEFAULT
         && lines.size() == 1
-        && String.join(" ", lines.get(0)).equals(standard);
+        && String.join(" ", lines.get(0)).equals(defaultValue);
   }
 
   /** Whether a later line of this server directive completely overrides an earlier one. */
@@ -97,6 +97,6 @@ public record Directive(
   public static boolean isClusterName(String name) {
     int dot = name.indexOf('.');
     return dot > 0
-        && (Spelling.isNear(name.substring(0, dot), "cluster") || name.startsWith("node.name"));
+        && (EditDistance.isNear(name.substring(0, dot), "cluster") || name.startsWith("node.name"));
   }
 }

@@ -3,8 +3,8 @@ package io.sentinelha.core.config.directives;
 import io.sentinelha.core.config.directives.Directive.Effect;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directive.Shape;
-import io.sentinelha.resp.lines.DataDirectives;
-import io.sentinelha.resp.lines.Lines;
+import io.sentinelha.resp.lines.ConfigLines;
+import io.sentinelha.resp.lines.DataServerDirectives;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ public final class Directives {
   private static final Map<Scope, List<Directive>> BY_SCOPE = load();
   private static final Map<String, Directive> SERVER = byName(Scope.SERVER);
   private static final Map<String, Directive> SENTINEL = byName(Scope.SENTINEL);
-  private static final Map<String, Directive> PRIMARY = byName(Scope.PRIMARY);
+  private static final Map<String, Directive> MASTER = byName(Scope.PRIMARY);
 
   private Directives() {}
 
@@ -37,10 +37,10 @@ public final class Directives {
     Map<Scope, List<Directive>> byScope = new EnumMap<>(Scope.class);
     try (InputStream table = Directives.class.getResourceAsStream("directives.txt")) {
       Scope scope = Scope.SERVER;
-      for (String line : Lines.of(table.readAllBytes())) {
+      for (String line : ConfigLines.of(table.readAllBytes())) {
         if (SECTIONS.containsKey(line)) {
           scope = SECTIONS.get(line);
-        } else if (!Lines.isSilent(line)) {
+        } else if (!ConfigLines.isBlankOrComment(line)) {
           byScope.computeIfAbsent(scope, s -> new ArrayList<>()).add(parse(scope, line));
         }
       }
@@ -66,7 +66,7 @@ public final class Directives {
         Effect.valueOf(
             options.getOrDefault("effect", Effect.LIKE_REDIS.name()).toUpperCase(Locale.ROOT)),
         Shape.valueOf(
-            options.getOrDefault("shape", Shape.UNLESS_STANDARD.name()).toUpperCase(Locale.ROOT)),
+            options.getOrDefault("shape", Shape.UNLESS_DEFAULT.name()).toUpperCase(Locale.ROOT)),
         columns[1],
         Integer.parseInt(count[0]),
         max.isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(max),
@@ -100,7 +100,7 @@ public final class Directives {
   /** All directives: per master, global, server, and then the ignored data server directives. */
   public static List<Directive> all() {
     Map<String, Directive> ignored = new TreeMap<>();
-    DataDirectives.byTopic()
+    DataServerDirectives.byTopic()
         .forEach((topic, names) -> names.forEach(name -> ignored.put(name, ignored(name, topic))));
     ignored.keySet().removeAll(SERVER.keySet());
     return Stream.of(of(Scope.PRIMARY), of(Scope.SENTINEL), of(Scope.SERVER), ignored.values())
@@ -120,14 +120,14 @@ public final class Directives {
     return Optional.ofNullable(SENTINEL.get(name));
   }
 
-  public static Optional<Directive> primary(String name) {
-    return Optional.ofNullable(PRIMARY.get(name));
+  public static Optional<Directive> master(String name) {
+    return Optional.ofNullable(MASTER.get(name));
   }
 
   /** Whether this is a data server or module directive, which Redis Sentinel ignores too. */
   public static boolean isIneffective(String name) {
     boolean isModuleSetting = name.indexOf('.') >= 0 && !Directive.isClusterName(name);
-    return isModuleSetting || (DataDirectives.isKnown(name) && !SERVER.containsKey(name));
+    return isModuleSetting || (DataServerDirectives.isKnown(name) && !SERVER.containsKey(name));
   }
 
   /**
@@ -137,10 +137,10 @@ public final class Directives {
    */
   public static Optional<String> nearest(String name, boolean isSentinel) {
     return all().stream()
-        .filter(directive -> Spelling.isNear(name, directive.name()))
+        .filter(directive -> EditDistance.isNear(name, directive.name()))
         .filter(directive -> directive.isAboutCluster() || !Directive.isClusterName(name))
         .min(
-            Comparator.comparingInt((Directive d) -> Spelling.distance(name, d.name()))
+            Comparator.comparingInt((Directive d) -> EditDistance.distance(name, d.name()))
                 .thenComparing(directive -> isSentinel == isServer(directive))
                 .thenComparing(Directive::name))
         .map(directive -> (isServer(directive) ? "" : "sentinel ") + directive.name());

@@ -8,19 +8,19 @@ import io.sentinelha.core.engine.Account.Outcome;
 import io.sentinelha.core.engine.Account.Standing;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.What;
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.FailoverObserver;
-import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -39,16 +39,16 @@ import java.util.Optional;
  */
 public final class FailoverRecorder implements FailoverObserver {
 
-  private static final int MOST_MOMENTS = 200;
-  private static final int MOST_VERDICTS = 100;
+  private static final int MAX_ENTRIES = 200;
+  private static final int MAX_VERDICTS = 100;
 
-  private final Context ctx;
-  private final WatchedPrimary primary;
+  private final EngineContext ctx;
+  private final MonitoredMaster master;
 
-  private final Crisis crisis = new Crisis();
+  private final OutageLog outageLog = new OutageLog();
 
   /** When the master last reported the master role. */
-  private long lastAsPrimary = Times.NEVER;
+  private long lastAsMaster = EngineTime.NEVER;
 
   // The current attempt.
   private Epoch epoch = Epoch.ZERO;
@@ -65,94 +65,94 @@ public final class FailoverRecorder implements FailoverObserver {
   private Optional<String> leader = Optional.empty();
   private int omitted;
   private final List<Moment> moments = new ArrayList<>();
-  private final VoteRoll votes = new VoteRoll();
+  private final VoteLog votes = new VoteLog();
   private List<Verdict> verdicts = List.of();
 
   // Data loss.
-  private final Lives lives = new Lives();
-  private final LossNews lossNews;
+  private final MasterProgressTracker progress = new MasterProgressTracker();
+  private final LossPublisher lossPublisher;
 
-  private final Aftermath aftermath;
+  private final LossTracker lossTracker;
 
   private final RestartDataLoss restartLoss;
 
-  public FailoverRecorder(Context ctx, WatchedPrimary primary) {
+  public FailoverRecorder(EngineContext ctx, MonitoredMaster master) {
     this.ctx = ctx;
-    this.primary = primary;
-    this.lossNews = new LossNews(ctx, primary);
-    this.aftermath = new Aftermath(ctx, lossNews);
-    this.restartLoss = new RestartDataLoss(ctx, primary, lossNews);
+    this.master = master;
+    this.lossPublisher = new LossPublisher(ctx, master);
+    this.lossTracker = new LossTracker(ctx, lossPublisher);
+    this.restartLoss = new RestartDataLoss(ctx, master, lossPublisher);
   }
 
   // The outage.
 
   @Override
   public void down(Cause why) {
-    DataNode node = primary.node();
+    DataNode node = master.node();
     // Before the first INFO, lastValidReply is only the link's creation time.
-    boolean wasHeard = node.info().receivedAt() != Times.NEVER;
-    long lastHeard = wasHeard ? node.link.view().lastValidReply() : Times.NEVER;
+    boolean wasHeard = node.info().receivedAt() != EngineTime.NEVER;
+    long lastHeard = wasHeard ? node.link.view().lastValidReply() : EngineTime.NEVER;
     // A demoted master still replies, but accepts no writes.
     boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
-    long lastServed = why == Cause.ISOLATED ? primary.writeRefusal.since() : lastHeard;
-    crisis.begin(why, isDemoted ? lastAsPrimary : lastServed);
-    crisis(What.DOWN, ctx.myId, Findings.of(why, primary, ctx.now));
+    long lastServed = why == Cause.ISOLATED ? master.writeRefusal.since() : lastHeard;
+    outageLog.begin(why, isDemoted ? lastAsMaster : lastServed);
+    outageLog(What.DOWN, ctx.myId, TimelineDetails.of(why, master, ctx.now));
   }
 
   @Override
   public void up() {
-    if (!crisis.isQuiet()) {
-      crisis(What.UP_AGAIN, ctx.myId, "");
-      if (primary.isIdle()) {
+    if (!outageLog.isEmpty()) {
+      outageLog(What.UP_AGAIN, ctx.myId, "");
+      if (master.isIdle()) {
         close("the master answers again");
       }
     }
   }
 
   @Override
-  public void peerSays(Peer peer, boolean down) {
-    boolean watched = open || !crisis.isQuiet();
-    if (watched && crisis.isNews(peer.runId, down)) {
-      crisis(down ? What.PEER_SAYS_DOWN : What.PEER_SAYS_UP, peer.runId, "");
+  public void peerReported(PeerSupervisor peer, boolean down) {
+    boolean watched = open || !outageLog.isEmpty();
+    if (watched && outageLog.peerReportChanged(peer.runId, down)) {
+      outageLog(down ? What.PEER_SAYS_DOWN : What.PEER_SAYS_UP, peer.runId, "");
     }
   }
 
   @Override
   public void agreed(int agreeing, int quorum) {
-    crisis(What.AGREED, "", agreeing + " of " + primary.voters() + " agree, quorum " + quorum);
+    outageLog(What.AGREED, "", agreeing + " of " + master.voters() + " agree, quorum " + quorum);
   }
 
   @Override
   public void notAgreed() {
-    if (crisis.isQuiet()) {
+    if (outageLog.isEmpty()) {
       return; // The master's recovery was already recorded.
     }
-    crisis(What.NOT_AGREED, "", "the quorum no longer agrees that it is down");
+    outageLog(What.NOT_AGREED, "", "the quorum no longer agrees that it is down");
   }
 
   @Override
-  public void heldBack(String why) {
-    crisis(What.HELD_BACK, "", why);
+  public void blocked(String why) {
+    outageLog(What.HELD_BACK, "", why);
   }
 
   @Override
-  public void meanwhile(What what, String subject, String details) {
-    if ((open || !crisis.isQuiet()) && !crisis.has(what, subject, details)) {
-      crisis(what, subject, details);
-      primary.viewChanged();
+  public void noteDuringOutage(What what, String subject, String details) {
+    if ((open || !outageLog.isEmpty()) && !outageLog.has(what, subject, details)) {
+      outageLog(what, subject, details);
+      master.viewChanged();
       if (open) {
-        handOut();
+        emitRecord();
       }
     }
   }
 
   @Override
   public List<Moment> outage() {
-    return primary.isDown() ? List.copyOf(crisis.moments()) : List.of();
+    return master.isDown() ? List.copyOf(outageLog.moments()) : List.of();
   }
 
-  private void crisis(What what, String subject, String details) {
-    if (!crisis.note(ctx.now, what, subject, details)) {
+  private void outageLog(What what, String subject, String details) {
+    if (!outageLog.note(ctx.now, what, subject, details)) {
       omitted++;
     }
   }
@@ -160,11 +160,11 @@ public final class FailoverRecorder implements FailoverObserver {
   // The election.
 
   @Override
-  public void stood(Epoch in, boolean byOrder) {
+  public void electionStarted(Epoch in, boolean forced) {
     begin(in);
-    Optional<Cause> ordered = Optional.of(Cause.ORDERED).filter(any -> byOrder);
+    Optional<Cause> ordered = Optional.of(Cause.ORDERED).filter(any -> forced);
     trigger =
-        primary.failover().switchover().flatMap(SwitchoverRequest::to).equals(from)
+        master.failover().switchover().flatMap(SwitchoverRequest::to).equals(from)
             ? Optional.of(Cause.NO_TERM)
             : ordered;
     standing = Standing.CANDIDATE;
@@ -174,7 +174,7 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void stoodAgain(Epoch in) {
+  public void electionMoved(Epoch in) {
     epoch = in;
     votes.clear();
     note(
@@ -184,7 +184,7 @@ public final class FailoverRecorder implements FailoverObserver {
 
   @Override
   public void voted(String candidate, Epoch in) {
-    if (!primary.isIdle()) {
+    if (!master.isIdle()) {
       note(What.VOTED, candidate, "epoch " + in + ", while this failover continues");
       return;
     }
@@ -194,7 +194,7 @@ public final class FailoverRecorder implements FailoverObserver {
       note(What.VOTED, candidate, "epoch " + in);
     }
     ownVote(candidate);
-    handOut();
+    emitRecord();
   }
 
   private void ownVote(String candidate) {
@@ -202,16 +202,16 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void voteAsked(Peer peer, long in) {
+  public void voteRequested(PeerSupervisor peer, long in) {
     if (open && in == epoch.value()) {
       votes.asked(peer.runId, ctx.now);
     }
   }
 
   @Override
-  public void voteHeard(Peer peer, Optional<String> candidate, long in) {
+  public void voteReceived(PeerSupervisor peer, Optional<String> candidate, long in) {
     if (open) {
-      votes.heard(peer.runId, candidate.filter(c -> in == epoch.value()), ctx.now);
+      votes.received(peer.runId, candidate.filter(c -> in == epoch.value()), ctx.now);
     }
   }
 
@@ -219,9 +219,9 @@ public final class FailoverRecorder implements FailoverObserver {
   public void elected() {
     standing = Standing.LEADER;
     leader = Optional.of(ctx.myId);
-    boolean isAlone = trigger.isPresent() && !primary.needsVotesWhenOrdered();
+    boolean isAlone = trigger.isPresent() && !master.needsVotesWhenForced();
     note(What.ELECTED, ctx.myId, isAlone ? "forced: no votes needed" : tally(ctx.myId));
-    handOut();
+    emitRecord();
   }
 
   @Override
@@ -232,11 +232,11 @@ public final class FailoverRecorder implements FailoverObserver {
 
   private String tally(String candidate) {
     long count = votes.count(candidate);
-    return count + " of " + primary.voters() + " votes, " + needed() + " needed";
+    return count + " of " + master.voters() + " votes, " + needed() + " needed";
   }
 
   private int needed() {
-    return Math.max(Ballot.majority(primary.voters()), primary.settings.quorum());
+    return Math.max(Ballot.majority(master.voters()), master.settings.quorum());
   }
 
   // The promotion.
@@ -244,7 +244,7 @@ public final class FailoverRecorder implements FailoverObserver {
   @Override
   public void selected(DataNode chosen) {
     note(What.SELECTED, chosen.address, "");
-    handOut();
+    emitRecord();
   }
 
   @Override
@@ -253,8 +253,8 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void judged(List<Verdict> all) {
-    verdicts = all.size() <= MOST_VERDICTS ? all : all.subList(0, MOST_VERDICTS);
+  public void replicasRanked(List<Verdict> all) {
+    verdicts = all.size() <= MAX_VERDICTS ? all : all.subList(0, MAX_VERDICTS);
     omitted += all.size() - verdicts.size();
   }
 
@@ -265,7 +265,7 @@ public final class FailoverRecorder implements FailoverObserver {
 
   @Override
   public void promotionSent(DataNode chosen) {
-    String details = Findings.of(primary.settings.enforcedGuard());
+    String details = TimelineDetails.of(master.settings.enforcedGuard());
     note(What.PROMOTION_SENT, chosen.address, details);
   }
 
@@ -273,18 +273,18 @@ public final class FailoverRecorder implements FailoverObserver {
   public void promoted(DataNode chosen) {
     to = Optional.of(chosen.address);
     note(What.PROMOTED, chosen.address, "reports that it is a master");
-    aftermath.count(countLoss(chosen.address));
+    lossTracker.count(countLoss(chosen.address));
   }
 
-  private LossCount countLoss(Endpoint successor) {
+  private LossEstimate countLoss(Endpoint successor) {
     restartLoss.replacedBy(successor);
-    return LossCount.begin(primary, successor, lives, ctx.now);
+    return LossEstimate.begin(master, successor, progress, ctx.now);
   }
 
   @Override
   public void saved() {
     note(What.SAVED, "", "the new configuration is saved and is being announced");
-    handOut();
+    emitRecord();
   }
 
   @Override
@@ -293,7 +293,7 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void timeIsUp() {
+  public void timedOut() {
     note(What.TIME_IS_UP, "", "the remaining replicas are reconfigured without waiting");
   }
 
@@ -305,25 +305,25 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void movedBy(Peer teller, Endpoint where, Epoch in) {
+  public void movedBy(PeerSupervisor announcer, Endpoint where, Epoch in) {
     Optional<DataNode> replaced = announcedHere().filter(own -> !own.address.equals(where));
     replaced.ifPresent(own -> switched(own.address));
     begin(in);
     if (replaced.isPresent()) {
       from = Optional.of(replaced.get().address);
-      aftermath.count(LossCount.beginBehind(replaced.get(), where));
-    } else if (!aftermath.isCounting()) { // Keep the estimate of this supervisor's promotion.
-      aftermath.count(countLoss(where));
+      lossTracker.count(LossEstimate.beginAfterReplacement(replaced.get(), where));
+    } else if (!lossTracker.isCounting()) { // Keep the estimate of this supervisor's promotion.
+      lossTracker.count(countLoss(where));
     }
     to = Optional.of(where);
     leader = leader.or(() -> votes.winner(needed()));
-    note(What.SWITCHED, where, "announced by " + teller.runId);
+    note(What.SWITCHED, where, "announced by " + announcer.runId);
     finish(Outcome.SWITCHED, "");
   }
 
   /** The node that this supervisor has promoted, while the replicas are being reconfigured. */
   private Optional<DataNode> announcedHere() {
-    return open && primary.failover() instanceof Reconfiguring r && r.formerDemoted()
+    return open && master.failover() instanceof Reconfiguring r && r.formerDemoted()
         ? Optional.of(r.promoted())
         : Optional.empty();
   }
@@ -352,7 +352,7 @@ public final class FailoverRecorder implements FailoverObserver {
   @Override
   public void close(String why) {
     aborted(why);
-    crisis.over();
+    outageLog.reset();
   }
 
   private void begin(Epoch in) {
@@ -369,14 +369,14 @@ public final class FailoverRecorder implements FailoverObserver {
     standing = Standing.OBSERVER;
     outcome = Outcome.UNDER_WAY;
     reason = "";
-    from = Optional.of(primary.node().address);
+    from = Optional.of(master.node().address);
     to = Optional.empty();
     leader = Optional.empty();
     omitted = 0;
     moments.clear();
     votes.clear();
     verdicts = List.of();
-    aftermath.forget();
+    lossTracker.reset();
   }
 
   private void note(What what, Endpoint subject, String details) {
@@ -384,7 +384,7 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   private void note(What what, String subject, String details) {
-    if (moments.size() < MOST_MOMENTS) {
+    if (moments.size() < MAX_ENTRIES) {
       moments.add(new Moment(ctx.now, what, subject, details));
     } else {
       omitted++;
@@ -392,30 +392,30 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   private void finish(Outcome how, String why) {
-    noteWhoWasNotReached();
+    noteUnreachableVoters();
     open = false;
     outcome = how;
     reason = why;
     Account account = account();
-    ctx.emit(new Effect.Chronicle(account));
-    if (how == Outcome.ABORTED && isOwn() && !crisis.isQuiet()) {
-      crisis(What.ABORTED, "", "epoch " + epoch + ": " + why); // Shown in later attempts.
+    ctx.emit(new Effect.RecordFailover(account));
+    if (how == Outcome.ABORTED && isOwn() && !outageLog.isEmpty()) {
+      outageLog(What.ABORTED, "", "epoch " + epoch + ": " + why); // Shown in later attempts.
     }
     if (how == Outcome.SWITCHED) {
-      aftermath.ended(account);
+      lossTracker.ended(account);
     }
-    if (how == Outcome.SWITCHED || !primary.isDown()) {
-      crisis.over();
+    if (how == Outcome.SWITCHED || !master.isDown()) {
+      outageLog.reset();
     }
   }
 
-  private void handOut() {
-    ctx.emit(new Effect.Chronicle(account()));
+  private void emitRecord() {
+    ctx.emit(new Effect.RecordFailover(account()));
   }
 
-  private void noteWhoWasNotReached() {
+  private void noteUnreachableVoters() {
     if (isOwn()) {
-      for (PeerState peerState : primary.peerStates()) {
+      for (PeerState peerState : master.peerStates()) {
         if (trigger.isEmpty() && !peerState.peer.link.isOpen()) {
           votes.notReached(peerState.peer.runId);
         }
@@ -424,60 +424,60 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void reported(DataNode node) {
-    aftermath.reported(node);
-    if (node.role().reported() == Role.PRIMARY && node.address.equals(primary.address())) {
-      lastAsPrimary = ctx.now;
+  public void infoReceived(DataNode node) {
+    lossTracker.infoReceived(node);
+    if (node.role().reported() == Role.PRIMARY && node.address.equals(master.address())) {
+      lastAsMaster = ctx.now;
     } else if (node.role().reported() == Role.PRIMARY
-        && node != primary.node()
-        && primary.isDown()
+        && node != master.node()
+        && master.isDown()
         && !node.task().beingPromoted()) {
-      meanwhile(What.CLAIMS_ROLE, node.address.toString(), "");
+      noteDuringOutage(What.CLAIMS_ROLE, node.address.toString(), "");
     }
-    if (lives.reported(primary, node)) {
-      lives.previous().ifPresent(restartLoss::restarted);
+    if (progress.infoReceived(master, node)) {
+      progress.previous().ifPresent(restartLoss::restarted);
     }
-    restartLoss.reported(node);
+    restartLoss.infoReceived(node);
   }
 
   @Override
   public Optional<Loss> lastLoss() {
-    return lossNews.last();
+    return lossPublisher.last();
   }
 
   private Account account() {
-    List<Moment> timeline = new ArrayList<>(crisis.moments());
+    List<Moment> timeline = new ArrayList<>(outageLog.moments());
     timeline.addAll(moments);
     timeline.sort(Comparator.comparingLong(Moment::at));
     Map<String, Endpoint> others = new LinkedHashMap<>();
-    primary.peerStates().forEach(o -> others.put(o.peer.runId, o.peer.address));
+    master.peerStates().forEach(o -> others.put(o.peer.runId, o.peer.address));
     return new Account(
-        primary.name,
+        master.name,
         epoch.value(),
         ctx.myId,
         standing,
-        trigger.orElseGet(crisis::cause),
+        trigger.orElseGet(outageLog::cause),
         outcome,
         reason,
-        from.orElse(primary.node().address),
+        from.orElse(master.node().address),
         to,
         leader,
-        primary.settings.quorum(),
-        primary.voters(),
+        master.settings.quorum(),
+        master.voters(),
         needed(),
-        crisis.lastSignOfLife(),
+        outageLog.lastSignOfLife(),
         timeline,
         omitted,
         votes.all(),
         verdicts,
         others,
-        aftermath.loss(),
+        lossTracker.loss(),
         "");
   }
 
   @Override
-  public void pass(Archive archive) {
-    crisis.pass(archive);
+  public void checkpoint(StateCodec archive) {
+    outageLog.checkpoint(archive);
     epoch = archive.value(Epoch.class, epoch);
     open = archive.flag(open);
     trigger = archive.optional(Cause.class, trigger);
@@ -487,14 +487,14 @@ public final class FailoverRecorder implements FailoverObserver {
     from = archive.optional(Endpoint.class, from);
     to = archive.optional(Endpoint.class, to);
     leader = archive.optional(String.class, leader);
-    omitted = archive.small(omitted);
-    archive.passAll(Moment.class, moments);
-    votes.pass(archive);
+    omitted = archive.integer(omitted);
+    archive.listInPlace(Moment.class, moments);
+    votes.checkpoint(archive);
     verdicts = archive.list(Verdict.class, verdicts);
-    aftermath.pass(archive);
-    lives.pass(archive);
-    lossNews.pass(archive);
-    restartLoss.pass(archive);
-    lastAsPrimary = archive.number(lastAsPrimary);
+    lossTracker.checkpoint(archive);
+    progress.checkpoint(archive);
+    lossPublisher.checkpoint(archive);
+    restartLoss.checkpoint(archive);
+    lastAsMaster = archive.number(lastAsMaster);
   }
 }

@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.StateCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,32 +25,32 @@ public final class Durability {
   private static final long RETRY_MILLIS = 1_000;
 
   /** A low-priority save waits this many times the duration of the last save. */
-  private static final long RESTS = 4;
+  private static final long IDLE_FACTOR = 4;
 
-  private static final long LONGEST_SAVE_MILLIS = 250;
+  private static final long MAX_SAVE_MILLIS = 250;
 
   /**
    * Effects that wait for a version.
    *
-   * @param kept emitted when the version is saved
-   * @param broken emitted instead if the save fails; empty to wait for a later save
+   * @param ifSaved emitted when the version is saved
+   * @param ifFailed emitted instead if the save fails; empty to wait for a later save
    */
-  private record Promise(long version, List<Effect> kept, List<Effect> broken) {}
+  private record DeferredEffects(long version, List<Effect> ifSaved, List<Effect> ifFailed) {}
 
-  private final Deque<Promise> promises = new ArrayDeque<>();
+  private final Deque<DeferredEffects> deferred = new ArrayDeque<>();
   private final NavigableMap<Long, DurableState> unsaved = new TreeMap<>();
   private DurableState saved;
   private Map<String, DurableState.Primary> savedByName;
   private long version;
   private long savedVersion;
-  private long retryAt = Times.NEVER;
+  private long retryAt = EngineTime.NEVER;
   private boolean changed;
 
   // Low-priority saves leave the disk free for those that votes and replies wait for.
   private boolean urgent;
-  private long orderedAt;
+  private long requestedAt;
   private long saveMillis;
-  private long restUntil = Times.NEVER;
+  private long idleUntil = EngineTime.NEVER;
 
   Durability(DurableState loaded) {
     this.saved = loaded;
@@ -69,7 +69,7 @@ public final class Durability {
   }
 
   /** One master's state on disk; empty if it was never saved. */
-  public Optional<DurableState.Primary> savedPrimary(String name) {
+  public Optional<DurableState.Primary> savedMaster(String name) {
     return Optional.ofNullable(savedByName.get(name));
   }
 
@@ -85,7 +85,7 @@ public final class Durability {
   }
 
   /** Notes a low-priority change, saved with the next urgent one or when the disk is idle. */
-  public void changeAtLeisure() {
+  public void changeLowPriority() {
     boolean before = urgent;
     change();
     urgent = before;
@@ -101,7 +101,7 @@ public final class Durability {
     return version;
   }
 
-  public boolean isSafe(long wanted) {
+  public boolean isSaved(long wanted) {
     return wanted <= savedVersion;
   }
 
@@ -112,17 +112,17 @@ public final class Durability {
 
   /** Whether the last save failed. */
   public boolean isFailing() {
-    return retryAt != Times.NEVER;
+    return retryAt != EngineTime.NEVER;
   }
 
   /** Defers effects until a version is saved; after a failed save they keep waiting. */
-  public void whenSafe(long wanted, List<Effect> words) {
-    promises.add(new Promise(wanted, List.copyOf(words), List.of()));
+  public void whenSaved(long wanted, List<Effect> effects) {
+    deferred.add(new DeferredEffects(wanted, List.copyOf(effects), List.of()));
   }
 
-  /** Emits {@code kept} once a version is saved, or {@code broken} if the save fails. */
-  public void whenSafe(long wanted, Effect kept, Effect broken) {
-    promises.add(new Promise(wanted, List.of(kept), List.of(broken)));
+  /** Emits {@code ifSaved} once a version is saved, or {@code ifFailed} if the save fails. */
+  public void whenSaved(long wanted, Effect ifSaved, Effect ifFailed) {
+    deferred.add(new DeferredEffects(wanted, List.of(ifSaved), List.of(ifFailed)));
   }
 
   /** All versions up to this one are saved; returns the effects that waited for them. */
@@ -130,8 +130,8 @@ public final class Durability {
     if (safe <= savedVersion) {
       return List.of();
     }
-    saveMillis = Math.min(LONGEST_SAVE_MILLIS, Math.max(0, now - orderedAt));
-    restUntil = now + RESTS * saveMillis;
+    saveMillis = Math.min(MAX_SAVE_MILLIS, Math.max(0, now - requestedAt));
+    idleUntil = now + IDLE_FACTOR * saveMillis;
     savedVersion = safe;
     DurableState state = unsaved.get(safe);
     if (state != null) {
@@ -139,49 +139,49 @@ public final class Durability {
       savedByName = byName(state);
     }
     unsaved.headMap(safe, true).clear();
-    retryAt = Times.NEVER;
-    return release(p -> p.version <= safe ? p.kept : List.of());
+    retryAt = EngineTime.NEVER;
+    return release(p -> p.version <= safe ? p.ifSaved : List.of());
   }
 
   /** Schedules a retry and returns the effects for a failed save. */
   public List<Effect> onFailed(long failed, long now) {
     unsaved.headMap(failed, false).clear(); // Otherwise each retry would retain a state.
     retryAt = now + RETRY_MILLIS;
-    return release(p -> p.version <= failed ? p.broken : List.of());
+    return release(p -> p.version <= failed ? p.ifFailed : List.of());
   }
 
-  private List<Effect> release(Function<Promise, List<Effect>> words) {
-    List<Effect> said = new ArrayList<>();
-    promises.removeIf(
-        promise -> {
-          List<Effect> now = words.apply(promise);
-          said.addAll(now);
+  private List<Effect> release(Function<DeferredEffects, List<Effect>> effects) {
+    List<Effect> released = new ArrayList<>();
+    deferred.removeIf(
+        entry -> {
+          List<Effect> now = effects.apply(entry);
+          released.addAll(now);
           return !now.isEmpty();
         });
-    return said;
+    return released;
   }
 
   /** Emits a save if there are changes or a retry is due. */
   public void flush(long now, Supplier<DurableState> state, List<Effect> out) {
-    if (retryAt != Times.NEVER && now >= retryAt) {
+    if (retryAt != EngineTime.NEVER && now >= retryAt) {
       retryAt = now + RETRY_MILLIS;
       change();
     }
-    boolean isIdle = unsaved.isEmpty() && now >= restUntil;
+    boolean isIdle = unsaved.isEmpty() && now >= idleUntil;
     if (!changed || (!urgent && !isIdle)) {
       return;
     }
     changed = false;
     urgent = false;
-    orderedAt = now;
+    requestedAt = now;
     DurableState current = state.get();
     unsaved.put(version, current);
     out.add(new Effect.Save(version, current));
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     saved = archive.value(DurableState.class, saved);
-    List<Promise> open = archive.list(Promise.class, List.copyOf(promises));
+    List<DeferredEffects> open = archive.list(DeferredEffects.class, List.copyOf(deferred));
     List<Long> versions = archive.list(Long.class, List.copyOf(unsaved.keySet()));
     List<DurableState> states = archive.list(DurableState.class, List.copyOf(unsaved.values()));
     version = archive.number(version);
@@ -189,12 +189,12 @@ public final class Durability {
     retryAt = archive.number(retryAt);
     changed = archive.flag(changed);
     urgent = archive.flag(urgent);
-    orderedAt = archive.number(orderedAt);
+    requestedAt = archive.number(requestedAt);
     saveMillis = archive.number(saveMillis);
-    restUntil = archive.number(restUntil);
+    idleUntil = archive.number(idleUntil);
     if (archive.isLoading()) {
       savedByName = byName(saved);
-      promises.addAll(open);
+      deferred.addAll(open);
       for (int i = 0; i < versions.size(); i++) {
         unsaved.put(versions.get(i), states.get(i));
       }
@@ -203,7 +203,7 @@ public final class Durability {
 
   /** When the next delayed save or retry is due; {@link Long#MAX_VALUE} if there is none. */
   public long next() {
-    long rested = changed && unsaved.isEmpty() ? restUntil : Long.MAX_VALUE;
-    return Math.min(rested, retryAt == Times.NEVER ? Long.MAX_VALUE : retryAt);
+    long rested = changed && unsaved.isEmpty() ? idleUntil : Long.MAX_VALUE;
+    return Math.min(rested, retryAt == EngineTime.NEVER ? Long.MAX_VALUE : retryAt);
   }
 }

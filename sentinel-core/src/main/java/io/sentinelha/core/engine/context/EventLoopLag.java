@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.StateCodec;
 
 /**
  * Measures how far the event loop is behind its input. An overloaded supervisor could mistake its
@@ -13,18 +13,18 @@ public final class EventLoopLag {
 
   private static final long USUAL_LAG_MILLIS = 5 * REPORT_MILLIS / 2;
 
-  private long until = Times.NEVER;
+  private long until = EngineTime.NEVER;
 
-  public void heard(long moment) {
+  public void caughtUpTo(long moment) {
     until = Math.max(until, moment);
   }
 
   /** For how long input may have been waiting; 0 if the lag is normal. */
   public long lag(long now) {
-    return until == Times.NEVER || now - until <= USUAL_LAG_MILLIS ? 0 : now - until;
+    return until == EngineTime.NEVER || now - until <= USUAL_LAG_MILLIS ? 0 : now - until;
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     until = archive.number(until);
   }
 }

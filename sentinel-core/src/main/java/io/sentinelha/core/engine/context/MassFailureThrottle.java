@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.StateCodec;
 import java.util.function.IntSupplier;
 
 /**
@@ -10,48 +10,48 @@ import java.util.function.IntSupplier;
 public final class MassFailureThrottle {
 
   private static final long COUNT_MILLIS = 100;
-  private static final long MILLIS_FOR_EACH = 5;
-  private static final long PATIENCE_FOR_EACH = 40;
-  private static final long VOTE_MILLIS_FOR_EACH = 10;
+  private static final long MILLIS_PER_MASTER = 5;
+  private static final long TIMEOUT_MILLIS_PER_MASTER = 40;
+  private static final long VOTE_MILLIS_PER_MASTER = 10;
   private static final long RENEWALS_APART_MILLIS = 10;
 
-  private long countedAt = Times.NEVER;
+  private long countedAt = EngineTime.NEVER;
   private int down;
-  private int watched;
-  private long renewedAt = Times.NEVER;
+  private int monitored;
+  private long renewedAt = EngineTime.NEVER;
 
   /** Updates the counts; {@code countDown} is called at most every 100 ms. */
-  public void look(long now, int primaries, IntSupplier countDown) {
-    watched = primaries;
-    if (Times.passed(now, countedAt, COUNT_MILLIS)) {
+  public void update(long now, int masters, IntSupplier countDown) {
+    monitored = masters;
+    if (EngineTime.passed(now, countedAt, COUNT_MILLIS)) {
       countedAt = now;
       down = countDown.getAsInt();
     }
   }
 
   /** The number of monitored masters. */
-  public int watched() {
-    return watched;
+  public int monitored() {
+    return monitored;
   }
 
   /** Counts a newly failed master until the next recount. */
-  public void oneMore() {
+  public void masterFailed() {
     down++;
   }
 
   /** Lengthens an interval in proportion to the masters that are down. */
   public long stretch(long period) {
-    return Math.max(period, MILLIS_FOR_EACH * down);
+    return Math.max(period, MILLIS_PER_MASTER * down);
   }
 
   /** Lengthens a reply timeout in proportion to the masters that are down. */
-  public long patience(long usual) {
-    return Math.max(usual, PATIENCE_FOR_EACH * down);
+  public long stretchTimeout(long usual) {
+    return Math.max(usual, TIMEOUT_MILLIS_PER_MASTER * down);
   }
 
   /** The extra time that an election takes because of concurrent ones. */
   public long voteMillis() {
-    return VOTE_MILLIS_FOR_EACH * Math.max(0, down - 1);
+    return VOTE_MILLIS_PER_MASTER * Math.max(0, down - 1);
   }
 
   /**
@@ -59,14 +59,15 @@ public final class MassFailureThrottle {
    * when failure detection needs the time.
    */
   public long nextRenewal(long now) {
-    renewedAt = renewedAt == Times.NEVER ? now : Math.max(now, renewedAt + RENEWALS_APART_MILLIS);
+    renewedAt =
+        renewedAt == EngineTime.NEVER ? now : Math.max(now, renewedAt + RENEWALS_APART_MILLIS);
     return renewedAt;
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     countedAt = archive.number(countedAt);
-    down = archive.small(down);
-    watched = archive.small(watched);
+    down = archive.integer(down);
+    monitored = archive.integer(monitored);
     renewedAt = archive.number(renewedAt);
   }
 }

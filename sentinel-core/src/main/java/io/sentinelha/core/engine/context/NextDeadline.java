@@ -13,7 +13,7 @@ public final class NextDeadline {
     next = Math.min(next, moment);
   }
 
-  /** Whether a time has come; if not, it is registered. {@link Times#NEVER} is always due. */
+  /** Whether a time has come; if not, it is registered. {@link EngineTime#NEVER} is always due. */
   public boolean due(long now, long moment) {
     if (now >= moment) {
       return true;

@@ -2,14 +2,14 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Period;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /** Sends SENTINEL IS-MASTER-DOWN-BY-ADDR to the peers, to collect down reports and votes. */
@@ -25,68 +25,66 @@ public final class DownQueries {
 
   private DownQueries() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
     boolean isCandidate =
-        primary.failover() instanceof Electing electing && electing.asking() != Times.NEVER;
-    if (!primary.isDown() && !isCandidate) {
+        master.failover() instanceof Electing electing && electing.asking() != EngineTime.NEVER;
+    if (!master.isDown() && !isCandidate) {
       return;
     }
-    long period = period(ctx, primary);
-    for (PeerState peerState : primary.peerStates()) {
-      peerState.ask(ctx, period, question(ctx, primary, peerState), deadline);
+    long period = period(ctx, master);
+    for (PeerState peerState : master.peerStates()) {
+      peerState.query(ctx, period, query(ctx, master, peerState), deadline);
     }
   }
 
-  private static long period(Context ctx, WatchedPrimary primary) {
-    long usual = ctx.tuning.of(Period.ASK_PERIOD);
-    boolean undecided = !primary.isObjectivelyDown() || primary.failover() instanceof Electing;
-    long since =
-        primary.isDown() ? primary.node().health().downSince() : primary.failover().since();
+  private static long period(EngineContext ctx, MonitoredMaster master) {
+    long usual = ctx.tuning.of(TunablePeriod.ASK_PERIOD);
+    boolean undecided = !master.isObjectivelyDown() || master.failover() instanceof Electing;
+    long since = master.isDown() ? master.node().health().downSince() : master.failover().since();
     boolean young = ctx.now - since < URGENCY_LASTS_MILLIS;
     return undecided && young ? Math.min(usual, ctx.throttle.stretch(URGENT_MILLIS)) : usual;
   }
 
-  private static Request.IsDown question(Context ctx, WatchedPrimary primary, PeerState peerState) {
-    Endpoint address = ctx.spoken(primary.node().address);
-    if (primary.failover() instanceof Electing e
-        && e.asking() != Times.NEVER
+  private static LinkRequest.IsDown query(
+      EngineContext ctx, MonitoredMaster master, PeerState peerState) {
+    Endpoint address = ctx.announced(master.node().address);
+    if (master.failover() instanceof Electing e
+        && e.asking() != EngineTime.NEVER
         && !e.ballot().votes().containsKey(peerState.peer.runId)) {
-      return new Request.IsDown(
-          primary.id,
+      return new LinkRequest.IsDown(
+          master.id,
           address,
           e.epoch().value(),
           Optional.of(ctx.myId),
-          peerState.peer.isPlain ? 0 : Electorate.versionOf(ctx.electorate),
-          e.forced() && peerState.peer.isOurKind && mayBeRestrained(primary, peerState));
+          peerState.peer.hasNoMemberList ? 0 : Electorate.versionOf(ctx.electorate),
+          e.forced() && peerState.peer.isSentinelHa && mayBeBlocked(master, peerState));
     }
     // Only a saved epoch may be sent.
     long epoch = ctx.durability.saved().currentEpoch().value();
-    return new Request.IsDown(primary.id, address, epoch, Optional.empty());
+    return new LinkRequest.IsDown(master.id, address, epoch, Optional.empty());
   }
 
   /**
    * Whether the voter may be blocking automatic failovers, and so must know that this is forced.
    */
-  private static boolean mayBeRestrained(WatchedPrimary primary, PeerState voter) {
-    boolean mayPostpone = voter.saidDown() && !primary.settings.isLossless();
-    return mayPostpone
-        || primary.pause.stamp() > 0
-        || primary.settings.failoverCooldownMillis() > 0;
+  private static boolean mayBeBlocked(MonitoredMaster master, PeerState voter) {
+    boolean mayPostpone = voter.reportedDown() && !master.settings.isLossless();
+    return mayPostpone || master.pause.stamp() > 0 || master.settings.failoverCooldownMillis() > 0;
   }
 
   /**
    * A peer that asks has marked the master as down, so query again now if the quorum is missing.
    */
-  static void askBack(Context ctx, WatchedPrimary primary) {
+  static void queryBack(EngineContext ctx, MonitoredMaster master) {
     boolean useful =
-        primary.isDown()
-            && !primary.isObjectivelyDown()
-            && ctx.now - primary.node().health().downSince() < URGENCY_LASTS_MILLIS;
+        master.isDown()
+            && !master.isObjectivelyDown()
+            && ctx.now - master.node().health().downSince() < URGENCY_LASTS_MILLIS;
     if (useful) {
-      primary.peerStates().stream()
-          .filter(o -> !o.saidDown())
-          .forEach(o -> o.wantAsk(ctx.now, ASK_BACK_MILLIS));
-      primary.touch();
+      master.peerStates().stream()
+          .filter(o -> !o.reportedDown())
+          .forEach(o -> o.scheduleQuery(ctx.now, ASK_BACK_MILLIS));
+      master.scheduleEvaluation();
     }
   }
 }

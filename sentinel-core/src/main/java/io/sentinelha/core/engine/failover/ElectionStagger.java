@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.model.Link;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.MonitorLink;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -20,53 +20,52 @@ final class ElectionStagger {
   private static final long TURN_MILLIS = 250;
 
   private static final long SAVES_IN_TURN = 3;
-  private static final long RESTS_IN_TURN = 6;
-  private static final long LONGEST_TURNS_MILLIS = 4_000;
+  private static final long BATCHES_IN_TURN = 6;
+  private static final long MAX_DELAY_MILLIS = 4_000;
 
   private ElectionStagger() {}
 
   /** How long this supervisor leaves the election to the peers before it. */
-  static long othersFirst(Context ctx, WatchedPrimary primary) {
-    Comparator<String> order = order(primary.name);
-    long underLoad = Math.max(ctx.throttle.voteMillis(), RESTS_IN_TURN * primary.restMillis());
+  static long delayMillis(EngineContext ctx, MonitoredMaster master) {
+    Comparator<String> order = order(master.name);
+    long underLoad = Math.max(ctx.throttle.voteMillis(), BATCHES_IN_TURN * master.batchMillis());
     long shortTurn = Math.max(SHORT_TURN_MILLIS, underLoad);
-    long turn = Math.max(turnMillis(ctx, primary), underLoad);
+    long turn = Math.max(turnMillis(ctx, master), underLoad);
     long turns =
-        primary.peerStates().stream()
-            .filter(peer -> peer.peer.isOurKind && mayStand(peer))
+        master.peerStates().stream()
+            .filter(peer -> peer.peer.isSentinelHa && mayBeCandidate(peer))
             .filter(peer -> order.compare(peer.peer.runId, ctx.myId) < 0)
-            .mapToLong(peer -> isExpectedToStand(ctx, peer) ? turn : shortTurn)
+            .mapToLong(peer -> isLikelyCandidate(ctx, peer) ? turn : shortTurn)
             .sum();
-    return Math.min(LONGEST_TURNS_MILLIS, turns);
+    return Math.min(MAX_DELAY_MILLIS, turns);
   }
 
   /**
    * A peer whose connection is only being replaced, as under overload, may still be a candidate.
    */
-  private static boolean mayStand(PeerState peerState) {
-    Link link = peerState.peer.link;
+  private static boolean mayBeCandidate(PeerState peerState) {
+    MonitorLink link = peerState.peer.link;
     return link.isOpen() || (!peerState.isDown() && !link.isRefused());
   }
 
   /** A peer that has voted for this supervisor waits for it, even if that attempt has failed. */
-  private static boolean isExpectedToStand(Context ctx, PeerState peer) {
-    WatchedPrimary primary = peer.primary();
+  private static boolean isLikelyCandidate(EngineContext ctx, PeerState peer) {
+    MonitoredMaster master = peer.master();
     boolean awaitsUs =
-        peer.votedFor().equals(Optional.of(ctx.myId))
-            && peer.votedIn().isAfter(primary.configEpoch);
-    boolean seesNeed = peer.saidDown() || !primary.isDown();
-    return primary.candidacy.splits() > 0 || (seesNeed && !awaitsUs && !peer.peer.abstains);
+        peer.votedFor().equals(Optional.of(ctx.myId)) && peer.votedIn().isAfter(master.configEpoch);
+    boolean seesNeed = peer.reportedDown() || !master.isDown();
+    return master.candidacy.splits() > 0 || (seesNeed && !awaitsUs && !peer.peer.abstains);
   }
 
   /** Doubles from the second split vote on. */
-  private static long turnMillis(Context ctx, WatchedPrimary primary) {
+  private static long turnMillis(EngineContext ctx, MonitoredMaster master) {
     long saves = SAVES_IN_TURN * ctx.durability.saveMillis();
     long turn = Math.max(TURN_MILLIS, Math.max(saves, ctx.throttle.voteMillis()));
-    return turn << Math.min(Math.max(0, primary.candidacy.splits() - 1), 3);
+    return turn << Math.min(Math.max(0, master.candidacy.splits() - 1), 3);
   }
 
-  private static Comparator<String> order(String primaryName) {
-    int seed = 31 * primaryName.hashCode();
+  private static Comparator<String> order(String masterName) {
+    int seed = 31 * masterName.hashCode();
     return Comparator.<String>comparingInt(id -> (seed + id.hashCode()) * 0x9E3779B9)
         .thenComparing(Comparator.naturalOrder());
   }

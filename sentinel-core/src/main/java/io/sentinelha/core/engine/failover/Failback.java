@@ -2,14 +2,14 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.ZoneSettings;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.FailbackState;
 import io.sentinelha.core.engine.model.FailbackState.Healthy;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WriteDrain;
-import io.sentinelha.core.engine.model.Zones;
+import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.Epoch;
 import java.util.Comparator;
 import java.util.List;
@@ -31,49 +31,49 @@ public final class Failback {
     ELSEWHERE
   }
 
-  private static final int MOST_DOUBLINGS = 6;
+  private static final int MAX_DOUBLINGS = 6;
 
   /** Earlier attempts are forgotten when there was none for this many waiting times. */
   private static final int QUIET_WAITS = 10;
 
   private Failback() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    if (!primary.settings.zones().hasFailback()) {
-      primary.failback = FailbackState.NONE;
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (!master.settings.zones().hasFailback()) {
+      master.failback = FailbackState.NONE;
       return;
     }
-    primary.failback = observe(ctx, primary);
-    if (primary.failback.healthy().isEmpty() || !ctx.mayLead()) {
+    master.failback = observe(ctx, master);
+    if (master.failback.healthy().isEmpty() || !ctx.mayLead()) {
       return;
     }
-    long wait = waitMillis(primary) + ElectionStagger.othersFirst(ctx, primary);
-    primary.failback.healthy().stream()
+    long wait = waitMillis(master) + ElectionStagger.delayMillis(ctx, master);
+    master.failback.healthy().stream()
         .filter(healthy -> deadline.due(ctx.now, healthy.since() + wait))
-        .flatMap(healthy -> primary.replica(healthy.address()).stream())
+        .flatMap(healthy -> master.replica(healthy.address()).stream())
         .min(
             Comparator.comparing(Failback::place)
-                .thenComparing(NodeReport::of, ReplicaSelection.order(Situation.of(ctx, primary))))
-        .ifPresent(target -> Switchover.failBack(ctx, primary, target));
+                .thenComparing(
+                    NodeSnapshot::of,
+                    ReplicaSelection.order(SelectionContextFactory.of(ctx, master))))
+        .ifPresent(target -> Switchover.failBack(ctx, master, target));
   }
 
-  private static FailbackState observe(Context ctx, WatchedPrimary primary) {
-    FailbackState before = primary.failback;
+  private static FailbackState observe(EngineContext ctx, MonitoredMaster master) {
+    FailbackState before = master.failback;
     int attempts =
-        ctx.now - before.lastAttemptAt() > QUIET_WAITS * waitMillis(primary)
-            ? 0
-            : before.attempts();
-    Epoch epoch = primary.votes.epoch().max(primary.configEpoch);
+        ctx.now - before.lastAttemptAt() > QUIET_WAITS * waitMillis(master) ? 0 : before.attempts();
+    Epoch epoch = master.votes.epoch().max(master.configEpoch);
     if (!epoch.equals(before.epoch())) {
       // An election while a healthy replica was waiting is a switchover: the master was up.
       return before.healthy().isEmpty()
           ? new FailbackState(List.of(), epoch, attempts, before.lastAttemptAt())
-          : new FailbackState(List.of(), epoch, Math.min(attempts + 1, MOST_DOUBLINGS), ctx.now);
+          : new FailbackState(List.of(), epoch, Math.min(attempts + 1, MAX_DOUBLINGS), ctx.now);
     }
     List<Healthy> healthy =
-        primary.replicas().stream()
-            .filter(replica -> place(replica).compareTo(place(primary.node())) < 0)
-            .filter(replica -> isSteady(ctx, primary) && isHealthy(ctx, replica))
+        master.replicas().stream()
+            .filter(replica -> place(replica).compareTo(place(master.node())) < 0)
+            .filter(replica -> isSteady(ctx, master) && isHealthy(ctx, replica))
             .map(
                 replica ->
                     continued(before, replica)
@@ -89,36 +89,39 @@ public final class Failback {
         .findFirst();
   }
 
-  private static long waitMillis(WatchedPrimary primary) {
-    return primary.settings.zones().failbackAfterMillis() << primary.failback.attempts();
+  private static long waitMillis(MonitoredMaster master) {
+    return master.settings.zones().failbackAfterMillis() << master.failback.attempts();
   }
 
   private static Place place(DataNode node) {
-    ZoneSettings settings = node.primary.settings.zones();
-    if (settings.failbackNode().map(node.primary::known).equals(Optional.of(node.address))) {
+    ZoneSettings settings = node.master.settings.zones();
+    if (settings
+        .failbackNode()
+        .map(node.master::canonicalAddress)
+        .equals(Optional.of(node.address))) {
       return Place.NODE;
     }
     String zone = settings.failbackZone();
-    return !zone.isEmpty() && zone.equals(Zones.of(node)) ? Place.ZONE : Place.ELSEWHERE;
+    return !zone.isEmpty() && zone.equals(ZoneLookup.of(node)) ? Place.ZONE : Place.ELSEWHERE;
   }
 
   /** Whether the master is up, and failovers are neither blocked nor in progress. */
-  private static boolean isSteady(Context ctx, WatchedPrimary primary) {
+  private static boolean isSteady(EngineContext ctx, MonitoredMaster master) {
     boolean awaitsLeader =
-        primary.candidacy.votedFor().isPresent()
-            && ctx.now < primary.votedAt + primary.settings.failoverTimeoutMillis();
-    return primary.isIdle()
-        && primary.drain() == WriteDrain.NONE
+        master.candidacy.votedFor().isPresent()
+            && ctx.now < master.votedAt + master.settings.failoverTimeoutMillis();
+    return master.isIdle()
+        && master.drain() == WriteDrain.NONE
         && !awaitsLeader
-        && FailoverInhibitors.of(ctx, primary).isEmpty()
-        && !primary.isDown()
-        && primary.node().role().reported() == Role.PRIMARY;
+        && FailoverInhibitors.of(ctx, master).isEmpty()
+        && !master.isDown()
+        && master.node().role().reported() == Role.PRIMARY;
   }
 
-  private static boolean isHealthy(Context ctx, DataNode replica) {
+  private static boolean isHealthy(EngineContext ctx, DataNode replica) {
     return replica.role().reported() == Role.REPLICA
-        && replica.followsPrimary()
+        && replica.followsMaster()
         && replica.info().replicationUp()
-        && Switchover.objection(ctx, replica.primary, Optional.of(replica.address)).isEmpty();
+        && Switchover.refusal(ctx, replica.master, Optional.of(replica.address)).isEmpty();
   }
 }

@@ -2,11 +2,11 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
 
 /**
@@ -18,42 +18,42 @@ public final class FailoverInhibitors {
   private FailoverInhibitors() {}
 
   /** The reason why automatic failover is blocked; empty if it is not. */
-  public static Optional<Restraint> of(Context ctx, WatchedPrimary primary) {
-    long rested = primary.movedAt + primary.settings.failoverCooldownMillis();
-    boolean isCooling = primary.movedAt != Times.NEVER && ctx.now < rested;
-    if (primary.pause.isActive(ctx.now)) {
-      String why = primary.pause.reason();
+  public static Optional<Restraint> of(EngineContext ctx, MonitoredMaster master) {
+    long cooldownEnd = master.movedAt + master.settings.failoverCooldownMillis();
+    boolean isCooling = master.movedAt != EngineTime.NEVER && ctx.now < cooldownEnd;
+    if (master.pause.isActive(ctx.now)) {
+      String why = master.pause.reason();
       return Optional.of(
           new Restraint(
-              isCooling ? Math.max(rested, primary.pause.until()) : primary.pause.until(),
+              isCooling ? Math.max(cooldownEnd, master.pause.until()) : master.pause.until(),
               "paused by an operator" + (why.isEmpty() ? "" : ": " + why)));
     }
     return isCooling
         ? Optional.of(
-            new Restraint(rested, "failover-cooldown has not passed since the last failover"))
-        : Pauses.afterResume(ctx, primary)
-            .or(() -> LockedPrimary.kept(ctx, primary))
-            .or(() -> LastPrimary.awaited(ctx, primary))
-            .or(() -> ReplicatedWrites.postponement(ctx, primary));
+            new Restraint(cooldownEnd, "failover-cooldown has not passed since the last failover"))
+        : FailoverPauses.afterResume(ctx, master)
+            .or(() -> AuthRejectingMaster.restraint(ctx, master))
+            .or(() -> LastMasterWait.awaited(ctx, master))
+            .or(() -> ReplicatedWrites.postponement(ctx, master));
   }
 
   /** Whether a failover that is due is blocked; publishes that once per outage. */
-  static boolean holdBack(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    Optional<Restraint> restraint = of(ctx, primary);
+  static boolean blocksNow(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    Optional<Restraint> restraint = of(ctx, master);
     if (restraint.isPresent()) {
       deadline.at(restraint.get().until());
-      if (!primary.isHeldBack) {
-        primary.isHeldBack = true;
-        primary.observer.heldBack(restraint.get().reason());
-        String words = words(ctx, restraint.get());
-        ctx.announce(Notices.primary(Level.WARNING, "+failover-held-back", primary, words));
+      if (!master.isBlockAnnounced) {
+        master.isBlockAnnounced = true;
+        master.observer.blocked(restraint.get().reason());
+        String details = details(ctx, restraint.get());
+        ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-held-back", master, details));
       }
     }
     return restraint.isPresent();
   }
 
   /** The remaining time and the reason, for an event payload. */
-  static String words(Context ctx, Restraint restraint) {
+  static String details(EngineContext ctx, Restraint restraint) {
     return " for " + (restraint.until() - ctx.now) + " ms reason=\"" + restraint.reason() + "\"";
   }
 }

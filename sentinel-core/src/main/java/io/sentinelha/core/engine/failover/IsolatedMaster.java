@@ -2,11 +2,11 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WriteRefusal;
 import io.sentinelha.quorum.view.Report;
 import java.util.List;
@@ -32,95 +32,97 @@ public final class IsolatedMaster {
   private IsolatedMaster() {}
 
   /** Polls the replicas of a master that refuses writes, and notes since when it is isolated. */
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    WriteRefusal refusal = primary.writeRefusal;
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    WriteRefusal refusal = master.writeRefusal;
     boolean isIsolated = false;
-    if (refusesWrites(primary)) {
-      primary
+    if (refusesWrites(master)) {
+      master
           .replicas()
-          .forEach(r -> r.askInfo(ctx, INFO_PERIOD_MILLIS, primary.settings, deadline));
+          .forEach(r -> r.pollInfo(ctx, INFO_PERIOD_MILLIS, master.settings, deadline));
       isIsolated =
-          isResponsive(ctx, primary.node())
-              && primary.replicas().stream().noneMatch(r -> isSynchronizing(ctx, r))
-              && !healthyReplicas(ctx, primary).isEmpty();
+          isResponsive(ctx, master.node())
+              && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, r))
+              && !healthyReplicas(ctx, master).isEmpty();
     }
-    if (isIsolated != (refusal.isolatedSince() != Times.NEVER)) {
-      primary.writeRefusal = refusal.withIsolatedSince(isIsolated ? ctx.now : Times.NEVER);
+    if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {
+      master.writeRefusal = refusal.withIsolatedSince(isIsolated ? ctx.now : EngineTime.NEVER);
     }
   }
 
   /** Whether the master is to be marked as down. While it is not, clients can still read there. */
-  public static boolean needsFailover(Context ctx, WatchedPrimary primary) {
-    if (!isConfirmed(primary)) {
+  public static boolean needsFailover(EngineContext ctx, MonitoredMaster master) {
+    if (!isConfirmed(master)) {
       return false;
     }
-    if (primary.isDown() && !primary.isIdle()) {
+    if (master.isDown() && !master.isIdle()) {
       return true; // The promotion takes a replica out of the count.
     }
-    List<DataNode> healthy = healthyReplicas(ctx, primary);
+    List<DataNode> healthy = healthyReplicas(ctx, master);
     // One is promoted, and the others must satisfy its guard.
-    return healthy.size() > primary.settings.enforcedGuard().minReplicas()
-        && Times.passed(ctx.now, primary.movedAt, primary.settings.failoverTimeoutMillis())
-        && (primary.isDown() || canBegin(ctx, primary, healthy));
+    return healthy.size() > master.settings.enforcedGuard().minReplicas()
+        && EngineTime.passed(ctx.now, master.movedAt, master.settings.failoverTimeoutMillis())
+        && (master.isDown() || canBegin(ctx, master, healthy));
   }
 
   /**
    * Not checked once the master is down: the result depends on that, so the two could oscillate.
    */
-  private static boolean canBegin(Context ctx, WatchedPrimary primary, List<DataNode> healthy) {
-    return FailoverInhibitors.of(ctx, primary).isEmpty()
-        && Situation.bestReplica(ctx, primary).filter(healthy::contains).isPresent();
+  private static boolean canBegin(
+      EngineContext ctx, MonitoredMaster master, List<DataNode> healthy) {
+    return FailoverInhibitors.of(ctx, master).isEmpty()
+        && SelectionContextFactory.bestReplica(ctx, master).filter(healthy::contains).isPresent();
   }
 
   /** Whether the master still had no good replica after a whole down-after of isolation. */
-  static boolean isConfirmed(WatchedPrimary primary) {
-    long since = primary.writeRefusal.isolatedSince();
-    long needed = Math.max(SHORTEST_ISOLATION_MILLIS, primary.settings.downAfterMillis());
-    return since != Times.NEVER && primary.node().info().receivedAt() >= since + needed;
+  static boolean isConfirmed(MonitoredMaster master) {
+    long since = master.writeRefusal.isolatedSince();
+    long needed = Math.max(SHORTEST_ISOLATION_MILLIS, master.settings.downAfterMillis());
+    return since != EngineTime.NEVER && master.node().info().receivedAt() >= since + needed;
   }
 
   /**
    * For how long a replica may have been disconnected without missing more writes than the guard
    * allows; 0 unless the master refuses writes.
    */
-  static long excusedMillis(Context ctx, WatchedPrimary primary) {
-    long lag = 1_000L * primary.settings.enforcedGuard().maxLagSeconds();
-    return refusesWrites(primary)
-        ? ctx.now - primary.writeRefusal.since() + lag + REFUSAL_SEEN_WITHIN_MILLIS
+  static long excusedMillis(EngineContext ctx, MonitoredMaster master) {
+    long lag = 1_000L * master.settings.enforcedGuard().maxLagSeconds();
+    return refusesWrites(master)
+        ? ctx.now - master.writeRefusal.since() + lag + REFUSAL_SEEN_WITHIN_MILLIS
         : 0;
   }
 
   /**
-   * A lossless master that leads no term refuses writes for that reason; see {@link ViewUpkeep}.
+   * A lossless master that leads no term refuses writes for that reason; see {@link
+   * LosslessMaintenance}.
    */
-  private static boolean refusesWrites(WatchedPrimary primary) {
-    return primary.writeRefusal.isActive()
-        && primary.settings.enforcedGuard().isOn()
-        && primary.node().role().reported() == Role.PRIMARY
-        && (ServerViews.mode(primary) == ServerViews.Mode.NONE
-            || primary.node().info().report().filter(Report::leading).isPresent());
+  private static boolean refusesWrites(MonitoredMaster master) {
+    return master.writeRefusal.isActive()
+        && master.settings.enforcedGuard().isOn()
+        && master.node().role().reported() == Role.PRIMARY
+        && (ServerViews.mode(master) == ServerViews.Mode.NONE
+            || master.node().info().report().filter(Report::leading).isPresent());
   }
 
-  private static boolean isResponsive(Context ctx, DataNode node) {
+  private static boolean isResponsive(EngineContext ctx, DataNode node) {
     return node.link.isOpen() && node.hasInfoSince(ctx.now, INFO_VALID_MILLIS);
   }
 
   /** The master lists a replica during its full sync, after which writes resume. */
-  private static boolean isSynchronizing(Context ctx, DataNode replica) {
+  private static boolean isSynchronizing(EngineContext ctx, DataNode replica) {
     return isResponsive(ctx, replica)
         && !replica.info().replicationUp()
         && (replica.info().isLoading()
-            || replica.primary.node().info().attached().contains(replica.address));
+            || replica.master.node().info().attached().contains(replica.address));
   }
 
-  private static List<DataNode> healthyReplicas(Context ctx, WatchedPrimary primary) {
-    String stream = primary.node().info().history().map(History::id).orElse("");
-    return primary.replicas().stream()
+  private static List<DataNode> healthyReplicas(EngineContext ctx, MonitoredMaster master) {
+    String stream = master.node().info().history().map(History::id).orElse("");
+    return master.replicas().stream()
         .filter(
             r ->
                 !r.isDown()
                     && isResponsive(ctx, r)
-                    && NodeReport.of(r).wasLinkedTo(primary.node().address))
+                    && NodeSnapshot.of(r).wasLinkedTo(master.node().address))
         .filter(r -> r.info().history().filter(h -> h.id().equals(stream)).isPresent())
         .toList();
   }

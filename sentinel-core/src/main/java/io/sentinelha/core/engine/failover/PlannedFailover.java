@@ -1,17 +1,17 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
-import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.core.engine.model.WriteDrain.CatchingUp;
 import io.sentinelha.core.engine.model.WriteDrain.Pausing;
@@ -26,163 +26,167 @@ public final class PlannedFailover {
 
   private PlannedFailover() {}
 
-  static long pauseMillis(WatchedPrimary primary) {
-    return PrimarySettings.writePauseMillis(primary.settings.downAfterMillis());
+  static long pauseMillis(MonitoredMaster master) {
+    return PrimarySettings.writePauseMillis(master.settings.downAfterMillis());
   }
 
   /** A master that is silent for this long is failed over without a pause. A fork takes less. */
-  private static long patienceMillis(WatchedPrimary primary) {
-    return pauseMillis(primary) / 2;
+  private static long pauseTimeoutMillis(MonitoredMaster master) {
+    return pauseMillis(master) / 2;
   }
 
-  private static void pause(Context ctx, WatchedPrimary primary, DataNode node, long millis) {
+  private static void pause(EngineContext ctx, MonitoredMaster master, DataNode node, long millis) {
     if (node.link.canSend(1)) {
       boolean mustFollow =
-          primary.drain() instanceof Pausing pausing && mustLoseNothing(primary, pausing);
+          master.drain() instanceof Pausing pausing && mustLoseNothing(master, pausing);
       node.link.send(
           ctx,
-          new Request.PauseWrites(millis, false, mustFollow),
-          primary.settings.renamedCommands());
+          new LinkRequest.PauseWrites(millis, false, mustFollow),
+          master.settings.renamedCommands());
     }
   }
 
-  private static boolean mustLoseNothing(WatchedPrimary primary, Pausing pausing) {
-    return pausing.requestId() != 0 || primary.failover().switchover().isPresent();
+  private static boolean mustLoseNothing(MonitoredMaster master, Pausing pausing) {
+    return pausing.requestId() != 0 || master.failover().switchover().isPresent();
   }
 
   /** Starts a forced failover that proceeds even if the master cannot pause writes. */
-  public static void attempt(Context ctx, WatchedPrimary primary) {
-    DataNode node = primary.node();
+  public static void attempt(EngineContext ctx, MonitoredMaster master) {
+    DataNode node = master.node();
     // A ping that is merely in flight is no reason to skip the pause.
-    boolean hangs = node.link.silence(ctx.now) > patienceMillis(primary);
-    if (primary.settings.failsOverAtOnce() || hangs || !node.link.canSend(1)) {
-      Election.stand(ctx, primary, true);
+    boolean hangs = node.link.silence(ctx.now) > pauseTimeoutMillis(master);
+    if (master.settings.failsOverAtOnce() || hangs || !node.link.canSend(1)) {
+      LeaderElection.start(ctx, master, true);
       return;
     }
-    primary.beginDrain(0);
-    pause(ctx, primary, node, pauseMillis(primary));
+    master.beginDrain(0);
+    pause(ctx, master, node, pauseMillis(master));
   }
 
   /** Starts a forced failover that is aborted unless the master can pause writes. */
-  public static void begin(Context ctx, WatchedPrimary primary, long requestId) {
-    DataNode node = primary.node();
-    if (primary.isDown() || !node.link.canSend(1)) {
-      refuse(ctx, primary, requestId, "it cannot be reached");
+  public static void begin(EngineContext ctx, MonitoredMaster master, long requestId) {
+    DataNode node = master.node();
+    if (master.isDown() || !node.link.canSend(1)) {
+      refuse(ctx, master, requestId, "it cannot be reached");
       return;
     }
-    primary.beginDrain(requestId);
-    pause(ctx, primary, node, pauseMillis(primary));
+    master.beginDrain(requestId);
+    pause(ctx, master, node, pauseMillis(master));
   }
 
   /** Whether writes are paused and the switchover's replica has them all. The first call pauses. */
-  static boolean isComplete(Context ctx, WatchedPrimary primary) {
-    if (primary.drain() == WriteDrain.NONE) {
-      primary.beginDrain(0);
-      pause(ctx, primary, primary.node(), pauseMillis(primary));
+  static boolean isComplete(EngineContext ctx, MonitoredMaster master) {
+    if (master.drain() == WriteDrain.NONE) {
+      master.beginDrain(0);
+      pause(ctx, master, master.node(), pauseMillis(master));
     }
-    return primary.drain() instanceof Promoting;
+    return master.drain() instanceof Promoting;
   }
 
-  private static void refuse(Context ctx, WatchedPrimary primary, long requestId, String why) {
-    primary.endDrain();
-    if (primary.failover().switchover().isPresent()) {
-      abort(ctx, primary, "the master cannot pause writes: " + why);
+  private static void refuse(
+      EngineContext ctx, MonitoredMaster master, long requestId, String why) {
+    master.endDrain();
+    if (master.failover().switchover().isPresent()) {
+      abort(ctx, master, "the master cannot pause writes: " + why);
       return;
     }
     if (requestId == 0) {
-      if (primary.isIdle()) {
-        Election.stand(ctx, primary, true);
-        primary.touch();
+      if (master.isIdle()) {
+        LeaderElection.start(ctx, master, true);
+        master.scheduleEvaluation();
       }
       return;
     }
-    ctx.answer(requestId, new Reply.Refused("NOGOODPRIMARY Primary cannot pause writes: " + why));
+    ctx.answer(
+        requestId, new EngineReply.Refused("NOGOODPRIMARY Primary cannot pause writes: " + why));
   }
 
-  private static void abort(Context ctx, WatchedPrimary primary, String why) {
-    if (primary.failover() instanceof Selecting) {
-      Promotion.abort(ctx, primary, "-failover-abort-master-timeout", why);
-      primary.touch();
+  private static void abort(EngineContext ctx, MonitoredMaster master, String why) {
+    if (master.failover() instanceof Selecting) {
+      ReplicaPromotion.abort(ctx, master, "-failover-abort-master-timeout", why);
+      master.scheduleEvaluation();
     }
   }
 
   /** A node replied to a request to pause or resume writes. */
-  public static void answered(Context ctx, DataNode node, Optional<String> error) {
-    WatchedPrimary primary = node.primary;
-    if (!(primary.drain() instanceof Pausing pausing) || pausing.from() != node) {
+  public static void answered(EngineContext ctx, DataNode node, Optional<String> error) {
+    MonitoredMaster master = node.master;
+    if (!(master.drain() instanceof Pausing pausing) || pausing.from() != node) {
       return;
     }
     if (error.isPresent()) {
-      end(ctx, primary, node); // The pause may have succeeded and only the REPLICAOF check failed.
-      refuse(ctx, primary, pausing.requestId(), error.get());
+      end(ctx, master, node); // The pause may have succeeded and only the REPLICAOF check failed.
+      refuse(ctx, master, pausing.requestId(), error.get());
       return;
     }
-    boolean must = mustLoseNothing(primary, pausing);
-    primary.advanceDrain(pausing.toCatchingUp(must));
+    boolean must = mustLoseNothing(master, pausing);
+    master.advanceDrain(pausing.toCatchingUp(must));
     if (pausing.requestId() != 0) {
-      ctx.answer(pausing.requestId(), Reply.OK);
+      ctx.answer(pausing.requestId(), EngineReply.OK);
     }
-    primary.nodes().forEach(DataNode::wantInfo);
-    primary.touch();
+    master.nodes().forEach(DataNode::scheduleInfo);
+    master.scheduleEvaluation();
   }
 
   /** The master's INFO was requested after the pause, so its offset is final. */
-  public static void reported(DataNode node) {
-    if (node.primary.drain() instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
-      node.info().history().ifPresent(own -> node.primary.advanceDrain(c.withGoal(own.offset())));
+  public static void infoReceived(DataNode node) {
+    if (node.master.drain() instanceof CatchingUp c && c.from() == node && c.targetOffset() < 0) {
+      node.info().history().ifPresent(own -> node.master.advanceDrain(c.withGoal(own.offset())));
     }
   }
 
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    if (primary.drain() instanceof Pausing pausing) {
-      long patience = pausing.requestId() == 0 ? patienceMillis(primary) : pauseMillis(primary);
-      boolean late = deadline.due(ctx.now, pausing.since() + patience);
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.drain() instanceof Pausing pausing) {
+      long timeout = pausing.requestId() == 0 ? pauseTimeoutMillis(master) : pauseMillis(master);
+      boolean late = deadline.due(ctx.now, pausing.since() + timeout);
       if (late || !pausing.from().link.isOpen()) {
-        end(ctx, primary, pausing.from()); // The pause may have taken effect anyway.
-        refuse(ctx, primary, pausing.requestId(), "it does not answer");
+        end(ctx, master, pausing.from()); // The pause may have taken effect anyway.
+        refuse(ctx, master, pausing.requestId(), "it does not answer");
       }
-    } else if (primary.drain() instanceof CatchingUp waiting) {
-      catchUp(ctx, primary, waiting, deadline);
-    } else if (primary.drain() instanceof Promoting promoting) {
-      hold(ctx, primary, promoting, deadline);
+    } else if (master.drain() instanceof CatchingUp waiting) {
+      catchUp(ctx, master, waiting, deadline);
+    } else if (master.drain() instanceof Promoting promoting) {
+      renewPause(ctx, master, promoting, deadline);
     }
   }
 
   private static void catchUp(
-      Context ctx, WatchedPrimary primary, CatchingUp waiting, NextDeadline deadline) {
-    boolean late = deadline.due(ctx.now, waiting.since() + pauseMillis(primary) / 2);
+      EngineContext ctx, MonitoredMaster master, CatchingUp waiting, NextDeadline deadline) {
+    boolean late = deadline.due(ctx.now, waiting.since() + pauseMillis(master) / 2);
     boolean undisturbed =
-        waiting.from() == primary.node()
+        waiting.from() == master.node()
             && waiting.from().link.isOpen()
-            && (primary.isIdle() || primary.failover() instanceof Selecting);
-    boolean isPaused = ctx.now < waiting.since() + pauseMillis(primary);
+            && (master.isIdle() || master.failover() instanceof Selecting);
+    boolean isPaused = ctx.now < waiting.since() + pauseMillis(master);
     boolean isComplete =
-        isPaused && waiting.goal() >= 0 && hasEverything(ctx, primary, waiting.goal());
-    if (undisturbed && (isComplete || (late && !waiting.must()))) {
+        isPaused
+            && waiting.targetOffset() >= 0
+            && hasEverything(ctx, master, waiting.targetOffset());
+    if (undisturbed && (isComplete || (late && !waiting.mustCatchUp()))) {
       // Renew the pause: it must last until the former master is demoted.
-      primary.advanceDrain(waiting.toPromoting(ctx.now));
-      pause(ctx, primary, waiting.from(), pauseMillis(primary));
-      if (primary.failover().switchover().isEmpty()) {
-        if (primary.failover() instanceof Selecting automatic) {
-          primary.advance(automatic.abort()); // The forced failover replaces it.
+      master.advanceDrain(waiting.toPromoting(ctx.now));
+      pause(ctx, master, waiting.from(), pauseMillis(master));
+      if (master.failover().switchover().isEmpty()) {
+        if (master.failover() instanceof Selecting automatic) {
+          master.advance(automatic.abort()); // The forced failover replaces it.
         }
-        Election.stand(ctx, primary, true);
+        LeaderElection.start(ctx, master, true);
       }
     } else if (late || !undisturbed) {
-      end(ctx, primary, waiting.from());
-      if (primary.failover().switchover().isPresent()) {
-        abort(ctx, primary, "the replica did not catch up in time");
-      } else if (waiting.must()) {
-        ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-master-timeout", primary));
-      } else if (primary.isIdle()) {
-        Election.stand(ctx, primary, true);
+      end(ctx, master, waiting.from());
+      if (master.failover().switchover().isPresent()) {
+        abort(ctx, master, "the replica did not catch up in time");
+      } else if (waiting.mustCatchUp()) {
+        ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-abort-master-timeout", master));
+      } else if (master.isIdle()) {
+        LeaderElection.start(ctx, master, true);
       }
     }
   }
 
-  private static boolean hasEverything(Context ctx, WatchedPrimary primary, long goal) {
-    Optional<String> stream = primary.node().info().history().map(History::id);
-    return Switchover.target(ctx, primary)
+  private static boolean hasEverything(EngineContext ctx, MonitoredMaster master, long goal) {
+    Optional<String> stream = master.node().info().history().map(History::id);
+    return Switchover.target(ctx, master)
         .filter(
             best ->
                 best.info().history().map(History::id).equals(stream)
@@ -191,16 +195,16 @@ public final class PlannedFailover {
   }
 
   /** Renews the pause until the former master is demoted or the failover is aborted. */
-  private static void hold(
-      Context ctx, WatchedPrimary primary, Promoting promoting, NextDeadline deadline) {
-    boolean follows = primary.failover() instanceof Reconfiguring r && r.formerDemoted();
-    if (follows || primary.isIdle()) {
-      end(ctx, primary, promoting.from());
-    } else if (hasLapsed(ctx, primary)) {
-      Promotion.takeBack(ctx, primary);
-    } else if (deadline.due(ctx.now, promoting.pausedAt() + pauseMillis(primary) / 2)) {
-      primary.advanceDrain(promoting.renewed(ctx.now));
-      pause(ctx, primary, promoting.from(), pauseMillis(primary));
+  private static void renewPause(
+      EngineContext ctx, MonitoredMaster master, Promoting promoting, NextDeadline deadline) {
+    boolean follows = master.failover() instanceof Reconfiguring r && r.formerDemoted();
+    if (follows || master.isIdle()) {
+      end(ctx, master, promoting.from());
+    } else if (hasPauseExpired(ctx, master)) {
+      ReplicaPromotion.undo(ctx, master);
+    } else if (deadline.due(ctx.now, promoting.pausedAt() + pauseMillis(master) / 2)) {
+      master.advanceDrain(promoting.renewed(ctx.now));
+      pause(ctx, master, promoting.from(), pauseMillis(master));
     }
   }
 
@@ -208,36 +212,36 @@ public final class PlannedFailover {
    * Whether a switchover's pause expired while this supervisor was stalled, and the promotion can
    * still be undone. The master may have accepted writes that the replica lacks.
    */
-  static boolean hasLapsed(Context ctx, WatchedPrimary primary) {
-    return primary.failover().switchover().isPresent()
-        && ServerViews.mode(primary) == ServerViews.Mode.NONE
-        && !(primary.failover() instanceof Reconfiguring)
-        && primary.drain() instanceof Promoting promoting
-        && ctx.now >= promoting.pausedAt() + pauseMillis(primary);
+  static boolean hasPauseExpired(EngineContext ctx, MonitoredMaster master) {
+    return master.failover().switchover().isPresent()
+        && ServerViews.mode(master) == ServerViews.Mode.NONE
+        && !(master.failover() instanceof Reconfiguring)
+        && master.drain() instanceof Promoting promoting
+        && ctx.now >= promoting.pausedAt() + pauseMillis(master);
   }
 
   /** Resumes writes, in any stage. */
-  static void stop(Context ctx, WatchedPrimary primary) {
-    if (primary.drain() instanceof Pausing pausing) {
-      end(ctx, primary, pausing.from());
-    } else if (primary.drain() instanceof CatchingUp waiting) {
-      end(ctx, primary, waiting.from());
-    } else if (primary.drain() instanceof Promoting promoting) {
-      end(ctx, primary, promoting.from());
+  static void stop(EngineContext ctx, MonitoredMaster master) {
+    if (master.drain() instanceof Pausing pausing) {
+      end(ctx, master, pausing.from());
+    } else if (master.drain() instanceof CatchingUp waiting) {
+      end(ctx, master, waiting.from());
+    } else if (master.drain() instanceof Promoting promoting) {
+      end(ctx, master, promoting.from());
     }
   }
 
-  private static void end(Context ctx, WatchedPrimary primary, DataNode from) {
-    primary.endDrain();
-    pause(ctx, primary, from, 0);
+  private static void end(EngineContext ctx, MonitoredMaster master, DataNode from) {
+    master.endDrain();
+    pause(ctx, master, from, 0);
   }
 
   /** Replies to the waiting client when the master is removed. */
-  public static void cancel(Context ctx, WatchedPrimary primary) {
+  public static void cancel(EngineContext ctx, MonitoredMaster master) {
     Switchover.failed(
-        ctx, primary, primary.failover().switchover(), "the master is no longer monitored");
-    if (primary.drain() instanceof Pausing pausing && pausing.requestId() != 0) {
-      refuse(ctx, primary, pausing.requestId(), "the master is no longer monitored");
+        ctx, master, master.failover().switchover(), "the master is no longer monitored");
+    if (master.drain() instanceof Pausing pausing && pausing.requestId() != 0) {
+      refuse(ctx, master, pausing.requestId(), "the master is no longer monitored");
     }
   }
 }

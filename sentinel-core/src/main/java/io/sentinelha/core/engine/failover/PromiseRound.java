@@ -2,18 +2,18 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Promising;
-import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
@@ -45,8 +45,8 @@ public final class PromiseRound {
     }
   }
 
-  private final Context ctx;
-  private final WatchedPrimary primary;
+  private final EngineContext ctx;
+  private final MonitoredMaster master;
   private final Promising stage;
   private final NextDeadline deadline;
   private final Mode mode;
@@ -54,23 +54,24 @@ public final class PromiseRound {
   private ViewChange change;
 
   private PromiseRound(
-      Context ctx, WatchedPrimary primary, Promising stage, NextDeadline deadline) {
+      EngineContext ctx, MonitoredMaster master, Promising stage, NextDeadline deadline) {
     this.ctx = ctx;
-    this.primary = primary;
+    this.master = master;
     this.stage = stage;
     this.deadline = deadline;
-    this.mode = ServerViews.mode(primary);
+    this.mode = ServerViews.mode(master);
     // An isolated master's promise would force its successor to copy from it, which cannot succeed.
-    boolean withoutMaster = stage.switchover().isEmpty() && IsolatedMaster.isConfirmed(primary);
+    boolean withoutMaster = stage.switchover().isEmpty() && IsolatedMaster.isConfirmed(master);
     this.servers =
-        ServerViews.servers(primary).stream()
-            .filter(node -> !withoutMaster || node != primary.node())
+        ServerViews.servers(master).stream()
+            .filter(node -> !withoutMaster || node != master.node())
             .toList();
-    this.change = ServerViews.viewChange(primary, stage.term(), stage.known(), this::hasPromised);
+    this.change = ServerViews.viewChange(master, stage.term(), stage.known(), this::hasPromised);
   }
 
-  static void run(Context ctx, WatchedPrimary primary, Promising stage, NextDeadline deadline) {
-    new PromiseRound(ctx, primary, stage, deadline).advance();
+  static void run(
+      EngineContext ctx, MonitoredMaster master, Promising stage, NextDeadline deadline) {
+    new PromiseRound(ctx, master, stage, deadline).advance();
   }
 
   private boolean hasPromised(DataNode node) {
@@ -82,12 +83,12 @@ public final class PromiseRound {
   }
 
   private void advance() {
-    if (servers.stream().anyMatch(this::hasMovedOn)) {
+    if (servers.stream().anyMatch(this::promisedOtherLeader)) {
       abort("a server has promised another leader");
       return;
     }
     servers.stream().filter(node -> !hasPromised(node)).forEach(this::askForPromise);
-    boolean late = deadline.due(ctx.now, stage.since() + Election.leaderTimeout(primary));
+    boolean late = deadline.due(ctx.now, stage.since() + LeaderElection.leaderTimeout(master));
     Optional<ReplicaSet> lacking = change.setWithoutQuorum();
     if (!late
         && servers.stream().anyMatch(lacking.isPresent() ? this::mayYetPromise : this::isAwaited)) {
@@ -95,7 +96,7 @@ public final class PromiseRound {
     }
     if (lacking.isPresent() && !mayLoseWrites()) {
       if (late) {
-        primary.candidacy.timedOut();
+        master.candidacy.timedOut();
       }
       abort("acknowledged writes may be missing: " + witnesses(lacking.get()));
       return;
@@ -119,37 +120,38 @@ public final class PromiseRound {
     return stage.forced() && stage.switchover().isEmpty();
   }
 
-  private boolean hasMovedOn(DataNode node) {
+  private boolean promisedOtherLeader(DataNode node) {
     return ServerViews.promised(node).epoch() >= stage.epoch().value() && !hasPromised(node);
   }
 
   private void askForPromise(DataNode node) {
     long epoch = stage.epoch().value();
     if (mode != Mode.FENCES) {
-      repeat(node, new Request.Promise(stage.term()));
+      repeat(node, new LinkRequest.Promise(stage.term()));
     } else if (node.role().reported() == Role.REPLICA) {
-      repeat(node, new Request.FenceReplica(epoch, true));
+      repeat(node, new LinkRequest.FenceReplica(epoch, true));
     } else { // Only a replica can be fenced; any master will do.
       servers.stream()
           .filter(other -> other != node)
           .findFirst()
-          .ifPresent(other -> repeat(node, new Request.Demote(epoch, ctx.spoken(other.address))));
+          .ifPresent(
+              other -> repeat(node, new LinkRequest.Demote(epoch, ctx.announced(other.address))));
     }
   }
 
   /** Sends a request followed by INFO, and repeats it until INFO shows its effect. */
-  private void repeat(DataNode node, Request request) {
-    long askedAt = node.task().askedAt();
+  private void repeat(DataNode node, LinkRequest request) {
+    long askedAt = node.task().requestedAt();
     boolean isDue =
-        askedAt == Times.NEVER
-            || (!node.isReportOutdated()
+        askedAt == EngineTime.NEVER
+            || (!node.isInfoPending()
                 && deadline.due(
                     ctx.now,
                     askedAt + (stage.refused().contains(node) ? REFUSED_MILLIS : REPEAT_MILLIS)));
     if (isDue && node.link.canSend(2)) {
       node.asked(ctx.now);
-      node.link.send(ctx, request, primary.settings.renamedCommands());
-      node.askInfoNow(ctx, primary.settings);
+      node.link.send(ctx, request, master.settings.renamedCommands());
+      node.requestInfo(ctx, master.settings);
     }
   }
 
@@ -170,7 +172,7 @@ public final class PromiseRound {
   }
 
   private boolean keepsMaster() {
-    return Affirmation.isMeant(primary, stage.switchover());
+    return MasterReelection.isReelection(master, stage.switchover());
   }
 
   /** An operator wants another master. */
@@ -184,32 +186,32 @@ public final class PromiseRound {
 
   /** The servers that may become master, the preferred one first. */
   private List<DataNode> candidates() {
-    SelectionContext context = Situation.of(ctx, primary);
-    boolean onlyMaster = keepsMaster() && FailoverInhibitors.of(ctx, primary).isPresent();
-    boolean isPlanned = stage.wanted().filter(node -> node != primary.node()).isPresent();
+    SelectionContext context = SelectionContextFactory.of(ctx, master);
+    boolean onlyMaster = keepsMaster() && FailoverInhibitors.of(ctx, master).isPresent();
+    boolean isPlanned = stage.wanted().filter(node -> node != master.node()).isPresent();
     List<DataNode> promised = servers.stream().filter(this::hasPromised).toList();
-    primary.observer.judged(
+    master.observer.replicasRanked(
         ReplicaSelection.verdicts(
-            promised.stream().filter(n -> n != primary.node()).map(NodeReport::of).toList(),
+            promised.stream().filter(n -> n != master.node()).map(NodeSnapshot::of).toList(),
             context));
     return promised.stream()
         .filter(this::isEligible)
         .filter(
             node ->
-                node == primary.node()
+                node == master.node()
                     ? isUsableMaster()
-                    : !onlyMaster && ReplicaSelection.isEligible(NodeReport.of(node), context))
-        .filter(node -> !isPlanned || isWanted(node) || node == primary.node())
+                    : !onlyMaster && ReplicaSelection.isEligible(NodeSnapshot.of(node), context))
+        .filter(node -> !isPlanned || isWanted(node) || node == master.node())
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
-                .thenComparing(node -> isSwitch() && node == primary.node())
+                .thenComparing(node -> isSwitch() && node == master.node())
                 .thenComparing(node -> node.role().reported() != Role.PRIMARY)
-                .thenComparing(NodeReport::of, ReplicaSelection.order(context)))
+                .thenComparing(NodeSnapshot::of, ReplicaSelection.order(context)))
         .toList();
   }
 
   private boolean isUsableMaster() {
-    DataNode node = primary.node();
+    DataNode node = master.node();
     return node.link.isOpen() && (!node.isDown() || node.role().reported() == Role.REPLICA);
   }
 
@@ -219,27 +221,27 @@ public final class PromiseRound {
             .switchover()
             .filter(any -> isSwitch())
             .map(SwitchoverRequest::until)
-            .orElse(stage.since() + primary.settings.failoverTimeoutMillis());
+            .orElse(stage.since() + master.settings.failoverTimeoutMillis());
     Optional<DataNode> fetcher =
         candidates.stream()
             .filter(node -> !stage.refused().contains(node) && !deadline.due(ctx.now, limit))
             .findFirst();
     // In a switch, a replica copies from the old master before that one is allowed to stay.
-    boolean avoidsMaster = isSwitch() && fetcher.filter(node -> node != primary.node()).isPresent();
+    boolean avoidsMaster = isSwitch() && fetcher.filter(node -> node != master.node()).isPresent();
     Optional<DataNode> ready =
         candidates.stream()
             .filter(
                 node ->
-                    change.isUpToDate(promise(node)) && !(avoidsMaster && node == primary.node()))
+                    change.isUpToDate(promise(node)) && !(avoidsMaster && node == master.node()))
             .findFirst();
     if (ready.isPresent() && fetcher.filter(this::isAwaitedInZone).isEmpty()) {
       lead(ready.get(), lacking);
     } else if (fetcher.isPresent()) {
       fetch(fetcher.get());
     } else if (candidates.isEmpty()) {
-      Promotion.abort(
-          ctx, primary, "-failover-abort-no-good-slave", "no server is eligible for promotion");
-      primary.candidacy.lackedReplica(ctx.now);
+      ReplicaPromotion.abort(
+          ctx, master, "-failover-abort-no-good-slave", "no server is eligible for promotion");
+      master.candidacy.lackedReplica(ctx.now);
     } else if (mayLoseWrites()) {
       lead(candidates.get(0), lacking);
     } else {
@@ -249,8 +251,8 @@ public final class PromiseRound {
 
   /** A server in the master's zone gets a short time to catch up before another one is promoted. */
   private boolean isAwaitedInZone(DataNode server) {
-    return server != primary.node()
-        && ZoneRules.mayCatchUp(NodeReport.of(server), Situation.of(ctx, primary))
+    return server != master.node()
+        && ZoneRules.mayCatchUp(NodeSnapshot.of(server), SelectionContextFactory.of(ctx, master))
         && !change.isUpToDate(promise(server))
         && !deadline.due(ctx.now, stage.since() + ZONE_CATCH_UP_MILLIS);
   }
@@ -262,21 +264,21 @@ public final class PromiseRound {
             .filter(n -> hasPromised(n) && promise(n).equals(source))
             .findFirst()
             .orElseThrow();
-    Endpoint address = ctx.spoken(from.address);
+    Endpoint address = ctx.announced(from.address);
     if (!stage.fetching().equals(Optional.of(node))) {
       long bytes = Math.max(0, source.position().offset() - node.info().offset());
-      String words = " from " + Notices.words(address) + " bytes " + bytes;
-      ctx.announce(Notices.node(Level.WARNING, "+slave-catch-up", primary, node, words));
-      primary.advance(stage.fetchingBy(node));
-      node.asked(Times.NEVER);
+      String details = " from " + NoticeFactory.hostAndPort(address) + " bytes " + bytes;
+      ctx.announce(NoticeFactory.node(Level.WARNING, "+slave-catch-up", master, node, details));
+      master.advance(stage.fetchingBy(node));
+      node.asked(EngineTime.NEVER);
       if (node.role().reported() == Role.PRIMARY) {
-        Repointing.point(ctx, primary, node, from.address);
+        ReplicaReconfiguration.replicaOf(ctx, master, node, from.address);
       }
     }
     String history = mode == Mode.FENCES ? "" : source.position().history();
     repeat(
         node,
-        new Request.FetchStream(
+        new LinkRequest.FetchStream(
             stage.epoch().value(), address, source.position().offset(), history));
   }
 
@@ -284,15 +286,16 @@ public final class PromiseRound {
     View view = change.nextView();
     Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
-      Promotion.warnUnsafe(ctx, chosen, witnesses.found, witnesses.needed);
+      ReplicaPromotion.warnUnsafe(ctx, chosen, witnesses.found, witnesses.needed);
     } else if (view.sets().stream()
         .allMatch(set -> change.witnessesIn(set) >= set.promiseQuorum())) {
-      primary.observer.assessed(
+      master.observer.assessed(
           "no acknowledged write is lost: a quorum of the servers had their data");
     } else {
-      primary.observer.assessed("acknowledged writes may be lost: too many servers had lost data");
+      master.observer.assessed("acknowledged writes may be lost: too many servers had lost data");
     }
-    Promotion.promote(ctx, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
+    ReplicaPromotion.promote(
+        ctx, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
   }
 
   private Witnesses witnesses(ReplicaSet set) {
@@ -301,24 +304,21 @@ public final class PromiseRound {
   }
 
   private void abort(String why) {
-    Promotion.abortAsUnsafe(ctx, primary, why);
+    ReplicaPromotion.abortAsUnsafe(ctx, master, why);
   }
 
   /** A server refused a promise or a fetch, so the round goes on without waiting for it. */
-  public static void answered(Context ctx, DataNode node, Event.ProtocolAnswered answer) {
-    WatchedPrimary primary = node.primary;
+  public static void answered(EngineContext ctx, DataNode node, Event.ProtocolAnswered answer) {
+    MonitoredMaster master = node.master;
     if (answer.error().isEmpty()
-        || primary
-            .activeFailover()
-            .filter(own -> own.epoch().value() == answer.epoch())
-            .isEmpty()) {
+        || master.activeFailover().filter(own -> own.epoch().value() == answer.epoch()).isEmpty()) {
       return;
     }
-    if (primary.failover() instanceof Promising stage) {
-      primary.advance(stage.refusedBy(node));
+    if (master.failover() instanceof Promising stage) {
+      master.advance(stage.refusedBy(node));
     } else {
-      Promotion.leadRefused(ctx, node, answer.error().get());
+      ReplicaPromotion.leadRefused(ctx, node, answer.error().get());
     }
-    primary.touch();
+    master.scheduleEvaluation();
   }
 }

@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
@@ -26,21 +26,21 @@ public final class ReplicaSelection {
   /** A rule that makes a replica ineligible. */
   record Exclusion(
       String text,
-      BiPredicate<NodeReport, SelectionContext> applies,
-      BiFunction<NodeReport, SelectionContext, String> figures) {}
+      BiPredicate<NodeSnapshot, SelectionContext> applies,
+      BiFunction<NodeSnapshot, SelectionContext, String> figures) {}
 
   /** Orders eligible replicas by a key, the smaller first. */
   private record Preference<K extends Comparable<K>>(
-      BiFunction<NodeReport, SelectionContext, K> key, Reason reason) {
+      BiFunction<NodeSnapshot, SelectionContext, K> key, Reason reason) {
 
-    int compare(NodeReport a, NodeReport b, SelectionContext c) {
+    int compare(NodeSnapshot a, NodeSnapshot b, SelectionContext c) {
       return key.apply(a, c).compareTo(key.apply(b, c));
     }
   }
 
   /** Explains why a replica ranks below the best one. */
   private interface Reason {
-    String of(NodeReport replica, NodeReport best, SelectionContext c);
+    String of(NodeSnapshot replica, NodeSnapshot best, SelectionContext c);
   }
 
   /** The table, part one: the first exclusion that applies is the reason. */
@@ -65,7 +65,7 @@ public final class ReplicaSelection {
               "in cluster mode, which does not allow REPLICAOF", (r, c) -> r.info().isInCluster()),
           new Exclusion(
               "its last INFO is too old",
-              (r, c) -> Times.passed(c.now(), r.info().receivedAt(), c.oldestInfo() + 1),
+              (r, c) -> EngineTime.passed(c.now(), r.info().receivedAt(), c.oldestInfo() + 1),
               (r, c) ->
                   ": " + ago(r.info().receivedAt(), c) + ", " + c.oldestInfo() + " ms allowed"),
           exclusion(
@@ -84,7 +84,7 @@ public final class ReplicaSelection {
                       + " s allowed"),
           byData(
               "never synchronised, and its data is not this master's",
-              ReplicaData::isForeign,
+              ReplicaDataChecks::isForeign,
               (r, c) ->
                   ": its replication ID is "
                       + brief(r.stream().orElse(""))
@@ -92,18 +92,18 @@ public final class ReplicaSelection {
                       + brief(c.lineage().map(History::id).orElse(""))),
           byData(
               "empty: promoting it would erase the master's data",
-              ReplicaData::isWronglyEmpty,
+              ReplicaDataChecks::isWronglyEmpty,
               (r, c) -> ""),
           byData(
               "its full sync is unfinished, and the master may return with newer data",
-              ReplicaData::awaitsFullSync,
+              ReplicaDataChecks::awaitsFullSync,
               (r, c) ->
                   ": eligible once the master has been down for "
                       + c.masterAwaitedMillis() / 1_000
                       + " s"),
           byData(
               "came back with older data, and the master may still have its own",
-              ReplicaData::isOlder,
+              ReplicaDataChecks::isOlder,
               (r, c) ->
                   ": offset %s; the master had %s and has been silent for %s ms"
                       .formatted(r.offset(), c.masterOffset(), c.masterDownMillis())),
@@ -131,14 +131,16 @@ public final class ReplicaSelection {
               (r, c) -> new HigherFirst(c.byRank() ? r.rank() : Rank.NONE),
               (r, best, c) -> "rank " + r.rank() + ", the chosen one has " + best.rank()),
           new Preference<>(
-              ReplicaData::certainty,
+              ReplicaDataChecks::certainty,
               (r, best, c) -> data(r, c) + "; the chosen one: " + data(best, c)),
           new Preference<>(
               (r, c) -> r.refusedPromotion(), (r, best, c) -> "it has refused to be promoted"),
           // Zone and priority come after this row, so they decide only among current replicas.
           new Preference<>(
               (r, c) ->
-                  c.offsetFirst() || ReplicaData.isLagging(r, c) ? -r.offset() : Long.MIN_VALUE,
+                  c.offsetFirst() || ReplicaDataChecks.isLagging(r, c)
+                      ? -r.offset()
+                      : Long.MIN_VALUE,
               (r, best, c) ->
                   (c.offsetFirst() ? "" : "not within priority-max-lag: ") + offsets(r, best)),
           new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c)),
@@ -168,104 +170,107 @@ public final class ReplicaSelection {
   private ReplicaSelection() {}
 
   /** The replica to promote; empty if none is eligible. */
-  static Optional<NodeReport> best(List<NodeReport> replicas, SelectionContext c) {
+  static Optional<NodeSnapshot> best(List<NodeSnapshot> replicas, SelectionContext c) {
     return replicas.stream().filter(r -> isEligible(r, c)).min(order(c));
   }
 
-  static boolean isEligible(NodeReport replica, SelectionContext c) {
+  static boolean isEligible(NodeSnapshot replica, SelectionContext c) {
     return firstExclusion(replica, c).isEmpty();
   }
 
   /** Why a replica is ineligible, with the figures; empty if it is eligible. */
-  static Optional<String> whyIneligible(NodeReport replica, SelectionContext c) {
+  static Optional<String> whyIneligible(NodeSnapshot replica, SelectionContext c) {
     return firstExclusion(replica, c).map(e -> e.text + e.figures.apply(replica, c));
   }
 
   /** The verdict as status shows it. */
-  public static Eligibility eligibility(NodeReport replica, SelectionContext c) {
+  public static Eligibility eligibility(NodeSnapshot replica, SelectionContext c) {
     return new Eligibility(
-        whyIneligible(replica, c), ReplicaData.isLagging(replica, c), replica.info().inFullSync());
+        whyIneligible(replica, c),
+        ReplicaDataChecks.isLagging(replica, c),
+        replica.info().inFullSync());
   }
 
   /** The best replica first. */
-  static Comparator<NodeReport> order(SelectionContext c) {
+  static Comparator<NodeSnapshot> order(SelectionContext c) {
     return (a, b) -> decisive(a, b, c).map(p -> p.compare(a, b, c)).orElse(0);
   }
 
   /** For each replica, why it is chosen or is not; the best first. */
-  public static List<Verdict> verdicts(List<NodeReport> replicas, SelectionContext c) {
-    List<NodeReport> eligible =
+  public static List<Verdict> verdicts(List<NodeSnapshot> replicas, SelectionContext c) {
+    List<NodeSnapshot> eligible =
         replicas.stream().filter(r -> isEligible(r, c)).sorted(order(c)).toList();
     List<Verdict> verdicts = new ArrayList<>();
-    for (NodeReport r : eligible) {
-      NodeReport best = eligible.get(0);
+    for (NodeSnapshot r : eligible) {
+      NodeSnapshot best = eligible.get(0);
       verdicts.add(
           decisive(r, best, c)
               .map(p -> new Verdict(r.address(), Judgement.PASSED_OVER, p.reason.of(r, best, c)))
               .orElseGet(() -> new Verdict(r.address(), Judgement.CHOSEN, merits(r, c))));
     }
-    for (NodeReport r : replicas) {
+    for (NodeSnapshot r : replicas) {
       whyIneligible(r, c)
           .ifPresent(why -> verdicts.add(new Verdict(r.address(), Judgement.EXCLUDED, why)));
     }
     return List.copyOf(verdicts);
   }
 
-  private static Optional<Exclusion> firstExclusion(NodeReport replica, SelectionContext c) {
+  private static Optional<Exclusion> firstExclusion(NodeSnapshot replica, SelectionContext c) {
     return EXCLUSIONS.stream().filter(e -> e.applies.test(replica, c)).findFirst();
   }
 
-  private static Optional<Preference<?>> decisive(NodeReport a, NodeReport b, SelectionContext c) {
+  private static Optional<Preference<?>> decisive(
+      NodeSnapshot a, NodeSnapshot b, SelectionContext c) {
     return PREFERENCES.stream().filter(p -> p.compare(a, b, c) != 0).findFirst();
   }
 
   private static Exclusion exclusion(
-      String text, BiPredicate<NodeReport, SelectionContext> applies) {
+      String text, BiPredicate<NodeSnapshot, SelectionContext> applies) {
     return new Exclusion(text, applies, (r, c) -> "");
   }
 
   /** An exclusion inferred from INFO, skipped where a bundled server vouches for its data. */
   private static Exclusion byData(
       String text,
-      BiPredicate<NodeReport, SelectionContext> applies,
-      BiFunction<NodeReport, SelectionContext, String> figures) {
+      BiPredicate<NodeSnapshot, SelectionContext> applies,
+      BiFunction<NodeSnapshot, SelectionContext, String> figures) {
     return new Exclusion(
-        text, (r, c) -> !c.byRank() && !r.info().keepsMore() && applies.test(r, c), figures);
+        text, (r, c) -> !c.byRank() && !r.info().masterLostWrites() && applies.test(r, c), figures);
   }
 
-  private static long silence(NodeReport r, SelectionContext c) {
+  private static long silence(NodeSnapshot r, SelectionContext c) {
     return c.now() - r.link().lastValidReply();
   }
 
-  private static String merits(NodeReport r, SelectionContext c) {
+  private static String merits(NodeSnapshot r, SelectionContext c) {
     return "%s, priority %s, offset %s, INFO %s ms old"
         .formatted(data(r, c), r.info().priority(), r.offset(), c.now() - r.info().receivedAt());
   }
 
-  private static String data(NodeReport r, SelectionContext c) {
+  private static String data(NodeSnapshot r, SelectionContext c) {
     if (r.info().isIncomplete()) {
       return "incomplete: it skipped a command from the master that it cannot run";
     }
-    return c.byRank() ? "rank " + r.rank() : ReplicaData.certainty(r, c).text;
+    return c.byRank() ? "rank " + r.rank() : ReplicaDataChecks.certainty(r, c).text;
   }
 
-  private static String zones(NodeReport r, SelectionContext c) {
+  private static String zones(NodeSnapshot r, SelectionContext c) {
     return "zone-policy is prefer: " + ZoneRules.describe(r, c);
   }
 
-  private static String offsets(NodeReport r, NodeReport best) {
+  private static String offsets(NodeSnapshot r, NodeSnapshot best) {
     return "offset %s, the chosen one has %s: %s bytes more"
         .formatted(r.offset(), best.offset(), best.offset() - r.offset());
   }
 
-  private static String runIds(NodeReport r, NodeReport best) {
+  private static String runIds(NodeSnapshot r, NodeSnapshot best) {
     return "equally good (priority %s, offset %s); the chosen one's run id %s comes before %s"
         .formatted(
             r.info().priority(), r.offset(), brief(best.info().runId()), brief(r.info().runId()));
   }
 
   private static String ago(long moment, SelectionContext c) {
-    return moment == Times.NEVER ? "never" : (c.now() - moment) + " ms ago";
+    return moment == EngineTime.NEVER ? "never" : (c.now() - moment) + " ms ago";
   }
 
   private static String brief(String id) {

@@ -2,10 +2,10 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,20 +23,20 @@ public final class ReplicatedWrites {
   private static final int SAMPLES_PER_DOWN_AFTER = 5;
   private static final long SHORTEST_PERIOD_MILLIS = 10;
   private static final long LONGEST_PERIOD_MILLIS = 1_000;
-  private static final int MOST_REPLICAS_SAMPLED = 10;
+  private static final int MAX_REPLICAS_SAMPLED = 10;
 
   private ReplicatedWrites() {}
 
   /** Samples the replicas of a silent master. */
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    if (!applies(ctx, primary)
-        || !deadline.due(ctx.now, suspectedAt(ctx, primary) + ctx.loopLag.lag(ctx.now))) {
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (!applies(ctx, master)
+        || !deadline.due(ctx.now, suspectedAt(ctx, master) + ctx.loopLag.lag(ctx.now))) {
       return;
     }
-    long share = primary.settings.downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
+    long share = master.settings.downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
     long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(LONGEST_PERIOD_MILLIS, share));
-    for (DataNode replica : connectedReplicas(primary)) {
-      replica.askInfo(ctx, ctx.throttle.stretch(period), primary.settings, deadline);
+    for (DataNode replica : connectedReplicas(master)) {
+      replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings, deadline);
       if (receivesWrites(ctx, replica)) {
         deadline.at(heartbeatExpiresAt(replica));
       }
@@ -44,45 +44,45 @@ public final class ReplicatedWrites {
   }
 
   /** The postponement with its latest end; empty if there is none. */
-  static Optional<Restraint> postponement(Context ctx, WatchedPrimary primary) {
+  static Optional<Restraint> postponement(EngineContext ctx, MonitoredMaster master) {
     boolean isWriting =
-        primary.isDown()
-            && applies(ctx, primary)
-            && connectedReplicas(primary).stream().anyMatch(r -> receivesWrites(ctx, r));
+        master.isDown()
+            && applies(ctx, master)
+            && connectedReplicas(master).stream().anyMatch(r -> receivesWrites(ctx, r));
     return isWriting
-        ? Optional.of(new Restraint(limit(primary), Restraint.REPLICAS_RECEIVE_WRITES))
+        ? Optional.of(new Restraint(limit(master), Restraint.REPLICAS_RECEIVE_WRITES))
         : Optional.empty();
   }
 
-  private static boolean applies(Context ctx, WatchedPrimary primary) {
-    return primary.node().link.isSilent()
-        && primary.settings.postponesOnWrites()
-        && !primary.settings.isLossless()
-        && (!primary.isDown() || ctx.now < limit(primary));
+  private static boolean applies(EngineContext ctx, MonitoredMaster master) {
+    return master.node().link.isSilent()
+        && master.settings.postponesOnWrites()
+        && !master.settings.isLossless()
+        && (!master.isDown() || ctx.now < limit(master));
   }
 
-  private static long limit(WatchedPrimary primary) {
-    return primary.node().health().downSince() + primary.settings.failoverTimeoutMillis();
+  private static long limit(MonitoredMaster master) {
+    return master.node().health().downSince() + master.settings.failoverTimeoutMillis();
   }
 
-  private static long suspectedAt(Context ctx, WatchedPrimary primary) {
-    return ctx.now - primary.node().link.silence(ctx.now) + primary.settings.downAfterMillis() / 2;
+  private static long suspectedAt(EngineContext ctx, MonitoredMaster master) {
+    return ctx.now - master.node().link.silence(ctx.now) + master.settings.downAfterMillis() / 2;
   }
 
-  private static List<DataNode> connectedReplicas(WatchedPrimary primary) {
-    return primary.replicas().stream()
+  private static List<DataNode> connectedReplicas(MonitoredMaster master) {
+    return master.replicas().stream()
         .filter(r -> !r.isDown() && r.role().reported() == Role.REPLICA)
-        .filter(r -> r.followsPrimary() && r.info().replicationUp())
-        .limit(MOST_REPLICAS_SAMPLED)
+        .filter(r -> r.followsMaster() && r.info().replicationUp())
+        .limit(MAX_REPLICAS_SAMPLED)
         .toList();
   }
 
-  private static boolean receivesWrites(Context ctx, DataNode replica) {
-    return replica.writes().writtenAfter() >= suspectedAt(ctx, replica.primary)
+  private static boolean receivesWrites(EngineContext ctx, DataNode replica) {
+    return replica.writes().writtenAfter() >= suspectedAt(ctx, replica.master)
         && ctx.now < heartbeatExpiresAt(replica);
   }
 
   private static long heartbeatExpiresAt(DataNode replica) {
-    return replica.writes().writtenBy() + replica.primary.settings.downAfterMillis();
+    return replica.writes().writtenBy() + replica.master.settings.downAfterMillis();
   }
 }

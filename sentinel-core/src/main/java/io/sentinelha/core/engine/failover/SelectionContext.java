@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that the choice of a replica depends on, as {@link Situation} captures it.
+ * Everything that the choice of a replica depends on, as {@link SelectionContextFactory} captures
+ * it.
  *
  * @param lineage the master's data as last seen; empty if it was never seen
  * @param offsetFirst whether the offset goes before the priority for every replica
@@ -17,9 +18,9 @@ import java.util.Set;
  */
 public record SelectionContext(
     long now,
-    NodeReport master,
+    NodeSnapshot master,
     MasterState masterState,
-    List<NodeReport> replicas,
+    List<NodeSnapshot> replicas,
     PrimarySettings settings,
     long pingPeriod,
     long infoPeriod,

@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.ReplicaSet;
@@ -38,16 +38,17 @@ public final class ServerViews {
 
   private ServerViews() {}
 
-  public static Mode mode(WatchedPrimary primary) {
-    if (!primary.settings.isLossless()) {
-      return hasPromised(primary.node()) ? Mode.PROMISES : Mode.NONE;
+  public static Mode mode(MonitoredMaster master) {
+    if (!master.settings.isLossless()) {
+      return hasPromised(master.node()) ? Mode.PROMISES : Mode.NONE;
     }
-    if (isManaged(primary)) {
+    if (isManaged(master)) {
       return Mode.PROMISES;
     }
     List<Optional<Report>> reports =
-        primary.nodes().stream()
-            .filter(node -> node.info().receivedAt() != Times.NEVER && !node.info().isLoading())
+        master.nodes().stream()
+            .filter(
+                node -> node.info().receivedAt() != EngineTime.NEVER && !node.info().isLoading())
             .map(node -> node.info().report())
             .toList();
     if (reports.isEmpty() || reports.contains(Optional.<Report>empty())) {
@@ -58,10 +59,10 @@ public final class ServerViews {
   }
 
   /** Whether the servers follow the protocol, so that only a view change makes a master. */
-  public static boolean isManaged(WatchedPrimary primary) {
-    return hasPromised(primary.node())
-        || (primary.settings.isLossless()
-            && primary.replicas().stream().anyMatch(ServerViews::hasPromised));
+  public static boolean isManaged(MonitoredMaster master) {
+    return hasPromised(master.node())
+        || (master.settings.isLossless()
+            && master.replicas().stream().anyMatch(ServerViews::hasPromised));
   }
 
   private static boolean hasPromised(DataNode node) {
@@ -89,24 +90,25 @@ public final class ServerViews {
         .filter(Report::leading)
         .flatMap(Report::view)
         .filter(
-            led ->
-                reachable(node.primary).stream().noneMatch(n -> promised(n).isAfter(led.term())));
+            led -> reachable(node.master).stream().noneMatch(n -> promised(n).isAfter(led.term())));
   }
 
   /**
    * The group's servers, without aliases, servers of other groups, and servers that have promised
    * an implausibly high epoch and so can never take part again.
    */
-  public static List<DataNode> servers(WatchedPrimary primary) {
-    List<DataNode> nodes = primary.nodes();
-    long era = view(primary.node()).map(View::era).orElseGet(() -> commonestEra(nodes));
+  public static List<DataNode> servers(MonitoredMaster master) {
+    List<DataNode> nodes = master.nodes();
+    long era = view(master.node()).map(View::era).orElseGet(() -> commonestEra(nodes));
     return nodes.stream()
         .filter(node -> view(node).filter(own -> own.era() != era).isEmpty())
-        .filter(node -> primary.canOutbid(promised(node).epoch()))
+        .filter(node -> master.canOutbid(promised(node).epoch()))
         .filter(node -> nodes.subList(0, nodes.indexOf(node)).stream().noneMatch(node::isAliasOf))
         .filter(
             node ->
-                node == primary.node() || view(node).isPresent() || !primary.hasLostToAnother(node))
+                node == master.node()
+                    || view(node).isPresent()
+                    || !master.isAddressReassigned(node))
         .toList();
   }
 
@@ -122,8 +124,8 @@ public final class ServerViews {
   }
 
   /** The servers that reply, even if marked as down like a master that restarted empty. */
-  static List<DataNode> reachable(WatchedPrimary primary) {
-    return servers(primary).stream().filter(ServerViews::isReachable).toList();
+  static List<DataNode> reachable(MonitoredMaster master) {
+    return servers(master).stream().filter(ServerViews::isReachable).toList();
   }
 
   static boolean isReachable(DataNode node) {
@@ -131,8 +133,8 @@ public final class ServerViews {
   }
 
   /** The members of the views that the servers have reported. */
-  public static List<Member> members(WatchedPrimary primary) {
-    return servers(primary).stream()
+  public static List<Member> members(MonitoredMaster master) {
+    return servers(master).stream()
         .flatMap(node -> view(node).stream())
         .sorted(Comparator.comparing(View::term).thenComparing(View::version).reversed())
         .flatMap(view -> view.sets().stream())
@@ -142,11 +144,11 @@ public final class ServerViews {
   }
 
   /** The members' ids. Empty if no replica that answers has one: an operator may then force any. */
-  static Set<String> eligibleIds(WatchedPrimary primary) {
-    Set<String> ids = members(primary).stream().map(Member::id).collect(toSet());
+  static Set<String> eligibleIds(MonitoredMaster master) {
+    Set<String> ids = members(master).stream().map(Member::id).collect(toSet());
     boolean hasMember =
-        reachable(primary).stream()
-            .filter(node -> node != primary.node())
+        reachable(master).stream()
+            .filter(node -> node != master.node())
             .anyMatch(node -> ids.contains(node.info().report().map(Report::id).orElse("")));
     return hasMember ? ids : Set.of();
   }
@@ -164,7 +166,7 @@ public final class ServerViews {
                 .filter(
                     text ->
                         Endpoint.parse(text)
-                            .map(node.primary::known)
+                            .map(node.master::canonicalAddress)
                             .equals(Optional.of(node.address)))
                 .findFirst()
                 .orElse(own);
@@ -180,21 +182,20 @@ public final class ServerViews {
    * @param hasPromised which servers count as having promised
    */
   static ViewChange viewChange(
-      WatchedPrimary primary, Term term, List<Member> known, Predicate<DataNode> hasPromised) {
-    List<DataNode> servers = servers(primary);
+      MonitoredMaster master, Term term, List<Member> known, Predicate<DataNode> hasPromised) {
+    List<DataNode> servers = servers(master);
     Map<String, Report> promises = new LinkedHashMap<>();
     servers.stream()
         .filter(hasPromised)
         .forEach(node -> promises.put(asMember(node, known).address(), promise(node, term, known)));
     // A master with a rank has confirmed all writes so far: absent servers can be added later.
-    boolean withMaster =
-        hasPromised.test(primary.node()) && !rank(primary.node()).equals(Rank.NONE);
-    boolean isFirstView = mode(primary) == Mode.PROMISES && withMaster && known.isEmpty();
+    boolean withMaster = hasPromised.test(master.node()) && !rank(master.node()).equals(Rank.NONE);
+    boolean isFirstView = mode(master) == Mode.PROMISES && withMaster && known.isEmpty();
     Stream<Member> initial =
         known.isEmpty()
             ? servers.stream().filter(n -> !isFirstView || !n.isDown()).map(n -> asMember(n, known))
             : known.stream();
-    int k = Math.max(1, primary.settings.enforcedGuard().syncReplicas());
+    int k = Math.max(1, master.settings.enforcedGuard().syncReplicas());
     return new ViewChange(term, promises, new ReplicaSet(k, initial.toList()), Set.copyOf(known));
   }
 
@@ -209,7 +210,7 @@ public final class ServerViews {
             ? last.witness()
             : !last.rank().equals(Rank.NONE)
                 || (node.info().keys().orElse(0) > 0
-                    && node.primary.nodes().stream().allMatch(n -> rank(n).equals(Rank.NONE)));
+                    && node.master.nodes().stream().allMatch(n -> rank(n).equals(Rank.NONE)));
     return new Report(
         asMember(node, known).id(),
         term,
@@ -221,9 +222,9 @@ public final class ServerViews {
   }
 
   /** Whether a view change would find a quorum among the servers that answer now. */
-  static boolean hasQuorum(WatchedPrimary primary) {
+  static boolean hasQuorum(MonitoredMaster master) {
     Predicate<DataNode> answers =
         node -> isReachable(node) && node.info().report().isPresent() && !node.info().isLoading();
-    return viewChange(primary, Term.NONE, members(primary), answers).setWithoutQuorum().isEmpty();
+    return viewChange(master, Term.NONE, members(master), answers).setWithoutQuorum().isEmpty();
   }
 }

@@ -1,10 +1,10 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
@@ -12,9 +12,9 @@ import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
-import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /**
@@ -30,114 +30,117 @@ public final class Switchover {
   private Switchover() {}
 
   /** Starts a switchover for an operator. No failover may be in progress. */
-  public static void begin(Context ctx, WatchedPrimary primary, Event.Switchover order) {
-    Optional<Endpoint> to = order.to().map(primary::known);
-    Optional<String> objection = objection(ctx, primary, to);
-    if (objection.isPresent()) {
-      ctx.answer(order.requestId(), new Reply.Refused(objection.get()));
+  public static void begin(EngineContext ctx, MonitoredMaster master, Event.Switchover request) {
+    Optional<Endpoint> to = request.to().map(master::canonicalAddress);
+    Optional<String> refusal = refusal(ctx, master, to);
+    if (refusal.isPresent()) {
+      ctx.answer(request.requestId(), new EngineReply.Refused(refusal.get()));
       return;
     }
-    String wanted = to.map(t -> " to " + Notices.words(ctx.spoken(t))).orElse("");
-    begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted);
+    String wanted = to.map(t -> " to " + NoticeFactory.hostAndPort(ctx.announced(t))).orElse("");
+    begin(ctx, master, request.requestId(), to, request.timeoutMillis(), wanted);
   }
 
   /** Starts a switchover for a master that is shutting down. No failover may be in progress. */
-  public static void relieve(Context ctx, WatchedPrimary primary) {
-    Optional<String> objection =
-        primary.pause.isActive(ctx.now)
+  public static void handOver(EngineContext ctx, MonitoredMaster master) {
+    Optional<String> refusal =
+        master.pause.isActive(ctx.now)
             ? Optional.of("failovers are paused, so it stays the master")
-            : objection(ctx, primary, Optional.empty());
-    if (objection.isPresent()) {
-      aborted(ctx, primary, objection.get());
+            : refusal(ctx, master, Optional.empty());
+    if (refusal.isPresent()) {
+      aborted(ctx, master, refusal.get());
       return;
     }
-    primary.node().hello.want(); // Without a hello, the master asks the next supervisor.
+    master.node().hello.sendNow(); // Without a hello, the master asks the next supervisor.
     begin(
-        ctx, primary, 0, Optional.empty(), UNATTENDED_MILLIS, " reason=\"the master is stopping\"");
+        ctx, master, 0, Optional.empty(), UNATTENDED_MILLIS, " reason=\"the master is stopping\"");
   }
 
   /** Starts the switchover of a {@link Failback}, which has already checked the target. */
-  static void failBack(Context ctx, WatchedPrimary primary, DataNode to) {
-    String words = " to " + Notices.words(ctx.spoken(to.address)) + " reason=\"failback\"";
-    begin(ctx, primary, 0, Optional.of(to.address), UNATTENDED_MILLIS, words);
+  static void failBack(EngineContext ctx, MonitoredMaster master, DataNode to) {
+    String details =
+        " to " + NoticeFactory.hostAndPort(ctx.announced(to.address)) + " reason=\"failback\"";
+    begin(ctx, master, 0, Optional.of(to.address), UNATTENDED_MILLIS, details);
   }
 
   private static void begin(
-      Context ctx,
-      WatchedPrimary primary,
+      EngineContext ctx,
+      MonitoredMaster master,
       long requestId,
       Optional<Endpoint> to,
       long millis,
-      String words) {
+      String details) {
 
-    ctx.announce(Notices.primary(Level.WARNING, "+switchover", primary, words));
-    Election.stand(ctx, primary, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
-    primary.touch();
+    ctx.announce(NoticeFactory.master(Level.WARNING, "+switchover", master, details));
+    LeaderElection.start(
+        ctx, master, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
+    master.scheduleEvaluation();
   }
 
-  static Optional<String> objection(Context ctx, WatchedPrimary primary, Optional<Endpoint> to) {
+  static Optional<String> refusal(
+      EngineContext ctx, MonitoredMaster master, Optional<Endpoint> to) {
     if (ctx.tilt.isActive()) {
       return Optional.of(
           "TILT This supervisor is in tilt mode after a stall: send the command to"
               + " another one");
     }
-    if (ServerViews.mode(primary) != ServerViews.Mode.NONE
-        && !isOutOfReach(primary)
-        && !ServerViews.hasQuorum(primary)) {
+    if (ServerViews.mode(master) != ServerViews.Mode.NONE
+        && !isUnreachable(master)
+        && !ServerViews.hasQuorum(master)) {
       return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");
     }
-    if (IsolatedMaster.isConfirmed(primary)) {
+    if (IsolatedMaster.isConfirmed(master)) {
       return Optional.of(
           "NOGOODPRIMARY No replica can reach the master to get its last writes: 'sentinel failover' replaces it without them");
     }
-    if (isOutOfReach(primary)) {
+    if (isUnreachable(master)) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
-    SelectionContext selection = Situation.of(ctx, primary);
+    SelectionContext selection = SelectionContextFactory.of(ctx, master);
     if (to.isEmpty()) {
-      return Situation.bestReplica(ctx, primary).isPresent()
+      return SelectionContextFactory.bestReplica(ctx, master).isPresent()
           ? Optional.empty()
           : Optional.of("NOGOODSLAVE No suitable replica to promote");
     }
-    Optional<DataNode> wanted = primary.replica(to.get());
+    Optional<DataNode> wanted = master.replica(to.get());
     if (wanted.isEmpty()) {
       return Optional.of("NOGOODSLAVE " + to.get() + " is not a replica of this master");
     }
-    return ReplicaSelection.whyIneligible(NodeReport.of(wanted.get()).asRequested(), selection)
+    return ReplicaSelection.whyIneligible(NodeSnapshot.of(wanted.get()).asRequested(), selection)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 
-  private static boolean isOutOfReach(WatchedPrimary primary) {
-    return primary.isDown() || !primary.node().link.canSend(1);
+  private static boolean isUnreachable(MonitoredMaster master) {
+    return master.isDown() || !master.node().link.canSend(1);
   }
 
   /** The replica to promote: the requested one, or else the best. */
-  static Optional<DataNode> target(Context ctx, WatchedPrimary primary) {
-    SelectionContext selection = Situation.of(ctx, primary);
-    Optional<Endpoint> to = primary.failover().switchover().flatMap(SwitchoverRequest::to);
+  static Optional<DataNode> target(EngineContext ctx, MonitoredMaster master) {
+    SelectionContext selection = SelectionContextFactory.of(ctx, master);
+    Optional<Endpoint> to = master.failover().switchover().flatMap(SwitchoverRequest::to);
     return to.isEmpty()
-        ? Situation.bestReplica(ctx, primary)
-        : to.flatMap(primary::replica)
-            .filter(r -> ReplicaSelection.isEligible(NodeReport.of(r), selection));
+        ? SelectionContextFactory.bestReplica(ctx, master)
+        : to.flatMap(master::replica)
+            .filter(r -> ReplicaSelection.isEligible(NodeSnapshot.of(r), selection));
   }
 
   /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    if (primary.failover().switchover().isEmpty()) {
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.failover().switchover().isEmpty()) {
       return;
     }
-    SwitchoverRequest order = primary.failover().switchover().get();
-    Failover stage = primary.failover();
+    SwitchoverRequest request = master.failover().switchover().get();
+    Failover stage = master.failover();
     if (stage instanceof Failover.Idle interrupted) {
-      primary.advance(interrupted.withoutSwitchover());
-      failed(ctx, primary, interrupted.switchover(), "another failover or a reset interrupted it");
-    } else if (stage instanceof Reconfiguring r && r.formerDemoted() && order.requestId() != 0) {
-      ctx.answer(order.requestId(), Reply.OK);
-      primary.advance(r.withSwitchoverAnswered());
-    } else if (mayGoBack(stage) && deadline.due(ctx.now, order.until())) {
-      Promotion.abort(
+      master.advance(interrupted.withoutSwitchover());
+      failed(ctx, master, interrupted.switchover(), "another failover or a reset interrupted it");
+    } else if (stage instanceof Reconfiguring r && r.formerDemoted() && request.requestId() != 0) {
+      ctx.answer(request.requestId(), EngineReply.OK);
+      master.advance(r.withSwitchoverAnswered());
+    } else if (isAbortable(stage) && deadline.due(ctx.now, request.until())) {
+      ReplicaPromotion.abort(
           ctx,
-          primary,
+          master,
           "-failover-abort-master-timeout",
           stage instanceof Electing
               ? "no majority agreed in time"
@@ -146,14 +149,14 @@ public final class Switchover {
   }
 
   /** Replies to the client if that is still due: with few replicas, the failover ends first. */
-  static void ended(Context ctx, Reconfiguring stage) {
+  static void ended(EngineContext ctx, Reconfiguring stage) {
     long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
     if (requestId != 0) {
-      ctx.answer(requestId, Reply.OK);
+      ctx.answer(requestId, EngineReply.OK);
     }
   }
 
-  private static boolean mayGoBack(Failover stage) {
+  private static boolean isAbortable(Failover stage) {
     return stage instanceof Electing
         || stage instanceof Selecting
         || stage instanceof SendingPromotion;
@@ -161,24 +164,25 @@ public final class Switchover {
 
   /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
   static void failed(
-      Context ctx, WatchedPrimary primary, Optional<SwitchoverRequest> ended, String why) {
-    if (ended.isPresent() && !Affirmation.isMeant(primary, ended)) {
+      EngineContext ctx, MonitoredMaster master, Optional<SwitchoverRequest> ended, String why) {
+    if (ended.isPresent() && !MasterReelection.isReelection(master, ended)) {
       long requestId = ended.get().requestId();
-      PlannedFailover.stop(ctx, primary);
-      primary.candidacy.crisisOver(); // No backoff if the master fails now.
+      PlannedFailover.stop(ctx, master);
+      master.candidacy.reset(); // No backoff if the master fails now.
       if (requestId != 0) {
         String since =
-            isOutOfReach(primary)
+            isUnreachable(master)
                 ? "the master does not answer"
                 : "the master still accepts writes";
-        ctx.answer(requestId, new Reply.Refused("ABORTED " + why + "; " + since));
+        ctx.answer(requestId, new EngineReply.Refused("ABORTED " + why + "; " + since));
       }
-      aborted(ctx, primary, why);
+      aborted(ctx, master, why);
     }
   }
 
-  private static void aborted(Context ctx, WatchedPrimary primary, String why) {
+  private static void aborted(EngineContext ctx, MonitoredMaster master, String why) {
     ctx.announce(
-        Notices.primary(Level.WARNING, "-switchover-abort", primary, " reason=\"" + why + "\""));
+        NoticeFactory.master(
+            Level.WARNING, "-switchover-abort", master, " reason=\"" + why + "\""));
   }
 }

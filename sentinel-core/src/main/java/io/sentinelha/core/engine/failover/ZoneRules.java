@@ -8,7 +8,7 @@ final class ZoneRules {
   private ZoneRules() {}
 
   /** Whether a policy is set and the replica is known to be in the master's zone. */
-  static boolean isPreferred(NodeReport r, SelectionContext c) {
+  static boolean isPreferred(NodeSnapshot r, SelectionContext c) {
     return c.settings().zones().policy() != Policy.NONE
         && !r.zone().isEmpty()
         && r.zone().equals(c.master().zone());
@@ -17,20 +17,20 @@ final class ZoneRules {
   /**
    * A bundled server can copy the last writes from another one, so its rank need not be the best.
    */
-  static boolean mayCatchUp(NodeReport r, SelectionContext c) {
+  static boolean mayCatchUp(NodeSnapshot r, SelectionContext c) {
     return c.byRank()
         && isPreferred(r, c)
-        && !ReplicaData.isLagging(r, c)
+        && !ReplicaDataChecks.isLagging(r, c)
         && !r.info().isIncomplete()
         && !r.refusedPromotion();
   }
 
-  static boolean isOutsideRequiredZone(NodeReport r, SelectionContext c) {
+  static boolean isOutsideRequiredZone(NodeSnapshot r, SelectionContext c) {
     return isRequired(r, c) && !isPreferred(r, c);
   }
 
   /** The policy must not make a failover discard better data that is in another zone. */
-  static boolean hasWorseDataThanOtherZone(NodeReport r, SelectionContext c) {
+  static boolean hasWorseDataThanOtherZone(NodeSnapshot r, SelectionContext c) {
     return isRequired(r, c)
         && !c.byRank()
         && c.replicas().stream()
@@ -38,20 +38,21 @@ final class ZoneRules {
             .anyMatch(other -> ReplicaSelection.isEligible(other.asRequested(), c));
   }
 
-  private static boolean hasBetterData(NodeReport other, NodeReport r, SelectionContext c) {
-    int order = ReplicaData.certainty(other, c).compareTo(ReplicaData.certainty(r, c));
-    return order < 0 || (order == 0 && ReplicaData.isLagging(r, c) && other.offset() > r.offset());
+  private static boolean hasBetterData(NodeSnapshot other, NodeSnapshot r, SelectionContext c) {
+    int order = ReplicaDataChecks.certainty(other, c).compareTo(ReplicaDataChecks.certainty(r, c));
+    return order < 0
+        || (order == 0 && ReplicaDataChecks.isLagging(r, c) && other.offset() > r.offset());
   }
 
-  private static boolean isRequired(NodeReport r, SelectionContext c) {
+  private static boolean isRequired(NodeSnapshot r, SelectionContext c) {
     return c.settings().zones().policy() == Policy.REQUIRE && !r.isRequested();
   }
 
-  static String describe(NodeReport r, SelectionContext c) {
+  static String describe(NodeSnapshot r, SelectionContext c) {
     return "it is in " + name(r) + ", the master in " + name(c.master());
   }
 
-  private static String name(NodeReport node) {
+  private static String name(NodeSnapshot node) {
     return node.zone().isEmpty() ? "no known zone" : "zone " + node.zone();
   }
 }

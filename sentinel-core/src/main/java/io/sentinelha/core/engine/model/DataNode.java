@@ -1,16 +1,16 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
 /**
@@ -33,13 +33,13 @@ public final class DataNode {
   /** A replica's INFO is used for three periods, and compared with a sample before it. */
   private static final long LOGGED_INFO_PERIODS = 4;
 
-  public final WatchedPrimary primary;
+  public final MonitoredMaster master;
   public final Endpoint address;
-  public final Link link;
-  public final HelloTurn hello = new HelloTurn();
+  public final MonitorLink link;
+  public final HelloSchedule hello = new HelloSchedule();
 
   /** The offset that a restarted replica must reach. */
-  public final Recovery recovery = new Recovery();
+  public final ReplicaRecovery recovery = new ReplicaRecovery();
 
   /** Paces the commands that correct a wrong role. */
   public final RetryBackoff roleRetry = new RetryBackoff();
@@ -58,14 +58,14 @@ public final class DataNode {
   private NodeHealth health = NodeHealth.UNKNOWN;
   private ObservedRole role;
   private NodeTask task = NodeTask.NONE;
-  private InfoPoll infoPoll = new InfoPoll(Times.NEVER, 0);
-  private GuardPoll guardPoll = new GuardPoll(Times.NEVER, Times.NEVER, false);
-  private WritePause writePause = new WritePause(Times.NEVER, Times.NEVER);
+  private InfoPoll infoPoll = new InfoPoll(EngineTime.NEVER, 0);
+  private GuardPoll guardPoll = new GuardPoll(EngineTime.NEVER, EngineTime.NEVER, false);
+  private WritePause writePause = new WritePause(EngineTime.NEVER, EngineTime.NEVER);
 
-  DataNode(Context ctx, WatchedPrimary primary, Endpoint address, Role assumed, LinkId link) {
-    this.primary = primary;
+  DataNode(EngineContext ctx, MonitoredMaster master, Endpoint address, Role assumed, LinkId link) {
+    this.master = master;
     this.address = address;
-    this.link = new Link(link, Audience.DATA_NODE, ctx.now);
+    this.link = new MonitorLink(link, Audience.DATA_NODE, ctx.now);
     this.role = new ObservedRole(assumed, ctx.now, false, ctx.now, false, false);
   }
 
@@ -83,9 +83,9 @@ public final class DataNode {
 
   /** Logs the offset in the master's last INFO, dated by the request: the reply may be late. */
   public void logOffset(long infoPeriod) {
-    long keptMillis = primary.settings.priorityMaxLagMillis() + LOGGED_INFO_PERIODS * infoPeriod;
-    if (infoAskedAt() != Times.NEVER) {
-      info.history().ifPresent(own -> offsets = offsets.with(own, infoAskedAt(), keptMillis));
+    long keptMillis = master.settings.priorityMaxLagMillis() + LOGGED_INFO_PERIODS * infoPeriod;
+    if (infoRequestedAt() != EngineTime.NEVER) {
+      info.history().ifPresent(own -> offsets = offsets.with(own, infoRequestedAt(), keptMillis));
     }
   }
 
@@ -110,7 +110,7 @@ public final class DataNode {
   }
 
   public boolean isDown() {
-    return health.downSince() != Times.NEVER;
+    return health.downSince() != EngineTime.NEVER;
   }
 
   /** Whether another address leads to the same process. */
@@ -126,11 +126,11 @@ public final class DataNode {
     health = health.down(now);
   }
 
-  public void cameBack(long now) {
+  public void cameUp(long now) {
     health = health.up(now);
   }
 
-  /** Starts the timer of master-reboot-down-after-period; {@link Times#NEVER} stops it. */
+  /** Starts the timer of master-reboot-down-after-period; {@link EngineTime#NEVER} stops it. */
   public void restartedAt(long moment) {
     health = health.withRestartedAt(moment);
   }
@@ -141,38 +141,39 @@ public final class DataNode {
 
   /** Whether the node was not down at any time in the last {@code period}. */
   public boolean noDownFor(long now, long period) {
-    return Times.passed(now, health.lastDownAt(), period);
+    return EngineTime.passed(now, health.lastDownAt(), period);
   }
 
   /** Whether the last INFO arrived at most {@code age} ago. */
   public boolean hasInfoSince(long now, long age) {
-    return info.receivedAt() != Times.NEVER && now - info.receivedAt() <= age;
+    return info.receivedAt() != EngineTime.NEVER && now - info.receivedAt() <= age;
   }
 
   /** Asks for INFO when the last request is older than the period. */
-  public void askInfo(Context ctx, long period, PrimarySettings settings, NextDeadline deadline) {
-    if (isReportOutdated() || !link.canSend(1)) {
+  public void pollInfo(
+      EngineContext ctx, long period, PrimarySettings settings, NextDeadline deadline) {
+    if (isInfoPending() || !link.canSend(1)) {
       return;
     }
-    if (infoPoll.sentAt == Times.NEVER || deadline.due(ctx.now, infoPoll.sentAt + period)) {
-      askInfoNow(ctx, settings);
+    if (infoPoll.sentAt == EngineTime.NEVER || deadline.due(ctx.now, infoPoll.sentAt + period)) {
+      requestInfo(ctx, settings);
     }
   }
 
   /** Sends INFO now, even if an earlier request is unanswered. */
-  public void askInfoNow(Context ctx, PrimarySettings settings) {
+  public void requestInfo(EngineContext ctx, PrimarySettings settings) {
     infoPoll = new InfoPoll(ctx.now, infoPoll.pending + 1);
-    link.send(ctx, new Request.Info(), settings.renamedCommands());
+    link.send(ctx, new LinkRequest.Info(), settings.renamedCommands());
   }
 
-  /** When the last INFO was requested; {@link Times#NEVER} if a newer one is wanted. */
-  public long infoAskedAt() {
-    return isReportOutdated() ? Times.NEVER : infoPoll.sentAt;
+  /** When the last INFO was requested; {@link EngineTime#NEVER} if a newer one is wanted. */
+  public long infoRequestedAt() {
+    return isInfoPending() ? EngineTime.NEVER : infoPoll.sentAt;
   }
 
   /** Makes the next INFO request due at once. */
-  public void wantInfo() {
-    infoPoll = new InfoPoll(Times.NEVER, infoPoll.pending);
+  public void scheduleInfo() {
+    infoPoll = new InfoPoll(EngineTime.NEVER, infoPoll.pending);
   }
 
   public void infoAnswered() {
@@ -180,7 +181,7 @@ public final class DataNode {
   }
 
   /** Whether the last INFO may be older than the last command sent to the node. */
-  public boolean isReportOutdated() {
+  public boolean isInfoPending() {
     return infoPoll.pending > 0;
   }
 
@@ -194,11 +195,12 @@ public final class DataNode {
 
   /** The settings were corrected, so they are read again at once. */
   public void guardFixed(long now) {
-    guardPoll = new GuardPoll(Times.NEVER, now, guardPoll.inFlight);
+    guardPoll = new GuardPoll(EngineTime.NEVER, now, guardPoll.inFlight);
   }
 
   /**
-   * Until when writes are paused because the node is a stale master; may be {@link Times#NEVER}.
+   * Until when writes are paused because the node is a stale master; may be {@link
+   * EngineTime#NEVER}.
    */
   public long pausedUntil() {
     return writePause.until;
@@ -211,49 +213,52 @@ public final class DataNode {
   /** The node replied to CLIENT PAUSE. */
   public void writesPaused(Optional<String> error, long now) {
     if (error.isPresent() || writePause.until <= now) {
-      writePause = new WritePause(writePause.until, Times.NEVER);
-    } else if (writePause.confirmedAt == Times.NEVER) {
+      writePause = new WritePause(writePause.until, EngineTime.NEVER);
+    } else if (writePause.confirmedAt == EngineTime.NEVER) {
       writePause = new WritePause(writePause.until, now);
     }
   }
 
   /** Whether the node was paused as a stale master when it produced its last INFO. */
   public boolean wasPausedAtLastInfo() {
-    return writePause.confirmedAt != Times.NEVER
+    return writePause.confirmedAt != EngineTime.NEVER
         && writePause.until > info.receivedAt()
-        && infoAskedAt() >= writePause.confirmedAt;
+        && infoRequestedAt() >= writePause.confirmedAt;
   }
 
   /** Returns when the next hello is due. */
-  public long helloAnswered(Context ctx, boolean accepted, long period) {
+  public long helloAnswered(EngineContext ctx, boolean accepted, long period) {
     // A node that refuses is retried soon: it may be loading, or its ACL may be fixed any moment.
     return hello.answered(ctx, accepted ? period : Math.min(period, REFUSED_HELLO_MILLIS));
   }
 
   /** Applies an INFO reply, except for the role in it. */
-  public void reported(NodeInfo reply, long now) {
+  public void applyInfo(NodeInfo reply, long now) {
     LastInfo before = info;
-    info = before.updatedBy(reply, primary, now);
+    info = before.updatedBy(reply, master, now);
     infoText = reply.text();
-    writes = writes.updatedBy(before, info, reply.changes(), infoAskedAt());
+    writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
       task = task.withPromotion(task.beingPromoted(), false);
     }
-    if (!info.follows().equals(before.follows())) {
+    if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       followsSince(now);
     }
-    if (followsPrimary()) {
-      role = role.withHistory(role.hasLed(), role.hasFollowed() || reply.linkUp().orElse(false));
+    if (followsMaster()) {
+      role =
+          role.withHistory(role.wasMaster(), role.hasReplicated() || reply.linkUp().orElse(false));
     }
-    if (followsPrimary() && reply.role().equals(Optional.of(Role.REPLICA))) {
+    if (followsMaster() && reply.role().equals(Optional.of(Role.REPLICA))) {
       awaitsRepointing = false;
     }
-    boolean lostMaster = before.replicationUp() && !info.replicationUp() && followsPrimary();
-    if (lostMaster || (info.keepsMore() && !before.keepsMore())) {
-      primary.node().wantInfo(); // The master may have been demoted, or restarted with less data.
+    boolean lostMaster = before.replicationUp() && !info.replicationUp() && followsMaster();
+    if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
+      master
+          .node()
+          .scheduleInfo(); // The master may have been demoted, or restarted with less data.
     }
 
-    restartTracker.reported(this, now);
+    restartTracker.infoReceived(this, now);
   }
 
   /**
@@ -261,13 +266,13 @@ public final class DataNode {
    * that. An operator did it, so its role is left alone until the pause ends.
    */
   public boolean isDetached(long now) {
-    return primary.pause.isActive(now)
-        && this != primary.node()
+    return master.pause.isActive(now)
+        && this != master.node()
         && !awaitsRepointing
         && !task.beingPromoted()
         && task.reconfiguration() == NodeTask.Reconfiguration.NONE
-        && info.receivedAt() != Times.NEVER
-        && (role.reported() == Role.PRIMARY || !followsPrimary());
+        && info.receivedAt() != EngineTime.NEVER
+        && (role.reported() == Role.PRIMARY || !followsMaster());
   }
 
   void masterMoved() {
@@ -279,29 +284,29 @@ public final class DataNode {
    * its hellos regardless: if it stays blocked, that is how it is marked as down.
    */
   public boolean blocksHellos() {
-    return info.isFailingOver() && this != primary.node();
+    return info.isFailingOver() && this != master.node();
   }
 
   /** Whether the node reports the replica role and names the group's master. */
-  public boolean isReplicaOfPrimary() {
-    return role.reported() == Role.REPLICA && followsPrimary();
+  public boolean isReplicaOfMaster() {
+    return role.reported() == Role.REPLICA && followsMaster();
   }
 
-  public boolean followsPrimary() {
-    return info.follows().equals(Optional.of(primary.node().address));
+  public boolean followsMaster() {
+    return info.replicatesFrom().equals(Optional.of(master.node().address));
   }
 
   /** The node reports a different role; {@code returned} if in its first reply after an outage. */
-  public void changedRole(Role reported, boolean returned, long now) {
-    role = role.changed(reported, returned, now);
-    if (this != primary.node()) {
+  public void changedRole(Role applyInfo, boolean returned, long now) {
+    role = role.changed(applyInfo, returned, now);
+    if (this != master.node()) {
       followsSince(now);
     }
   }
 
   /** The group's master has reported the master role. */
   public void confirmedAsMaster() {
-    role = role.withHistory(true, role.hasFollowed());
+    role = role.withHistory(true, role.hasReplicated());
   }
 
   /** Assumes a role until the node reports one. */
@@ -336,8 +341,8 @@ public final class DataNode {
 
   /** Requests on the previous connection will not be answered. */
   public void connectionRenewed() {
-    infoPoll = new InfoPoll(Times.NEVER, 0);
-    guardPoll = new GuardPoll(Times.NEVER, guardPoll.fixedAt, false);
+    infoPoll = new InfoPoll(EngineTime.NEVER, 0);
+    guardPoll = new GuardPoll(EngineTime.NEVER, guardPoll.fixedAt, false);
     pointedAt(Optional.empty());
     hello.connectionRenewed();
   }
@@ -347,15 +352,15 @@ public final class DataNode {
     info = info.afterSwitch();
     health = health.afterSwitch();
 
-    task = NodeTask.NONE.withPointedAt(task.pointedAt());
-    roleRetry.over();
-    restartTracker.over();
-    wantInfo();
-    hello.want();
+    task = NodeTask.NONE.withPointedAt(task.replicaOfTarget());
+    roleRetry.reset();
+    restartTracker.reset();
+    scheduleInfo();
+    hello.sendNow();
   }
 
   /** Archives everything but the INFO text, on which no decision depends. */
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     info = archive.value(LastInfo.class, info);
     offsets = archive.value(OffsetLog.class, offsets);
     writes = archive.value(WriteProgress.class, writes);
@@ -366,11 +371,11 @@ public final class DataNode {
     guardPoll = archive.value(GuardPoll.class, guardPoll);
     writePause = archive.value(WritePause.class, writePause);
     awaitsRepointing = archive.flag(awaitsRepointing);
-    link.pass(archive);
-    hello.pass(archive);
-    roleRetry.pass(archive);
-    recovery.pass(archive);
+    link.checkpoint(archive);
+    hello.checkpoint(archive);
+    roleRetry.checkpoint(archive);
+    recovery.checkpoint(archive);
 
-    restartTracker.pass(archive);
+    restartTracker.checkpoint(archive);
   }
 }

@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 
@@ -18,5 +18,6 @@ public record FailbackState(List<Healthy> healthy, Epoch epoch, int attempts, lo
   /** A replica process, and since when it has been continuously healthy. */
   public record Healthy(Endpoint address, String runId, long since) {}
 
-  public static final FailbackState NONE = new FailbackState(List.of(), Epoch.ZERO, 0, Times.NEVER);
+  public static final FailbackState NONE =
+      new FailbackState(List.of(), Epoch.ZERO, 0, EngineTime.NEVER);
 }

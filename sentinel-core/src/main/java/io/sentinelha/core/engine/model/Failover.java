@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.view.Member;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The stage of this supervisor's own failover or switchover of one master. Each stage offers the
- * transitions to its legal successors, which {@link WatchedPrimary#advance} applies.
+ * transitions to its legal successors, which {@link MonitoredMaster#advance} applies.
  *
  * <pre>
  * Idle → Electing → Selecting → SendingPromotion → AwaitingPromotion → Reconfiguring → Idle
@@ -58,11 +58,11 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     @Override
     public long since() {
-      return Times.NEVER;
+      return EngineTime.NEVER;
     }
 
     public Transition<Electing> toElecting(Attempt attempt, long now, Ballot ballot, long ownVote) {
-      return new Transition<>(this, new Electing(attempt, now, ballot, ownVote, Times.NEVER));
+      return new Transition<>(this, new Electing(attempt, now, ballot, ownVote, EngineTime.NEVER));
     }
 
     public Transition<Idle> withoutSwitchover() {
@@ -121,7 +121,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     /** Continues the candidacy in a later epoch. */
     public Transition<Electing> inEpoch(Epoch epoch, Ballot opened, long vote) {
       Attempt later = new Attempt(epoch, forced(), switchover());
-      return new Transition<>(this, new Electing(later, since, opened, vote, Times.NEVER));
+      return new Transition<>(this, new Electing(later, since, opened, vote, EngineTime.NEVER));
     }
 
     public Transition<Selecting> toSelecting(long now) {
@@ -186,7 +186,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     public Transition<AwaitingPromotion> toAwaitingPromotion(
-        DataNode chosen, Optional<Request.Lead> lead, long now) {
+        DataNode chosen, Optional<LinkRequest.Lead> lead, long now) {
       return new Transition<>(this, new AwaitingPromotion(attempt, now, chosen, lead, false));
     }
   }
@@ -211,7 +211,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
    * @param plain whether the command was retried without its transaction
    */
   record AwaitingPromotion(
-      Attempt attempt, long since, DataNode chosen, Optional<Request.Lead> lead, boolean plain)
+      Attempt attempt, long since, DataNode chosen, Optional<LinkRequest.Lead> lead, boolean plain)
       implements Abortable {
     @Override
     public String wireName() {

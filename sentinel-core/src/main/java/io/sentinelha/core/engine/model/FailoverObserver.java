@@ -5,9 +5,9 @@ import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.What;
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public interface FailoverObserver {
 
   @FunctionalInterface
   interface Factory {
-    FailoverObserver make(Context ctx, WatchedPrimary primary);
+    FailoverObserver make(EngineContext ctx, MonitoredMaster master);
   }
 
   // Failure detection.
@@ -29,34 +29,34 @@ public interface FailoverObserver {
 
   void up();
 
-  void peerSays(Peer peer, boolean down);
+  void peerReported(PeerSupervisor peer, boolean down);
 
   void agreed(int agreeing, int quorum);
 
   void notAgreed();
 
   /** A failover is due but blocked. */
-  void heldBack(String why);
+  void blocked(String why);
 
   /** Notes something that is relevant only during an outage or a failover. */
-  void meanwhile(What what, String subject, String details);
+  void noteDuringOutage(What what, String subject, String details);
 
   /** The timeline since the master was marked as down; empty while it is up. */
   List<Account.Moment> outage();
 
   // Election.
 
-  void stood(Epoch in, boolean byOrder);
+  void electionStarted(Epoch in, boolean forced);
 
   /** The same candidacy continues in a later epoch. */
-  void stoodAgain(Epoch in);
+  void electionMoved(Epoch in);
 
   void voted(String candidate, Epoch in);
 
-  void voteAsked(Peer peer, long in);
+  void voteRequested(PeerSupervisor peer, long in);
 
   /** A peer reported its last vote, which may be of any epoch; empty for none. */
-  void voteHeard(Peer peer, Optional<String> candidate, long in);
+  void voteReceived(PeerSupervisor peer, Optional<String> candidate, long in);
 
   void elected();
 
@@ -66,7 +66,7 @@ public interface FailoverObserver {
   // Promotion.
 
   /** The result of replica selection, even if no replica is eligible. */
-  void judged(List<Verdict> all);
+  void replicasRanked(List<Verdict> all);
 
   void selected(DataNode chosen);
 
@@ -85,7 +85,7 @@ public interface FailoverObserver {
 
   void noteNode(What what, DataNode node);
 
-  void timeIsUp();
+  void timedOut();
 
   // Outcome.
 
@@ -93,7 +93,7 @@ public interface FailoverObserver {
   void switched(Endpoint where);
 
   /** A peer announced a newer configuration; called before the master is replaced in the model. */
-  void movedBy(Peer teller, Endpoint where, Epoch in);
+  void movedBy(PeerSupervisor announcer, Endpoint where, Epoch in);
 
   /** A view change has ended with the same master. */
   void kept();
@@ -105,10 +105,10 @@ public interface FailoverObserver {
   void close(String why);
 
   /** A node sent INFO, which may refine the loss estimate. */
-  void reported(DataNode node);
+  void infoReceived(DataNode node);
 
   /** The data lost in the last failover or restart, for display. */
   Optional<Loss> lastLoss();
 
-  void pass(Archive archive);
+  void checkpoint(StateCodec archive);
 }

@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
 
 /**
@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record FailoverPause(long stamp, long until, long wallUntil, boolean lifted, String reason) {
 
-  public static final FailoverPause NONE = new FailoverPause(0, Times.NEVER, 0, true, "");
+  public static final FailoverPause NONE = new FailoverPause(0, EngineTime.NEVER, 0, true, "");
 
   public boolean isActive(long now) {
     return !lifted && now < until;

@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.view.Report;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ import java.util.OptionalLong;
  * @param fencedIn the epoch of REPLICATION FENCE; 0 if the node is not fenced
  * @param goodReplicas -1 if not reported
  * @param attached the replicas that are connected to the node
- * @param refusesEmpty the replica keeps its data because its master restarted empty
- * @param keepsMore the replica keeps its data because its master restarted with less
+ * @param refusesEmptyMaster the replica keeps its data because its master restarted empty
+ * @param masterLostWrites the replica keeps its data because its master restarted with less
  * @param isIncomplete the replica had to skip a command of its master
  * @param inFullSync the replica began a full sync, and still has the data from before it
  * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
@@ -35,19 +35,19 @@ public record LastInfo(
     long fencedIn,
     int goodReplicas,
     List<Endpoint> attached,
-    Optional<Endpoint> follows,
+    Optional<Endpoint> replicatesFrom,
     boolean replicationUp,
     long linkDownMillis,
     int priority,
     long offset,
     boolean announced,
-    boolean refusesEmpty,
-    boolean keepsMore,
+    boolean refusesEmptyMaster,
+    boolean masterLostWrites,
     boolean isIncomplete,
     boolean isLoading,
     long lastLoadingAt,
     boolean inFullSync,
-    boolean isLongUp,
+    boolean isSettled,
     boolean isInCluster,
     OptionalLong keys,
     boolean isFailingOver) {
@@ -56,7 +56,7 @@ public record LastInfo(
 
   static final LastInfo NONE =
       new LastInfo(
-          Times.NEVER,
+          EngineTime.NEVER,
           "",
           "",
           Optional.empty(),
@@ -74,20 +74,21 @@ public record LastInfo(
           false,
           false,
           false,
-          Times.NEVER,
+          EngineTime.NEVER,
           false,
           false,
           false,
           OptionalLong.empty(),
           false);
 
-  LastInfo updatedBy(NodeInfo reply, WatchedPrimary group, long now) {
-    Optional<Endpoint> master = reply.primary().map(group::known).or(() -> follows);
+  LastInfo updatedBy(NodeInfo reply, MonitoredMaster group, long now) {
+    Optional<Endpoint> master =
+        reply.primary().map(group::canonicalAddress).or(() -> replicatesFrom);
     boolean isMaster = reply.role().equals(Optional.of(Role.PRIMARY));
     long replicaOffset = reply.replicaOffset().orElse(offset);
     // A promoted replica no longer reports its refusal, which holds as long as it has data.
     boolean stillKeepsMore =
-        keepsMore
+        masterLostWrites
             && isMaster
             && master.equals(Optional.of(group.node().address))
             && reply.keys().orElse(0) > 0;
@@ -103,7 +104,7 @@ public record LastInfo(
         reply.report(),
         reply.fencedIn(),
         reply.goodReplicas().orElse(-1),
-        reply.replicas().stream().map(group::known).toList(),
+        reply.replicas().stream().map(group::canonicalAddress).toList(),
         master,
         reply.linkUp().orElse(replicationUp),
         reply.linkDownSeconds() * 1_000,
@@ -138,19 +139,19 @@ public record LastInfo(
         fencedIn,
         -1,
         attached,
-        follows,
+        replicatesFrom,
         replicationUp,
         linkDownMillis,
         priority,
         offset,
         announced,
-        refusesEmpty,
+        refusesEmptyMaster,
         false,
         isIncomplete,
         isLoading,
         lastLoadingAt,
         inFullSync,
-        isLongUp,
+        isSettled,
         isInCluster,
         keys,
         isFailingOver);

@@ -1,9 +1,10 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 
 /**
- * This supervisor's failure detection state for one node. Each time may be {@link Times#NEVER}.
+ * This supervisor's failure detection state for one node. Each time may be {@link
+ * EngineTime#NEVER}.
  *
  * @param downSince since when the node is subjectively down
  * @param restartedAt when a restart was detected, until the node replies to a PING
@@ -12,14 +13,14 @@ public record NodeHealth(
     long downSince, long lastDownAt, long upSince, long restartedAt, boolean scriptKillSent) {
 
   static final NodeHealth UNKNOWN =
-      new NodeHealth(Times.NEVER, Times.NEVER, Times.NEVER, Times.NEVER, false);
+      new NodeHealth(EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER, false);
 
   NodeHealth down(long now) {
     return new NodeHealth(now, now, upSince, restartedAt, scriptKillSent);
   }
 
   NodeHealth up(long now) {
-    return new NodeHealth(Times.NEVER, lastDownAt, now, restartedAt, false);
+    return new NodeHealth(EngineTime.NEVER, lastDownAt, now, restartedAt, false);
   }
 
   NodeHealth withRestartedAt(long at) {
@@ -31,6 +32,6 @@ public record NodeHealth(
   }
 
   NodeHealth afterSwitch() {
-    return new NodeHealth(Times.NEVER, Times.NEVER, upSince, Times.NEVER, false);
+    return new NodeHealth(EngineTime.NEVER, EngineTime.NEVER, upSince, EngineTime.NEVER, false);
   }
 }

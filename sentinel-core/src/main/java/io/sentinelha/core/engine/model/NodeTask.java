@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
 
 /**
@@ -9,19 +9,21 @@ import java.util.Optional;
  *
  * @param since when {@code reconfiguration} last changed
  * @param refusedPromotion the node rejected a promotion since its start and the last switch
- * @param pointedAt the target of the last REPLICAOF, while it may be retried without a transaction
- * @param askedAt when the last request of the lossless protocol was sent
+ * @param replicaOfTarget the target of the last REPLICAOF, while it may be retried without a
+ *     transaction
+ * @param requestedAt when the last request of the lossless protocol was sent
  */
 public record NodeTask(
     Reconfiguration reconfiguration,
     long since,
     boolean beingPromoted,
     boolean refusedPromotion,
-    Optional<Endpoint> pointedAt,
-    long askedAt) {
+    Optional<Endpoint> replicaOfTarget,
+    long requestedAt) {
 
   static final NodeTask NONE =
-      new NodeTask(Reconfiguration.NONE, Times.NEVER, false, false, Optional.empty(), Times.NEVER);
+      new NodeTask(
+          Reconfiguration.NONE, EngineTime.NEVER, false, false, Optional.empty(), EngineTime.NEVER);
 
   /** A replica's progress toward a new master. */
   public enum Reconfiguration {
@@ -39,18 +41,20 @@ public record NodeTask(
   }
 
   NodeTask withReconfiguration(Reconfiguration stage, long now) {
-    return new NodeTask(stage, now, beingPromoted, refusedPromotion, pointedAt, askedAt);
+    return new NodeTask(stage, now, beingPromoted, refusedPromotion, replicaOfTarget, requestedAt);
   }
 
   NodeTask withPromotion(boolean isChosen, boolean refused) {
-    return new NodeTask(reconfiguration, since, isChosen, refused, pointedAt, askedAt);
+    return new NodeTask(reconfiguration, since, isChosen, refused, replicaOfTarget, requestedAt);
   }
 
   NodeTask withPointedAt(Optional<Endpoint> master) {
-    return new NodeTask(reconfiguration, since, beingPromoted, refusedPromotion, master, askedAt);
+    return new NodeTask(
+        reconfiguration, since, beingPromoted, refusedPromotion, master, requestedAt);
   }
 
   NodeTask withAskedAt(long now) {
-    return new NodeTask(reconfiguration, since, beingPromoted, refusedPromotion, pointedAt, now);
+    return new NodeTask(
+        reconfiguration, since, beingPromoted, refusedPromotion, replicaOfTarget, now);
   }
 }

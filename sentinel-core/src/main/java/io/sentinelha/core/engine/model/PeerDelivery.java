@@ -1,44 +1,44 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Archive;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineTime;
 
 /** Tracks whether a peer has confirmed the latest pause or list of removals, and when to resend. */
 public final class PeerDelivery {
 
   private static final long RETRY_MILLIS = 5_000;
 
-  private long taken;
-  private long told;
-  private long toldAt = Times.NEVER;
+  private long confirmed;
+  private long sent;
+  private long sentAt = EngineTime.NEVER;
 
-  public boolean hasTaken(long stamp) {
-    return taken >= stamp;
+  public boolean hasConfirmed(long stamp) {
+    return confirmed >= stamp;
   }
 
   /** When to send this version. */
   public long dueAt(long stamp) {
-    return told == stamp && toldAt != Times.NEVER ? toldAt + RETRY_MILLIS : Times.NEVER;
+    return sent == stamp && sentAt != EngineTime.NEVER ? sentAt + RETRY_MILLIS : EngineTime.NEVER;
   }
 
-  public void told(long stamp, long now) {
-    told = stamp;
-    toldAt = now;
+  public void sent(long stamp, long now) {
+    sent = stamp;
+    sentAt = now;
   }
 
-  public void taken(long stamp) {
-    taken = Math.max(taken, stamp);
+  public void confirmed(long stamp) {
+    confirmed = Math.max(confirmed, stamp);
   }
 
   /** The peer may have restarted, so everything is sent again. */
   void connectionRenewed() {
-    taken = 0;
-    toldAt = Times.NEVER;
+    confirmed = 0;
+    sentAt = EngineTime.NEVER;
   }
 
-  void pass(Archive archive) {
-    taken = archive.number(taken);
-    told = archive.number(told);
-    toldAt = archive.number(toldAt);
+  void checkpoint(StateCodec archive) {
+    confirmed = archive.number(confirmed);
+    sent = archive.number(sent);
+    sentAt = archive.number(sentAt);
   }
 }

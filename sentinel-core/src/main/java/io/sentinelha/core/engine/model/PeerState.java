@@ -1,95 +1,95 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Archive;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
 
 /** The state of one peer for one master: its down report, its vote and the pending query. */
 public final class PeerState {
 
-  private final WatchedPrimary primary;
-  public final Peer peer;
+  private final MonitoredMaster master;
+  public final PeerSupervisor peer;
 
   /** Since when the peer is subjectively down, by this master's down-after. */
-  public long downSince = Times.NEVER;
+  public long downSince = EngineTime.NEVER;
 
-  private boolean saysDown;
-  private long saidAt = Times.NEVER;
+  private boolean reportsDown;
+  private long reportedAt = EngineTime.NEVER;
   private Optional<String> votedFor = Optional.empty();
   private Epoch votedIn = Epoch.ZERO;
 
   /** When the peer became known for this master. */
-  private long metAt = Times.NEVER;
+  private long discoveredAt = EngineTime.NEVER;
 
-  public long heardAt = Times.NEVER;
+  public long lastHelloAt = EngineTime.NEVER;
   public Epoch configEpoch = Epoch.ZERO;
 
-  private long askedAt = Times.NEVER;
+  private long queriedAt = EngineTime.NEVER;
 
-  /** The deadline for the next query; {@link Times#NEVER} for none. */
-  private long askBy = Times.NEVER;
+  /** The deadline for the next query; {@link EngineTime#NEVER} for none. */
+  private long queryBy = EngineTime.NEVER;
 
-  private boolean askInFlight;
+  private boolean queryInFlight;
 
   /** Whether the query in flight is about a master that has since been replaced. */
-  private boolean askedOfFormer;
+  private boolean queryIsStale;
 
   private long voteAskedIn = -1;
-  public final HelloTurn hello = new HelloTurn();
+  public final HelloSchedule hello = new HelloSchedule();
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
 
-  PeerState(WatchedPrimary primary, Peer peer) {
-    this.primary = primary;
+  PeerState(MonitoredMaster master, PeerSupervisor peer) {
+    this.master = master;
     this.peer = peer;
   }
 
   /** The state of a newly discovered peer. */
-  static PeerState met(Context ctx, WatchedPrimary primary, Peer peer) {
-    PeerState peerState = new PeerState(primary, peer);
-    peerState.metAt = ctx.now;
+  static PeerState discovered(EngineContext ctx, MonitoredMaster master, PeerSupervisor peer) {
+    PeerState peerState = new PeerState(master, peer);
+    peerState.discoveredAt = ctx.now;
     return peerState;
   }
 
-  public WatchedPrimary primary() {
-    return primary;
+  public MonitoredMaster master() {
+    return master;
   }
 
   /** When the peer's last hello arrived, or else when it was discovered. */
   public long silentSince() {
-    return heardAt == Times.NEVER ? metAt : heardAt;
+    return lastHelloAt == EngineTime.NEVER ? discoveredAt : lastHelloAt;
   }
 
   /** A hello arrived from the peer. */
-  public void heard(Epoch config, long now) {
-    heardAt = now;
+  public void helloReceived(Epoch config, long now) {
+    lastHelloAt = now;
     configEpoch = config;
   }
 
   public boolean isDown() {
-    return downSince != Times.NEVER;
+    return downSince != EngineTime.NEVER;
   }
 
   /** Whether the peer recently reported the master as down. */
-  public boolean saysDown(long now, long validMillis, NextDeadline deadline) {
-    if (!saysDown) {
+  public boolean reportsDown(long now, long validMillis, NextDeadline deadline) {
+    if (!reportsDown) {
       return false;
     }
-    if (now - saidAt > validMillis) {
-      saysDown = false;
+    if (now - reportedAt > validMillis) {
+      reportsDown = false;
       return false;
     }
-    deadline.at(saidAt + validMillis + 1);
+    deadline.at(reportedAt + validMillis + 1);
     return true;
   }
 
   /** Whether the peer's last answer, however old, was that the master is down. */
-  public boolean saidDown() {
-    return saysDown;
+  public boolean reportedDown() {
+    return reportsDown;
   }
 
   public Optional<String> votedFor() {
@@ -102,18 +102,18 @@ public final class PeerState {
 
   /** Applies the peer's answer; returns false and ignores it if it is about a former master. */
   public boolean answered(long now, boolean down) {
-    boolean isAboutPresent = !askedOfFormer;
-    askEnded();
+    boolean isAboutPresent = !queryIsStale;
+    queryEnded();
     if (isAboutPresent) {
-      saysDown = down;
-      saidAt = now;
+      reportsDown = down;
+      reportedAt = now;
     }
     return isAboutPresent;
   }
 
-  private void askEnded() {
-    askInFlight = false;
-    askedOfFormer = false;
+  private void queryEnded() {
+    queryInFlight = false;
+    queryIsStale = false;
   }
 
   public void voted(String leader, Epoch epoch) {
@@ -121,77 +121,79 @@ public final class PeerState {
     votedIn = epoch;
   }
 
-  public void askFailed() {
-    askEnded();
+  public void queryFailed() {
+    queryEnded();
   }
 
   /** Sends the query once per period; the first vote request of an epoch does not wait. */
-  public void ask(Context ctx, long period, Request.IsDown question, NextDeadline deadline) {
-    if (askInFlight || !peer.link.canSend(peer.references())) {
+  public void query(
+      EngineContext ctx, long period, LinkRequest.IsDown question, NextDeadline deadline) {
+    if (queryInFlight || !peer.link.canSend(peer.references())) {
       return; // The answer triggers another evaluation.
     }
     boolean newCandidacy = question.candidate().isPresent() && question.epoch() != voteAskedIn;
-    long next = askBy == Times.NEVER ? askedAt + period : Math.min(askBy, askedAt + period);
-    if (newCandidacy || askedAt == Times.NEVER || deadline.due(ctx.now, next)) {
-      askBy = Times.NEVER;
-      askInFlight = true;
-      askedAt = ctx.now;
+    long next =
+        queryBy == EngineTime.NEVER ? queriedAt + period : Math.min(queryBy, queriedAt + period);
+    if (newCandidacy || queriedAt == EngineTime.NEVER || deadline.due(ctx.now, next)) {
+      queryBy = EngineTime.NEVER;
+      queryInFlight = true;
+      queriedAt = ctx.now;
       if (question.candidate().isPresent()) {
         voteAskedIn = question.epoch();
-        primary.observer.voteAsked(peer, question.epoch());
+        master.observer.voteRequested(peer, question.epoch());
       }
-      peer.link.send(ctx, question, primary.settings.renamedCommands());
+      peer.link.send(ctx, question, master.settings.renamedCommands());
       deadline.at(ctx.now + period);
     }
   }
 
   /** Makes a query due at once. */
-  public void wantAsk() {
-    askedAt = Times.NEVER;
+  public void scheduleQuery() {
+    queriedAt = EngineTime.NEVER;
   }
 
-  /** Makes a query due as soon as the last one is {@code spare} milliseconds old. */
-  public void wantAsk(long now, long spare) {
-    if (Times.passed(now, askedAt, spare)) {
-      wantAsk();
+  /** Makes a query due as soon as the last one is {@code minInterval} milliseconds old. */
+  public void scheduleQuery(long now, long minInterval) {
+    if (EngineTime.passed(now, queriedAt, minInterval)) {
+      scheduleQuery();
     } else {
-      askBy = askedAt + spare;
+      queryBy = queriedAt + minInterval;
     }
   }
 
   void connectionRenewed() {
-    askEnded();
-    askedAt = Times.NEVER;
+    queryEnded();
+    queriedAt = EngineTime.NEVER;
     hello.connectionRenewed();
     pause.connectionRenewed();
     removals.connectionRenewed();
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     downSince = archive.number(downSince);
-    saysDown = archive.flag(saysDown);
-    saidAt = archive.number(saidAt);
+    reportsDown = archive.flag(reportsDown);
+    reportedAt = archive.number(reportedAt);
     votedFor = archive.optional(String.class, votedFor);
     votedIn = archive.value(Epoch.class, votedIn);
-    heardAt = archive.number(heardAt);
+    lastHelloAt = archive.number(lastHelloAt);
     configEpoch = archive.value(Epoch.class, configEpoch);
-    askedAt = archive.number(askedAt);
-    askInFlight = archive.flag(askInFlight);
-    askedOfFormer = archive.flag(askedOfFormer);
+    queriedAt = archive.number(queriedAt);
+    queryInFlight = archive.flag(queryInFlight);
+    queryIsStale = archive.flag(queryIsStale);
     voteAskedIn = archive.number(voteAskedIn);
-    hello.pass(archive);
-    metAt = archive.number(metAt);
-    askBy = archive.number(askBy);
-    pause.pass(archive);
-    removals.pass(archive);
+    hello.checkpoint(archive);
+    discoveredAt = archive.number(discoveredAt);
+    queryBy = archive.number(queryBy);
+    pause.checkpoint(archive);
+    removals.checkpoint(archive);
   }
 
   /** Discards the answers about the former master. */
-  void primaryMoved() {
-    saysDown = false;
-    saidAt = Times.NEVER;
-    askedAt = Times.NEVER;
-    askedOfFormer = askInFlight;
-    hello.want();
+  void masterMoved() {
+    reportsDown = false;
+    reportedAt = EngineTime.NEVER;
+    queriedAt = EngineTime.NEVER;
+    queryIsStale = queryInFlight;
+    hello.sendNow();
   }
 }

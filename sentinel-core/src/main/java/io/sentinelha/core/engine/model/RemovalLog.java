@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.StateCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class RemovalLog {
 
   /** Beyond this number the oldest records are dropped. */
-  private static final int MOST = 64;
+  private static final int MAX_RECORDS = 64;
 
   private List<Removal> records;
 
@@ -36,17 +36,17 @@ public final class RemovalLog {
   }
 
   /** Adds a record unless a later one is known; returns whether the log has changed. */
-  public boolean merge(Removal news) {
-    Optional<Removal> known = find(news.kind(), news.subject());
-    if (known.isPresent() && !news.supersedes(known.get())) {
+  public boolean merge(Removal incoming) {
+    Optional<Removal> known = find(incoming.kind(), incoming.subject());
+    if (known.isPresent() && !incoming.supersedes(known.get())) {
       return false;
     }
     List<Removal> next = new ArrayList<>(records);
     known.ifPresent(next::remove);
-    next.add(news);
+    next.add(incoming);
     next.sort(Comparator.comparingLong(Removal::stamp).reversed());
-    List<Removal> kept = List.copyOf(next.subList(0, Math.min(MOST, next.size())));
-    if (!kept.contains(news)) {
+    List<Removal> kept = List.copyOf(next.subList(0, Math.min(MAX_RECORDS, next.size())));
+    if (!kept.contains(incoming)) {
       return false;
     }
     records = kept;
@@ -60,7 +60,7 @@ public final class RemovalLog {
         records.stream().map(r -> r.equals(removal) ? r.in(Removal.State.DETACHED) : r).toList();
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     records = archive.list(Removal.class, records);
     revision = archive.number(revision);
   }

@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.Removal;
 
 /** A removal command whose reply is pending. */
 public sealed interface RemovalRequest
-    permits RemovalRequest.LeavingReplicaSet, RemovalRequest.Spreading {
+    permits RemovalRequest.LeavingReplicaSet, RemovalRequest.Propagating {
 
   long requestId();
 
@@ -18,5 +18,5 @@ public sealed interface RemovalRequest
    * @param version the durable version that contains it
    * @param until when the operator is answered, even if some peers have not confirmed
    */
-  record Spreading(long requestId, long version, long until) implements RemovalRequest {}
+  record Propagating(long requestId, long version, long until) implements RemovalRequest {}
 }

@@ -1,10 +1,10 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
 
 /**
@@ -15,19 +15,19 @@ import java.util.Optional;
 public final class RestartTracker {
 
   /** A master with less than 1/n of its former keys is taken not to have loaded its data. */
-  private static final long LEAST_SHARE = 2;
+  private static final long MIN_KEYS_DIVISOR = 2;
 
   private Optional<History> history = Optional.empty();
   private long keys;
 
   /** Since when the master serves and has data. */
-  private long servingSince = Times.NEVER;
+  private long servingSince = EngineTime.NEVER;
 
   /** Whether failovers were paused at some time since the node's last INFO with its data loaded. */
   private boolean wasPaused;
 
   /** Whether the node has yet to report its data after a restart. */
-  private boolean isFirstReport;
+  private boolean awaitsFirstInfo;
 
   /** A restart during a pause is the operator's, even if it is noticed only after the pause. */
   public void expectRestart(boolean isPaused) {
@@ -36,9 +36,9 @@ public final class RestartTracker {
 
   /** The master has restarted; {@code before} still holds its previous INFO. */
   public void begin(DataNode before, NodeInfo now) {
-    isFirstReport = true;
-    servingSince = Times.NEVER;
-    if (!before.role().hasLed()) {
+    awaitsFirstInfo = true;
+    servingSince = EngineTime.NEVER;
+    if (!before.role().wasMaster()) {
       return; // That INFO was a replica's, and the node may have been promoted after the restart.
     }
     if (now.isLongUp() && !now.isLoading() && now.keys().orElse(0) > 0) {
@@ -47,7 +47,7 @@ public final class RestartTracker {
     // After a second restart, keep the older history unless a replica has synced in between.
     Optional<String> stream = before.info().history().map(History::id);
     if (history.isEmpty()
-        || before.primary.replicas().stream()
+        || before.master.replicas().stream()
             .anyMatch(
                 r ->
                     r.info().history().map(History::id).equals(stream)
@@ -57,35 +57,35 @@ public final class RestartTracker {
     }
   }
 
-  void reported(DataNode node, long now) {
+  void infoReceived(DataNode node, long now) {
     if (!node.info().isLoading()) {
       // An empty master is not a restored backup: it has lost its files.
-      if (wasPaused && isFirstReport && node.info().keys().orElse(0) > 0) {
-        over();
+      if (wasPaused && awaitsFirstInfo && node.info().keys().orElse(0) > 0) {
+        reset();
       }
-      isFirstReport = false;
+      awaitsFirstInfo = false;
       wasPaused = false;
     }
     if (history.isEmpty() || node.info().isLoading() || node.info().keys().orElse(0) == 0) {
-      servingSince = Times.NEVER;
-    } else if (servingSince == Times.NEVER) {
+      servingSince = EngineTime.NEVER;
+    } else if (servingSince == EngineTime.NEVER) {
       servingSince = now;
     } else if (now - servingSince >= NodeInfo.SETTLED_MILLIS) {
-      over();
+      reset();
     }
   }
 
-  void over() {
+  void reset() {
     history = Optional.empty();
     keys = 0;
   }
 
   /** The master's history before the restart, if a replica has more of it than the master. */
-  public Optional<History> lost(WatchedPrimary primary) {
-    DataNode node = primary.node();
-    boolean mayTell =
+  public Optional<History> lost(MonitoredMaster master) {
+    DataNode node = master.node();
+    boolean isComparable =
         history.isPresent() && !node.info().isLoading() && node.info().history().isPresent();
-    return mayTell && primary.replicas().stream().anyMatch(r -> hasMore(node, r))
+    return isComparable && master.replicas().stream().anyMatch(r -> hasMore(node, r))
         ? history
         : Optional.empty();
   }
@@ -106,7 +106,7 @@ public final class RestartTracker {
                 >= (node.isDown()
                     ? Math.min(node.info().receivedAt(), node.health().downSince())
                     : node.info().receivedAt())
-            && replica.role().hasFollowed()
+            && replica.role().hasReplicated()
             && replica.info().priority() > 0
             && replica.info().keys().orElse(0) > 0;
     boolean isReplica = replica.role().reported() == Role.REPLICA;
@@ -125,16 +125,16 @@ public final class RestartTracker {
     boolean isEmpty =
         !now.id().equals(stream)
             && !now.previousId().equals(stream)
-            && node.info().keys().orElse(had) < had / LEAST_SHARE;
+            && node.info().keys().orElse(had) < had / MIN_KEYS_DIVISOR;
     // A detached replica's offset is of another history, so it only counts against an empty master.
     return keepsIt && hasStream && had > 0 && ((isReplica && isShorter) || isEmpty);
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     history = archive.optional(History.class, history);
     keys = archive.number(keys);
     wasPaused = archive.flag(wasPaused);
-    isFirstReport = archive.flag(isFirstReport);
+    awaitsFirstInfo = archive.flag(awaitsFirstInfo);
     servingSince = archive.number(servingSince);
   }
 }

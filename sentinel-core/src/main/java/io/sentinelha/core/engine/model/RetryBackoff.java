@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Archive;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineTime;
 
 /**
  * Exponential backoff for commands that correct a node's role. Each one disconnects the node's
@@ -9,40 +9,40 @@ import io.sentinelha.core.engine.context.Times;
  */
 public final class RetryBackoff {
 
-  private static final long FIRST_PAUSE_MILLIS = 2_000;
-  private static final long LONGEST_PAUSE_MILLIS = 60_000;
+  private static final long FIRST_DELAY_MILLIS = 2_000;
+  private static final long MAX_DELAY_MILLIS = 60_000;
   private static final int DOUBLINGS = 5;
 
-  private long neededAt = Times.NEVER;
-  private long toldAt = Times.NEVER;
-  private int times;
+  private long neededAt = EngineTime.NEVER;
+  private long sentAt = EngineTime.NEVER;
+  private int attempts;
 
   public boolean isDue(long now) {
-    long pause = FIRST_PAUSE_MILLIS << Math.min(Math.max(0, times - 1), DOUBLINGS);
-    return Times.passed(now, toldAt, Math.min(LONGEST_PAUSE_MILLIS, pause));
+    long pause = FIRST_DELAY_MILLIS << Math.min(Math.max(0, attempts - 1), DOUBLINGS);
+    return EngineTime.passed(now, sentAt, Math.min(MAX_DELAY_MILLIS, pause));
   }
 
   /** Since when the correction has been needed; the first call starts the timer. */
   public long neededSince(long now) {
-    neededAt = neededAt == Times.NEVER ? now : neededAt;
+    neededAt = neededAt == EngineTime.NEVER ? now : neededAt;
     return neededAt;
   }
 
-  public void told(long now) {
-    toldAt = now;
-    times++;
+  public void sent(long now) {
+    sentAt = now;
+    attempts++;
   }
 
   /** The role is correct, or no longer matters. */
-  public void over() {
-    neededAt = Times.NEVER;
-    toldAt = Times.NEVER;
-    times = 0;
+  public void reset() {
+    neededAt = EngineTime.NEVER;
+    sentAt = EngineTime.NEVER;
+    attempts = 0;
   }
 
-  void pass(Archive archive) {
+  void checkpoint(StateCodec archive) {
     neededAt = archive.number(neededAt);
-    toldAt = archive.number(toldAt);
-    times = archive.small(times);
+    sentAt = archive.number(sentAt);
+    attempts = archive.integer(attempts);
   }
 }

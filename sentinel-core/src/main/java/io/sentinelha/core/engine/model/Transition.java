@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.model;
 
 /**
  * A legal change of state. Only the stages of {@link Failover} and {@link WriteDrain} create one,
- * and {@link WatchedPrimary} applies it only while its origin is the current stage.
+ * and {@link MonitoredMaster} applies it only while its origin is the current stage.
  */
 public final class Transition<T> {
 

@@ -25,20 +25,21 @@ public sealed interface WriteDrain
    * @param requestId the client that waits for the result; 0 if the failover proceeds in any case
    */
   record Pausing(DataNode from, long requestId, long since) implements WriteDrain {
-    public Transition<CatchingUp> toCatchingUp(boolean must) {
-      return new Transition<>(this, new CatchingUp(from, since, -1, must));
+    public Transition<CatchingUp> toCatchingUp(boolean mustCatchUp) {
+      return new Transition<>(this, new CatchingUp(from, since, -1, mustCatchUp));
     }
   }
 
   /**
    * Writes are paused while the replica catches up.
    *
-   * @param goal the master's final offset; -1 until its next INFO
-   * @param must whether the failover is aborted unless a replica reaches that offset
+   * @param targetOffset the master's final offset; -1 until its next INFO
+   * @param mustCatchUp whether the failover is aborted unless a replica reaches that offset
    */
-  record CatchingUp(DataNode from, long since, long goal, boolean must) implements WriteDrain {
+  record CatchingUp(DataNode from, long since, long targetOffset, boolean mustCatchUp)
+      implements WriteDrain {
     public Transition<CatchingUp> withGoal(long offset) {
-      return new Transition<>(this, new CatchingUp(from, since, offset, must));
+      return new Transition<>(this, new CatchingUp(from, since, offset, mustCatchUp));
     }
 
     public Transition<Promoting> toPromoting(long now) {
@@ -54,8 +55,8 @@ public sealed interface WriteDrain
   }
 
   /** Whether the node is paused, so that a hello would block its connection. */
-  static boolean silences(WatchedPrimary primary, DataNode node) {
-    WriteDrain stage = primary.drain();
+  static boolean isPaused(MonitoredMaster master, DataNode node) {
+    WriteDrain stage = master.drain();
     return (stage instanceof Pausing p && p.from == node)
         || (stage instanceof CatchingUp c && c.from == node)
         || (stage instanceof Promoting m && m.from == node);

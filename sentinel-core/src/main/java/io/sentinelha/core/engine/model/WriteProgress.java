@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 
 /**
  * When a replica last applied a write from its master, inferred from successive INFO replies. Both
@@ -9,19 +9,21 @@ import io.sentinelha.core.engine.context.Times;
  *
  * @param changes the change counter in the last reply
  * @param sampledAfter the last reply was produced after this moment
- * @param writtenAfter the last write was applied after this moment; {@link Times#NEVER} if unknown
+ * @param writtenAfter the last write was applied after this moment; {@link EngineTime#NEVER} if
+ *     unknown
  * @param writtenBy the last write was applied before this moment
  */
 public record WriteProgress(long changes, long sampledAfter, long writtenAfter, long writtenBy) {
 
-  static final WriteProgress NONE = new WriteProgress(0, Times.NEVER, Times.NEVER, Times.NEVER);
+  static final WriteProgress NONE =
+      new WriteProgress(0, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER);
 
   WriteProgress updatedBy(LastInfo before, LastInfo info, long counter, long askedAt) {
     boolean wrote =
         counter > changes
             && info.offset() > before.offset()
             && before.replicationUp()
-            && before.follows().equals(info.follows());
+            && before.replicatesFrom().equals(info.replicatesFrom());
     long sampled = Math.max(sampledAfter, askedAt);
     return wrote
         ? new WriteProgress(counter, sampled, sampledAfter, info.receivedAt())

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineTime;
 
 /**
- * Tracks since when a guarded master has refused writes. Each time may be {@link Times#NEVER}.
+ * Tracks since when a guarded master has refused writes. Each time may be {@link EngineTime#NEVER}.
  *
  * @param since since when the master has had no good replica, and so has refused all writes
  * @param isolatedSince since when healthy replicas have been unable to replicate from it
@@ -12,9 +12,11 @@ import io.sentinelha.core.engine.context.Times;
  */
 public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded) {
 
-  public static final WriteRefusal NONE = new WriteRefusal(Times.NEVER, Times.NEVER, false);
+  public static final WriteRefusal NONE =
+      new WriteRefusal(EngineTime.NEVER, EngineTime.NEVER, false);
 
-  private static final WriteRefusal UNGUARDED = new WriteRefusal(Times.NEVER, Times.NEVER, true);
+  private static final WriteRefusal UNGUARDED =
+      new WriteRefusal(EngineTime.NEVER, EngineTime.NEVER, true);
 
   /** Applies the master's INFO reply. */
   public WriteRefusal updatedBy(LastInfo master) {
@@ -23,11 +25,11 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
     }
     return wasUnguarded || isActive()
         ? this
-        : new WriteRefusal(master.receivedAt(), Times.NEVER, false);
+        : new WriteRefusal(master.receivedAt(), EngineTime.NEVER, false);
   }
 
   public boolean isActive() {
-    return since != Times.NEVER;
+    return since != EngineTime.NEVER;
   }
 
   public WriteRefusal withIsolatedSince(long moment) {

@@ -2,20 +2,20 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.EventLoopLag;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
-import io.sentinelha.core.engine.model.Link;
-import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.MonitorLink;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.DownCount;
 import java.util.Optional;
 
@@ -26,48 +26,48 @@ import java.util.Optional;
 public final class DownDetection {
 
   /** A peer's down report is valid for this many ask periods. */
-  private static final int WORD_VALID_PERIODS = 5;
+  private static final int REPORT_VALID_PERIODS = 5;
 
   private static final int INFOS_AS_REPLICA = 2;
-  private static final int MOST_ASKED_EARLY = 100;
+  private static final int MAX_POLLED_EARLY = 100;
 
   /** A confirmed master must report the replica role twice, and this long, before it is down. */
   private static final long ROLE_CONFIRMED_MILLIS = 1_000;
 
   private DownDetection() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    for (DataNode node : primary.nodes()) {
-      judge(ctx, primary, node, deadline);
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    for (DataNode node : master.nodes()) {
+      check(ctx, master, node, deadline);
     }
-    for (PeerState peerState : primary.peerStates()) {
-      judge(ctx, primary, peerState, deadline);
+    for (PeerState peerState : master.peerStates()) {
+      check(ctx, master, peerState, deadline);
     }
-    count(ctx, primary, deadline);
+    count(ctx, master, deadline);
   }
 
-  private static void judge(
-      Context ctx, WatchedPrimary primary, DataNode node, NextDeadline deadline) {
-    Optional<Cause> cause = whyDown(ctx, primary, node, deadline);
+  private static void check(
+      EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
+    Optional<Cause> cause = whyDown(ctx, master, node, deadline);
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.wentDown(ctx.now);
       if (cause.get() == Cause.ISOLATED) { // Explains +sdown for a master that answers pings.
-        ctx.announce(Notices.primary(Level.WARNING, "+master-isolated", primary));
+        ctx.announce(NoticeFactory.master(Level.WARNING, "+master-isolated", master));
       }
-      ctx.announce(Notices.node(Level.WARNING, "+sdown", primary, node));
-      if (node == primary.node()) {
-        cause.ifPresent(primary.observer::down);
-        ctx.throttle.oneMore();
-        onPrimaryDown(primary);
+      ctx.announce(NoticeFactory.node(Level.WARNING, "+sdown", master, node));
+      if (node == master.node()) {
+        cause.ifPresent(master.observer::down);
+        ctx.throttle.masterFailed();
+        onMasterDown(master);
       }
     } else if (!down && node.isDown()) {
-      node.cameBack(ctx.now);
-      if (node == primary.node()) {
-        primary.candidacy.crisisOver();
-        primary.observer.up();
+      node.cameUp(ctx.now);
+      if (node == master.node()) {
+        master.candidacy.reset();
+        master.observer.up();
       }
-      ctx.announce(Notices.node(Level.WARNING, "-sdown", primary, node));
+      ctx.announce(NoticeFactory.node(Level.WARNING, "-sdown", master, node));
     }
   }
 
@@ -75,34 +75,34 @@ public final class DownDetection {
    * Queries the peers at once and refreshes the replicas' INFO for the selection. With hundreds of
    * replicas only a candidate does that, or the traffic would delay the agreement.
    */
-  private static void onPrimaryDown(WatchedPrimary primary) {
-    primary.peerStates().forEach(PeerState::wantAsk);
-    if (primary.replicas().size() <= MOST_ASKED_EARLY) {
-      primary.replicas().forEach(DataNode::wantInfo);
+  private static void onMasterDown(MonitoredMaster master) {
+    master.peerStates().forEach(PeerState::scheduleQuery);
+    if (master.replicas().size() <= MAX_POLLED_EARLY) {
+      master.replicas().forEach(DataNode::scheduleInfo);
     }
   }
 
   private static Optional<Cause> whyDown(
-      Context ctx, WatchedPrimary primary, DataNode node, NextDeadline deadline) {
-    PrimarySettings settings = primary.settings;
+      EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
+    PrimarySettings settings = master.settings;
     long downAfter = settings.downAfterMillis();
     if (isSilent(ctx, node.link, downAfter, node.isDown(), deadline)) {
       return Optional.of(Cause.SILENCE);
     }
-    if (node != primary.node()) {
+    if (node != master.node()) {
       return Optional.empty();
     }
     if (isRefused(node, settings)) {
       return Optional.of(Cause.REFUSED);
     }
-    boolean isReplaced = primary.failover() instanceof Failover.Reconfiguring;
+    boolean isReplaced = master.failover() instanceof Failover.Reconfiguring;
     if (!isReplaced && actsAsReplica(ctx, node, downAfter, deadline)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
-    if (cameBackEmpty(primary) || node.restartTracker.lost(primary).isPresent()) {
+    if (cameBackEmpty(master) || node.restartTracker.lost(master).isPresent()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
     }
-    if (IsolatedMaster.needsFailover(ctx, primary)) {
+    if (IsolatedMaster.needsFailover(ctx, master)) {
       return Optional.of(Cause.ISOLATED);
     }
     return restartTakesTooLong(ctx, node, settings, deadline)
@@ -115,7 +115,7 @@ public final class DownDetection {
    * stays down until it replies, whatever the lag.
    */
   private static boolean isSilent(
-      Context ctx, Link link, long downAfter, boolean wasDown, NextDeadline deadline) {
+      EngineContext ctx, MonitorLink link, long downAfter, boolean wasDown, NextDeadline deadline) {
     if (!link.isSilent()) {
       return false;
     }
@@ -139,13 +139,13 @@ public final class DownDetection {
    * time for a newer one to arrive.
    */
   private static boolean actsAsReplica(
-      Context ctx, DataNode node, long downAfter, NextDeadline deadline) {
+      EngineContext ctx, DataNode node, long downAfter, NextDeadline deadline) {
     if (node.role().reported() != Role.REPLICA) {
       return false;
     }
-    long infoPeriod = ctx.tuning.of(Period.INFO_PERIOD);
+    long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     long wait =
-        node.role().hasLed()
+        node.role().wasMaster()
             ? ROLE_CONFIRMED_MILLIS
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
     return deadline.due(ctx.now, node.role().since() + wait)
@@ -157,17 +157,17 @@ public final class DownDetection {
    * to sync from an empty master, or one reports that the master lost writes. They report this
    * until they sync again or an operator sends REPLICAOF.
    */
-  private static boolean cameBackEmpty(WatchedPrimary primary) {
-    if (primary.replicas().stream()
-        .anyMatch(r -> r.info().keepsMore() && !r.isDown() && r.followsPrimary())) {
+  private static boolean cameBackEmpty(MonitoredMaster master) {
+    if (master.replicas().stream()
+        .anyMatch(r -> r.info().masterLostWrites() && !r.isDown() && r.followsMaster())) {
       return true;
     }
     boolean refused = false;
-    for (DataNode replica : primary.replicas()) {
+    for (DataNode replica : master.replicas()) {
       boolean reachable = !replica.isDown() && replica.link.view().connected();
 
-      if (reachable && replica.isReplicaOfPrimary()) {
-        if (!replica.info().refusesEmpty()) {
+      if (reachable && replica.isReplicaOfMaster()) {
+        if (!replica.info().refusesEmptyMaster()) {
           return false;
         }
         refused = true;
@@ -175,47 +175,47 @@ public final class DownDetection {
     }
     // A replica that was unreachable may still report an old refusal.
     return refused
-        && !(primary.node().info().isLongUp() && primary.node().info().keys().orElse(0) > 0);
+        && !(master.node().info().isSettled() && master.node().info().keys().orElse(0) > 0);
   }
 
   private static boolean restartTakesTooLong(
-      Context ctx, DataNode node, PrimarySettings settings, NextDeadline deadline) {
+      EngineContext ctx, DataNode node, PrimarySettings settings, NextDeadline deadline) {
     return settings.rebootDownAfterMillis() > 0
-        && node.health().restartedAt() != Times.NEVER
+        && node.health().restartedAt() != EngineTime.NEVER
         && deadline.due(
             ctx.now, node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
   }
 
-  private static void judge(
-      Context ctx, WatchedPrimary primary, PeerState peerState, NextDeadline deadline) {
-    long downAfter = primary.settings.downAfterMillis();
+  private static void check(
+      EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
+    long downAfter = master.settings.downAfterMillis();
     boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown(), deadline);
     if (down != peerState.isDown()) {
-      peerState.downSince = down ? ctx.now : Times.NEVER;
+      peerState.downSince = down ? ctx.now : EngineTime.NEVER;
       String event = down ? "+sdown" : "-sdown";
-      ctx.announce(Notices.peer(Level.WARNING, event, primary, peerState.peer));
+      ctx.announce(NoticeFactory.peer(Level.WARNING, event, master, peerState.peer));
     }
   }
 
-  private static void count(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    long valid = WORD_VALID_PERIODS * ctx.tuning.of(Period.ASK_PERIOD);
+  private static void count(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    long valid = REPORT_VALID_PERIODS * ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     int agreeing = 0;
-    for (PeerState peerState : primary.peerStates()) {
-      if (peerState.saysDown(ctx.now, valid, deadline) && ctx.isVoter(peerState.peer.runId)) {
+    for (PeerState peerState : master.peerStates()) {
+      if (peerState.reportsDown(ctx.now, valid, deadline) && ctx.isVoter(peerState.peer.runId)) {
         agreeing++;
       }
     }
-    DownCount count = DownCount.of(primary.isDown(), agreeing, primary.settings.quorum());
-    if (count.reached() && !primary.isObjectivelyDown()) {
-      primary.objectivelyDownSince = ctx.now;
-      primary.observer.agreed(count.agreeing(), count.quorum());
+    DownCount count = DownCount.of(master.isDown(), agreeing, master.settings.quorum());
+    if (count.reached() && !master.isObjectivelyDown()) {
+      master.objectivelyDownSince = ctx.now;
+      master.observer.agreed(count.agreeing(), count.quorum());
       String figures = " #quorum " + count.agreeing() + "/" + count.quorum();
-      ctx.announce(Notices.primary(Level.WARNING, "+odown", primary, figures));
-    } else if (!count.reached() && primary.isObjectivelyDown()) {
-      primary.objectivelyDownSince = Times.NEVER;
-      primary.candidacy.standDown();
-      primary.observer.notAgreed();
-      ctx.announce(Notices.primary(Level.WARNING, "-odown", primary));
+      ctx.announce(NoticeFactory.master(Level.WARNING, "+odown", master, figures));
+    } else if (!count.reached() && master.isObjectivelyDown()) {
+      master.objectivelyDownSince = EngineTime.NEVER;
+      master.candidacy.cancel();
+      master.observer.notAgreed();
+      ctx.announce(NoticeFactory.master(Level.WARNING, "-odown", master));
     }
   }
 }

@@ -2,10 +2,10 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ final class DuplicateNodes {
   private DuplicateNodes() {}
 
   /** Maps each node's resolved address to the address under which it is known. */
-  static Map<Endpoint, Endpoint> byResolvedAddress(Context ctx, WatchedPrimary primary) {
+  static Map<Endpoint, Endpoint> byResolvedAddress(EngineContext ctx, MonitoredMaster primary) {
     if (ctx.names.isEmpty()) {
       return Map.of();
     }
@@ -26,20 +26,21 @@ final class DuplicateNodes {
     Map<Endpoint, Endpoint> known = new HashMap<>();
     for (DataNode node : primary.nodes()) {
       known.merge(
-          ctx.names.place(node.address),
+          ctx.names.resolve(node.address),
           node.address,
-          (first, next) -> !first.equals(master) && ctx.names.isGone(first) ? next : first);
+          (first, next) -> !first.equals(master) && ctx.names.isUnresolvable(first) ? next : first);
     }
     return known;
   }
 
   /** Removes replicas whose address resolves to another node in {@link #byResolvedAddress}. */
-  static void removeByAddress(Context ctx, WatchedPrimary primary, Map<Endpoint, Endpoint> known) {
-    if (known.isEmpty() || primary.activeFailover().isPresent()) {
+  static void removeByAddress(
+      EngineContext ctx, MonitoredMaster master, Map<Endpoint, Endpoint> known) {
+    if (known.isEmpty() || master.activeFailover().isPresent()) {
       return;
     }
-    for (DataNode replica : List.copyOf(primary.replicas())) {
-      Endpoint first = known.get(ctx.names.place(replica.address));
+    for (DataNode replica : List.copyOf(master.replicas())) {
+      Endpoint first = known.get(ctx.names.resolve(replica.address));
       if (first != null && !first.equals(replica.address)) {
         remove(ctx, replica);
       }
@@ -47,7 +48,7 @@ final class DuplicateNodes {
   }
 
   /** If two addresses lead to one process, keeps the one that the master has or lists. */
-  static void removeByRunId(Context ctx, WatchedPrimary primary, DataNode reporting) {
+  static void removeByRunId(EngineContext ctx, MonitoredMaster primary, DataNode reporting) {
     if (primary.activeFailover().isPresent() || primary.drain() != WriteDrain.NONE) {
       return;
     }
@@ -63,8 +64,8 @@ final class DuplicateNodes {
     }
   }
 
-  private static void remove(Context ctx, DataNode replica) {
-    ctx.announce(Notices.node(Level.NOTICE, "-duplicate-slave", replica.primary, replica));
-    replica.primary.forget(replica);
+  private static void remove(EngineContext ctx, DataNode replica) {
+    ctx.announce(NoticeFactory.node(Level.NOTICE, "-duplicate-slave", replica.master, replica));
+    replica.master.removeReplica(replica);
   }
 }

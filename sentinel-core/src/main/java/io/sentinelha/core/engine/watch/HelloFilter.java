@@ -1,16 +1,16 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.IgnoredHello.Reason;
-import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
 /**
@@ -30,62 +30,65 @@ final class HelloFilter {
    * @param since since when the sender's hellos have been ignored; now for the first one
    * @param isDirect whether the hello came from the sender itself, and not through a node
    */
-  static Optional<Reason> objection(
-      Context ctx, WatchedPrimary primary, Hello hello, long since, boolean isDirect) {
-    boolean isNewer = hello.configEpoch() > primary.configEpoch.value();
-    if ((!isNewer || !hello.primary().isReachable()) && isKnown(ctx, primary, hello)) {
+  static Optional<Reason> reasonToIgnore(
+      EngineContext ctx, MonitoredMaster master, HelloMessage hello, long since, boolean isDirect) {
+    boolean isNewer = hello.configEpoch() > master.configEpoch.value();
+    if ((!isNewer || !hello.master().isReachable()) && isKnown(ctx, master, hello)) {
       return Optional.empty(); // It changes no address, and the sender must be able to catch up.
     }
-    if (!isRelated(ctx, primary, hello, since, isDirect)) {
+    if (!isRelated(ctx, master, hello, since, isDirect)) {
       return Optional.of(Reason.UNRELATED);
     }
     return isNewer && !mayMove(ctx, hello) ? Optional.of(Reason.NOT_A_VOTER) : Optional.empty();
   }
 
   /** Whether the sender belongs to the group already. */
-  static boolean isKnown(Context ctx, WatchedPrimary primary, Hello hello) {
-    return primary.peerState(hello.runId()).isPresent()
+  static boolean isKnown(EngineContext ctx, MonitoredMaster master, HelloMessage hello) {
+    return master.peerState(hello.runId()).isPresent()
         || ctx.electorate.filter(list -> list.counts(hello.runId())).isPresent();
   }
 
   /** A supervisor that waits for its cluster has an empty list, and depends on the others. */
-  private static boolean mayMove(Context ctx, Hello hello) {
+  private static boolean mayMove(EngineContext ctx, HelloMessage hello) {
     return ctx.electorate
         .map(list -> list.voters().isEmpty() || list.counts(hello.runId()))
         .orElse(true);
   }
 
   private static boolean isRelated(
-      Context ctx, WatchedPrimary primary, Hello hello, long since, boolean isDirect) {
-    Endpoint named = primary.known(hello.primary());
-    if (primary.has(named)) {
+      EngineContext ctx, MonitoredMaster master, HelloMessage hello, long since, boolean isDirect) {
+    Endpoint named = master.canonicalAddress(hello.master());
+    if (master.has(named)) {
       return true;
     }
-    if (HostName.isName(ctx.names.place(named).host())) {
+    if (HostName.isName(ctx.names.resolve(named).host())) {
       return false; // Not looked up yet.
     }
-    if (replicatesFrom(ctx, primary.node(), named)
-        || primary.replicas().stream()
-            .anyMatch(r -> replicatesFrom(ctx, r, named) && continuesHistory(r, primary.node()))) {
+    if (replicatesFrom(ctx, master.node(), named)
+        || master.replicas().stream()
+            .anyMatch(r -> replicatesFrom(ctx, r, named) && continuesHistory(r, master.node()))) {
       return true;
     }
     // After a full sync or several failovers, no replication ID links the named server to this
     // group. Then the sender decides, and whether the group's own master is still reachable.
-    if (isKnown(ctx, primary, hello) && mayMove(ctx, hello)) {
-      long switchoverTakes = ctx.tuning.of(Period.INFO_PERIOD);
-      return isNamedByMostPeers(ctx, primary, hello)
-          || isGoneSince(ctx, primary.node(), since + switchoverTakes);
+    if (isKnown(ctx, master, hello) && mayMove(ctx, hello)) {
+      long switchoverTakes = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
+      return isNamedByMostPeers(ctx, master, hello)
+          || isGoneSince(ctx, master.node(), since + switchoverTakes);
     }
     // A supervisor that has lost its state knows no peer, but its peers still know its address.
-    return isGoneSince(ctx, primary.node(), since)
-        && primary.replicas().stream()
+    return isGoneSince(ctx, master.node(), since)
+        && master.replicas().stream()
             .allMatch(r -> replicatesFrom(ctx, r, named) || isGoneSince(ctx, r, since))
-        && (isDirect || primary.replicas().stream().anyMatch(r -> replicatesFrom(ctx, r, named)));
+        && (isDirect || master.replicas().stream().anyMatch(r -> replicatesFrom(ctx, r, named)));
   }
 
-  private static boolean replicatesFrom(Context ctx, DataNode node, Endpoint master) {
+  private static boolean replicatesFrom(EngineContext ctx, DataNode node, Endpoint master) {
     return node.role().reported() == Role.REPLICA
-        && node.info().follows().map(ctx.names::place).equals(Optional.of(ctx.names.place(master)));
+        && node.info()
+            .replicatesFrom()
+            .map(ctx.names::resolve)
+            .equals(Optional.of(ctx.names.resolve(master)));
   }
 
   /** A partial resync with a promoted server keeps the old master's ID as the previous one. */
@@ -96,23 +99,24 @@ final class HelloFilter {
         && replica.info().history().map(History::previousId).equals(stream);
   }
 
-  private static boolean isNamedByMostPeers(Context ctx, WatchedPrimary primary, Hello hello) {
-    Endpoint named = ctx.names.place(hello.primary());
+  private static boolean isNamedByMostPeers(
+      EngineContext ctx, MonitoredMaster master, HelloMessage hello) {
+    Endpoint named = ctx.names.resolve(hello.master());
     long others =
-        primary.ignoredHellos.values().stream()
+        master.ignoredHellos.values().stream()
             .map(IgnoredHello::hello)
             .filter(other -> !other.runId().equals(hello.runId()))
-            .filter(other -> isKnown(ctx, primary, other) && mayMove(ctx, other))
-            .filter(other -> ctx.names.place(other.primary()).equals(named))
+            .filter(other -> isKnown(ctx, master, other) && mayMove(ctx, other))
+            .filter(other -> ctx.names.resolve(other.master()).equals(named))
             .count();
-    return 2 * (1 + others) > primary.voters() - 1;
+    return 2 * (1 + others) > master.voters() - 1;
   }
 
   /**
    * Whether a node is unreachable and has not replied since the given time. If it kept serving
    * while the sender named another master, its later failure does not make the sender right.
    */
-  private static boolean isGoneSince(Context ctx, DataNode node, long moment) {
+  private static boolean isGoneSince(EngineContext ctx, DataNode node, long moment) {
     boolean isGone = node.isDown() || (!node.link.isOpen() && node.link.silence(ctx.now) > 0);
     return (isGone || !node.address.isReachable()) && node.info().receivedAt() <= moment;
   }

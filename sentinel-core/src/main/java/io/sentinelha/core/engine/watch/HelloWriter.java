@@ -2,11 +2,11 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Hello;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.model.Link;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.HelloMessage;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.MonitorLink;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
 /**
@@ -15,41 +15,41 @@ import java.util.Optional;
  */
 final class HelloWriter {
 
-  private final Context ctx;
-  private final long primaryId;
+  private final EngineContext ctx;
+  private final long masterId;
   private final DurableState.Primary saved;
 
-  private HelloWriter(Context ctx, long primaryId, DurableState.Primary saved) {
+  private HelloWriter(EngineContext ctx, long masterId, DurableState.Primary saved) {
     this.ctx = ctx;
-    this.primaryId = primaryId;
+    this.masterId = masterId;
     this.saved = saved;
   }
 
   /** Empty until the master is saved, and on a non-voter, which peers must not count. */
-  static Optional<HelloWriter> of(Context ctx, WatchedPrimary primary) {
+  static Optional<HelloWriter> of(EngineContext ctx, MonitoredMaster master) {
     if (!ctx.isVoter(ctx.myId)) {
       return Optional.empty();
     }
     return ctx.durability
-        .savedPrimary(primary.name)
-        .map(saved -> new HelloWriter(ctx, primary.id, saved));
+        .savedMaster(master.name)
+        .map(saved -> new HelloWriter(ctx, master.id, saved));
   }
 
   /** The hello for one link; the local address can differ between links. */
-  Request.Hello to(Link link) {
+  LinkRequest.Hello to(MonitorLink link) {
     DurableState.Identity me = ctx.identity;
     String host = me.announceIp().isEmpty() ? link.localHost() : me.announceIp();
     int port = me.announcePort() != 0 ? me.announcePort() : ctx.listenPort;
     Endpoint from = new Endpoint(host, port);
     ctx.ownAddresses.add(from);
-    Hello hello =
-        new Hello(
+    HelloMessage hello =
+        new HelloMessage(
             from,
             ctx.myId,
             ctx.durability.saved().currentEpoch().value(),
             saved.name(),
-            ctx.spoken(saved.address()),
+            ctx.announced(saved.address()),
             saved.configEpoch().value());
-    return new Request.Hello(primaryId, hello.format());
+    return new LinkRequest.Hello(masterId, hello.format());
   }
 }

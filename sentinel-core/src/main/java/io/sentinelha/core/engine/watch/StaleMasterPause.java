@@ -1,12 +1,12 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.quorum.Ballot;
 
 /**
@@ -20,16 +20,19 @@ final class StaleMasterPause {
   private StaleMasterPause() {}
 
   /** Starts or renews the pause on a replica that reports the master role. */
-  static void raise(Context ctx, WatchedPrimary primary, DataNode node) {
-    boolean due = Times.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2);
-    if (due && isOutdated(ctx, primary, node) && node.link.canSend(1)) {
-      boolean isFirst = node.pausedUntil() == Times.NEVER;
+  static void pause(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    boolean due = EngineTime.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2);
+    if (due && isOutdated(ctx, master, node) && node.link.canSend(1)) {
+      boolean isFirst = node.pausedUntil() == EngineTime.NEVER;
       node.pauseUntil(ctx.now + PAUSE_MILLIS);
-      boolean cuts = isFirst && primary.peersAhead() == 0; // Disconnect its clients only once.
+      boolean disconnectsClients =
+          isFirst && master.peersAhead() == 0; // Disconnect its clients only once.
       node.link.send(
-          ctx, new Request.PauseWrites(PAUSE_MILLIS, cuts), primary.settings.renamedCommands());
+          ctx,
+          new LinkRequest.PauseWrites(PAUSE_MILLIS, disconnectsClients),
+          master.settings.renamedCommands());
       if (isFirst) {
-        ctx.announce(Notices.node(Level.WARNING, "+fence", primary, node));
+        ctx.announce(NoticeFactory.node(Level.WARNING, "+fence", master, node));
       }
     }
   }
@@ -38,29 +41,29 @@ final class StaleMasterPause {
    * Whether the node came back as a stale master. This supervisor may itself have been partitioned,
    * so a majority must have confirmed the configuration since the node went down.
    */
-  private static boolean isOutdated(Context ctx, WatchedPrimary primary, DataNode node) {
+  private static boolean isOutdated(EngineContext ctx, MonitoredMaster master, DataNode node) {
     if (!node.role().returnedInRole()
-        || node.health().lastDownAt() == Times.NEVER
+        || node.health().lastDownAt() == EngineTime.NEVER
         || node.task().beingPromoted()
-        || primary.isDown()
-        || !primary.isIdle()) {
+        || master.isDown()
+        || !master.isIdle()) {
       return false;
     }
     long confirming =
         1
-            + primary.peerStates().stream()
+            + master.peerStates().stream()
                 .filter(o -> !o.isDown() && ctx.isVoter(o.peer.runId))
-                .filter(o -> o.heardAt > node.health().lastDownAt())
-                .filter(o -> o.configEpoch.equals(primary.configEpoch))
+                .filter(o -> o.lastHelloAt > node.health().lastDownAt())
+                .filter(o -> o.configEpoch.equals(master.configEpoch))
                 .count();
-    return primary.voters() > 1 && confirming >= Ballot.majority(primary.voters());
+    return master.voters() > 1 && confirming >= Ballot.majority(master.voters());
   }
 
   /** Ends the pause: the node is a replica now, or is the master after all. */
-  static void lower(Context ctx, WatchedPrimary primary, DataNode node) {
-    if (node.pausedUntil() != Times.NEVER && node.link.canSend(1)) {
-      node.pauseUntil(Times.NEVER);
-      node.link.send(ctx, new Request.PauseWrites(0, false), primary.settings.renamedCommands());
+  static void resume(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    if (node.pausedUntil() != EngineTime.NEVER && node.link.canSend(1)) {
+      node.pauseUntil(EngineTime.NEVER);
+      node.link.send(ctx, new LinkRequest.PauseWrites(0, false), master.settings.renamedCommands());
     }
   }
 }

@@ -48,8 +48,8 @@ public final class DirectiveTables {
     String aliases =
         directive.aliases().isEmpty() ? "" : "; also " + String.join(", ", directive.aliases());
     cell(page, code(directive.form()));
-    cell(page, directive.standard().isEmpty() ? "" : code(directive.standard()));
-    cell(page, directive.summary() + aliases);
+    cell(page, directive.defaultValue().isEmpty() ? "" : code(directive.defaultValue()));
+    cell(page, directive.description() + aliases);
     cell(page, directive.effect() == Effect.OWN ? "no" : "yes");
     page.append("|\n");
   }
@@ -59,8 +59,8 @@ public final class DirectiveTables {
     for (Directive directive : directives) {
       if (directive.effect() == Effect.REFUSED) {
         cell(page, code(directive.form()));
-        cell(page, directive.standard().isEmpty() ? "" : code(directive.standard()));
-        cell(page, directive.summary());
+        cell(page, directive.defaultValue().isEmpty() ? "" : code(directive.defaultValue()));
+        cell(page, directive.description());
         page.append("|\n");
       }
     }
@@ -73,7 +73,7 @@ public final class DirectiveTables {
     for (Directive directive : directives) {
       if (directive.effect() == Effect.NONE) {
         byTopic
-            .computeIfAbsent(directive.summary(), topic -> new ArrayList<>())
+            .computeIfAbsent(directive.description(), topic -> new ArrayList<>())
             .add(code(directive.name()));
       }
     }

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.Account.Loss.Certainty;
 import io.sentinelha.core.engine.Account.Outcome;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +19,12 @@ final class RestartLossTest {
   private static final String NEW = "b".repeat(40);
   private static final String NO_PREVIOUS = "0".repeat(40);
 
-  private final Subject subject = new Subject(Subject.state(60_000)); // No node answers pings.
+  private final EngineFixture subject =
+      new EngineFixture(EngineFixture.state(60_000)); // No node answers pings.
 
   private void report(String life, String previous, long offset, long second, String keyspace) {
-    subject.tell(
-        Subject.PRIMARY,
+    subject.answerInfo(
+        EngineFixture.MASTER,
         String.join(
             "\r\n",
             "run_id:" + life,
@@ -37,13 +38,13 @@ final class RestartLossTest {
   }
 
   private void hadData() {
-    subject.connect(Subject.PRIMARY);
+    subject.connect(EngineFixture.MASTER);
     report(OLD, NO_PREVIOUS, 5_000, -1, "db0:keys=200,expires=0");
   }
 
   /** Sends the INFO of a replica of the master with this replication ID. */
   private void replicaReports(String stream, String more) {
-    subject.tell(
+    subject.answerInfo(
         REPLICA,
         "run_id:r\r\nrole:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379"
             + "\r\nmaster_replid:"
@@ -52,8 +53,9 @@ final class RestartLossTest {
   }
 
   private void followedByOne() {
-    subject.connect(Subject.PRIMARY);
-    subject.tell(Subject.PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
+    subject.connect(EngineFixture.MASTER);
+    subject.answerInfo(
+        EngineFixture.MASTER, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
     subject.connect(REPLICA);
     hadDataAgain();
     replicaReports(OLD, "\r\nmaster_link_status:up\r\nmaster_repl_offset:5000");
@@ -65,8 +67,8 @@ final class RestartLossTest {
 
   private List<Account> accounts() {
     return subject.effects.stream()
-        .filter(Effect.Chronicle.class::isInstance)
-        .map(e -> ((Effect.Chronicle) e).account())
+        .filter(Effect.RecordFailover.class::isInstance)
+        .map(e -> ((Effect.RecordFailover) e).account())
         .toList();
   }
 
@@ -77,7 +79,7 @@ final class RestartLossTest {
   @Test
   void withoutAnyDataEverythingIsLost() {
     hadData();
-    subject.pass(700);
+    subject.advance(700);
     report(NEW, NO_PREVIOUS, 0, -1, "");
 
     assertThat(losses()).containsExactly("+loss p 10.0.0.1 6379 10.0.0.1 6379 at-least 5000 ?");
@@ -89,7 +91,7 @@ final class RestartLossTest {
               assertThat(told.id()).isEqualTo("p:restart-bbbbbbbb");
               assertThat(told.timeline().get(0).details()).isEqualTo("200 keys before, 0 keys now");
             });
-    assertThat(subject.primary().lastLoss()).isPresent();
+    assertThat(subject.master().lastLoss()).isPresent();
   }
 
   @Test
@@ -129,8 +131,8 @@ final class RestartLossTest {
   @Test
   void aLoadingMasterIsNotAssessed() {
     hadData();
-    subject.tell(
-        Subject.PRIMARY,
+    subject.answerInfo(
+        EngineFixture.MASTER,
         "run_id:"
             + NEW
             + "\r\nrole:master\r\nloading:1\r\nmaster_replid:"
@@ -157,7 +159,7 @@ final class RestartLossTest {
     followedByOne();
     report(NEW, NO_PREVIOUS, 0, -1, "");
     for (int i = 0; i < 20; i++) {
-      subject.pass(500);
+      subject.advance(500);
       replicaReports(OLD, "\r\nmaster_link_status:down\r\nmaster_refused_empty:1");
     }
 
@@ -176,18 +178,19 @@ final class RestartLossTest {
 
   @Test
   void keysWrittenAfterTheMastersLastInfoCountToo() {
-    subject.connect(Subject.PRIMARY);
-    subject.tell(Subject.PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
+    subject.connect(EngineFixture.MASTER);
+    subject.answerInfo(
+        EngineFixture.MASTER, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
     subject.connect(REPLICA);
     report(OLD, NO_PREVIOUS, 100, -1, "");
     replicaReports(OLD, "\r\nmaster_link_status:up\r\nslave_repl_offset:100");
     report(NEW, NO_PREVIOUS, 0, -1, "");
-    assertThat(subject.primary().node().isDown()).isFalse();
+    assertThat(subject.master().node().isDown()).isFalse();
 
     replicaReports(
         OLD,
         "\r\nmaster_link_status:down\r\nslave_repl_offset:5000\r\n# Keyspace\r\ndb0:keys=200,expires=0");
 
-    assertThat(subject.primary().node().isDown()).isTrue();
+    assertThat(subject.master().node().isDown()).isTrue();
   }
 }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import org.junit.jupiter.api.Test;
 
 /** An overloaded supervisor does not mistake its own lag for a node timeout. */
 final class EventLoopLagTest {
 
-  private final Subject subject = Subject.fresh();
+  private final EngineFixture subject = EngineFixture.fresh();
   private final Effect.Open open =
       subject.effects.stream()
           .filter(Effect.Open.class::isInstance)
@@ -32,7 +32,7 @@ final class EventLoopLagTest {
   /** The event loop has no lag, and the master may or may not answer. */
   private void live(int millis, boolean answers) {
     for (int i = 0; i < millis; i += 50) {
-      subject.pass(50);
+      subject.advance(50);
       subject.feed(new Event.Heard(subject.now()));
       if (answers) {
         pong();
@@ -44,8 +44,8 @@ final class EventLoopLagTest {
   void queuedRepliesDoNotCountAsATimeout() {
     live(1_000, true);
 
-    subject.pass(1_900); // No input is processed for longer than down-after.
-    assertThat(subject.primary().status()).isEqualTo("ok");
+    subject.advance(1_900); // No input is processed for longer than down-after.
+    assertThat(subject.master().status()).isEqualTo("ok");
     pong();
     subject.feed(new Event.Heard(subject.now()));
     live(500, true);
@@ -58,20 +58,20 @@ final class EventLoopLagTest {
     live(1_000, true);
 
     live(950, false);
-    assertThat(subject.primary().status()).isEqualTo("ok");
+    assertThat(subject.master().status()).isEqualTo("ok");
     live(300, false);
 
-    assertThat(subject.primary().status()).isEqualTo("sdown");
+    assertThat(subject.master().status()).isEqualTo("sdown");
   }
 
   @Test
   void aSilentNodeIsMarkedDownOnceTheLagEnds() {
     live(1_000, true);
 
-    subject.pass(1_900);
+    subject.advance(1_900);
     subject.feed(new Event.Heard(subject.now()));
-    subject.pass(100);
+    subject.advance(100);
 
-    assertThat(subject.primary().status()).isEqualTo("sdown");
+    assertThat(subject.master().status()).isEqualTo("sdown");
   }
 }

@@ -2,16 +2,16 @@ package io.sentinelha.core.engine.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Candidate;
+import io.sentinelha.core.engine.CandidateId;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.QuorumCheck;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class ElectorateTest {
   private static final String ALICE = "a".repeat(40);
   private static final String BOB = "b".repeat(40);
 
-  private final Subject subject = Subject.fresh();
+  private final EngineFixture subject = EngineFixture.fresh();
 
   private void agreeOn(long version, long floor, boolean isChanging, String... voters) {
     subject.feed(
@@ -31,25 +31,25 @@ final class ElectorateTest {
             new Electorate(version, new Epoch(floor), List.of(voters), List.of(), 2, isChanging)));
   }
 
-  private Optional<Reply> ask(String candidate, long epoch, long electorate) {
+  private Optional<EngineReply> ask(String candidate, long epoch, long electorate) {
     return subject.ask(
         id -> new Event.IsDownAsked(id, "10.0.0.1", 6379, epoch, candidate, electorate));
   }
 
-  private static Optional<Reply> vote(String leader, long epoch) {
-    return Optional.of(new Reply.DownState(false, leader, epoch));
+  private static Optional<EngineReply> vote(String leader, long epoch) {
+    return Optional.of(new EngineReply.DownState(false, leader, epoch));
   }
 
   @Test
   void onlyMembersAreVotedFor() {
-    agreeOn(3, 0, false, Subject.ME, ALICE);
+    agreeOn(3, 0, false, EngineFixture.ME, ALICE);
     assertThat(ask(BOB, 5, 3)).isEqualTo(vote("*", 0));
     assertThat(ask(ALICE, 6, 3)).isEqualTo(vote(ALICE, 6));
   }
 
   @Test
   void theCandidateMustUseTheSameMemberList() {
-    agreeOn(3, 0, false, Subject.ME, ALICE);
+    agreeOn(3, 0, false, EngineFixture.ME, ALICE);
     assertThat(ask(ALICE, 5, 2)).isEqualTo(vote("*", 0));
     assertThat(ask(ALICE, 5, 0)).isEqualTo(vote("*", 0));
     assertThat(ask(ALICE, 5, 3)).isEqualTo(vote(ALICE, 5));
@@ -57,7 +57,7 @@ final class ElectorateTest {
 
   @Test
   void noVoteInAnEpochOfAnEarlierMemberList() {
-    agreeOn(3, 7, false, Subject.ME, ALICE);
+    agreeOn(3, 7, false, EngineFixture.ME, ALICE);
     assertThat(subject.view().currentEpoch()).isEqualTo(new Epoch(7));
     assertThat(ask(ALICE, 7, 3)).isEqualTo(vote("*", 0));
     assertThat(ask(ALICE, 8, 3)).isEqualTo(vote(ALICE, 8));
@@ -65,24 +65,24 @@ final class ElectorateTest {
 
   @Test
   void noVoteWhileTheMemberListIsChanging() {
-    agreeOn(3, 0, true, Subject.ME, ALICE);
+    agreeOn(3, 0, true, EngineFixture.ME, ALICE);
     assertThat(ask(ALICE, 5, 3)).isEqualTo(vote("*", 0));
   }
 
   @Test
   void aNonMemberLeadsNoFailover() {
     agreeOn(3, 0, false, ALICE, BOB);
-    assertThat(subject.ask(id -> new Event.ForceFailover(id, Subject.NAME)))
+    assertThat(subject.ask(id -> new Event.ForceFailover(id, EngineFixture.NAME)))
         .get()
         .asString()
         .contains("NOQUORUM");
-    assertThat(subject.view().checkQuorum(subject.primary()).usable()).isZero();
+    assertThat(subject.view().checkQuorum(subject.master()).usable()).isZero();
   }
 
   @Test
   void membersNeverSeenCountTowardTheMajority() {
-    agreeOn(3, 0, false, Subject.ME, ALICE, BOB);
-    QuorumCheck check = subject.view().checkQuorum(subject.primary());
+    agreeOn(3, 0, false, EngineFixture.ME, ALICE, BOB);
+    QuorumCheck check = subject.view().checkQuorum(subject.master());
     assertThat(check.usable()).isEqualTo(1);
     assertThat(check.majority()).isFalse();
   }
@@ -90,27 +90,27 @@ final class ElectorateTest {
   private void greet(String who, int host) {
     subject.feed(
         new Event.HelloTold(
-            "10.0.1." + host + ",26379," + who + ",0," + Subject.NAME + ",10.0.0.1,6379,0"));
+            "10.0.1." + host + ",26379," + who + ",0," + EngineFixture.NAME + ",10.0.0.1,6379,0"));
   }
 
   private QuorumCheck check() {
-    return subject.view().checkQuorum(subject.primary());
+    return subject.view().checkQuorum(subject.master());
   }
 
   @Test
   void aResetKeepsTheVoters() {
-    agreeOn(3, 0, false, Subject.ME, ALICE, BOB);
+    agreeOn(3, 0, false, EngineFixture.ME, ALICE, BOB);
     greet(ALICE, 1);
     greet(BOB, 2);
     assertThat(check()).isEqualTo(new QuorumCheck(3, true, true, Optional.empty()));
-    subject.ask(id -> new Event.Reset(id, List.of(Subject.NAME)));
-    assertThat(subject.primary().peers()).isEmpty();
+    subject.ask(id -> new Event.Reset(id, List.of(EngineFixture.NAME)));
+    assertThat(subject.master().peers()).isEmpty();
     assertThat(check()).isEqualTo(new QuorumCheck(1, false, false, Optional.empty()));
   }
 
   @Test
   void aHelloDoesNotMakeAVoter() {
-    agreeOn(3, 0, false, Subject.ME, ALICE);
+    agreeOn(3, 0, false, EngineFixture.ME, ALICE);
     greet(ALICE, 1);
     for (int i = 0; i < 5; i++) {
       greet(Integer.toString(i).repeat(39) + "f", 10 + i);
@@ -124,10 +124,10 @@ final class ElectorateTest {
   @Test
   void aMemberThatWasReplacedIsForgottenAndARedisSentinelIsNot() {
     meet(ALICE, "10.0.1.2");
-    agreeOn(3, 0, false, Subject.ME, ALICE);
+    agreeOn(3, 0, false, EngineFixture.ME, ALICE);
     meet(BOB, "10.0.1.3");
-    agreeOn(4, 0, false, Subject.ME, "c".repeat(40));
-    assertThat(subject.primary().peers())
+    agreeOn(4, 0, false, EngineFixture.ME, "c".repeat(40));
+    assertThat(subject.master().peers())
         .extracting(SupervisorView.PeerView::runId)
         .containsExactly(BOB);
   }
@@ -135,33 +135,34 @@ final class ElectorateTest {
   /** A supervisor that has just started reports no member list, like a redis-sentinel. */
   private void meet(String id, String host) {
     subject.feed(
-        new Event.HelloTold(host + ",26379," + id + ",0," + Subject.NAME + ",10.0.0.1,6379,0"));
+        new Event.HelloTold(
+            host + ",26379," + id + ",0," + EngineFixture.NAME + ",10.0.0.1,6379,0"));
     Endpoint peer = new Endpoint(host, 26379);
     subject.connect(peer);
-    subject.tell(peer, "redis_mode:sentinel");
+    subject.answerInfo(peer, "redis_mode:sentinel");
   }
 
   @Test
   void aCandidateSendsItsMemberListVersion() {
-    assertThat(new Candidate(ALICE, 12)).hasToString(ALICE + "/12");
-    assertThat(Candidate.read(ALICE + "/12")).isEqualTo(new Candidate(ALICE, 12));
-    assertThat(Candidate.read(ALICE)).isEqualTo(new Candidate(ALICE, 0));
+    assertThat(new CandidateId(ALICE, 12)).hasToString(ALICE + "/12");
+    assertThat(CandidateId.parse(ALICE + "/12")).isEqualTo(new CandidateId(ALICE, 12));
+    assertThat(CandidateId.parse(ALICE)).isEqualTo(new CandidateId(ALICE, 0));
     for (long version : List.of(0L, 12L)) {
-      Candidate ordered = new Candidate(ALICE, version, true);
-      assertThat(Candidate.read(ordered.toString())).isEqualTo(ordered);
+      CandidateId ordered = new CandidateId(ALICE, version, true);
+      assertThat(CandidateId.parse(ordered.toString())).isEqualTo(ordered);
     }
-    assertThat(Candidate.read("*")).isEqualTo(new Candidate("*", 0));
+    assertThat(CandidateId.parse("*")).isEqualTo(new CandidateId("*", 0));
   }
 
   /** Otherwise redis-sentinels would keep counting it. */
   @Test
   void aFormerMemberSendsNoHellos() {
     agreeOn(3, 0, false, ALICE, BOB);
-    subject.connect(Subject.PRIMARY);
-    subject.pass(5_000);
+    subject.connect(EngineFixture.MASTER);
+    subject.advance(5_000);
     assertThat(hellos()).isZero();
-    agreeOn(4, 0, false, Subject.ME, ALICE, BOB);
-    subject.pass(5_000);
+    agreeOn(4, 0, false, EngineFixture.ME, ALICE, BOB);
+    subject.advance(5_000);
     assertThat(hellos()).isPositive();
   }
 
@@ -169,7 +170,7 @@ final class ElectorateTest {
     return subject.effects.stream()
         .filter(effect -> effect instanceof Effect.Send)
         .map(effect -> ((Effect.Send) effect).request())
-        .filter(Request.Hello.class::isInstance)
+        .filter(LinkRequest.Hello.class::isInstance)
         .count();
   }
 }

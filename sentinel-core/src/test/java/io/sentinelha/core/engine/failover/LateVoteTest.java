@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class LateVoteTest {
 
   private static final List<String> PEERS = List.of("a".repeat(40), "b".repeat(40));
 
-  private final Subject subject = new Subject(state());
+  private final EngineFixture subject = new EngineFixture(state());
   private final List<Event> late = new ArrayList<>();
   private int seen;
 
@@ -31,13 +31,13 @@ final class LateVoteTest {
             .map(id -> new DurableState.Peer(id, new Endpoint("10.0.1." + id.charAt(0), 26379)))
             .toList();
     return new DurableState(
-        Subject.ME,
+        EngineFixture.ME,
         Epoch.ZERO,
         DurableState.Identity.DEFAULT,
         List.of(
             new DurableState.Primary(
-                Subject.NAME,
-                Subject.PRIMARY,
+                EngineFixture.NAME,
+                EngineFixture.MASTER,
                 Epoch.ZERO,
                 Epoch.ZERO,
                 PrimarySettings.defaults(2).withDownAfterMillis(1_000),
@@ -47,7 +47,7 @@ final class LateVoteTest {
 
   private void agreeOn(long version, String... more) {
     List<String> voters = new ArrayList<>(PEERS);
-    voters.add(Subject.ME);
+    voters.add(EngineFixture.ME);
     voters.addAll(List.of(more));
     subject.feed(
         new Event.Voters(new Electorate(version, Epoch.ZERO, voters, List.of(), 2, false)));
@@ -60,18 +60,18 @@ final class LateVoteTest {
               ? new Event.ChannelClosed(
                   open.link(), open.kind(), open.attempt(), Event.Cause.REFUSED)
               : new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.1.9"));
-    } else if (effect instanceof Effect.Send send && send.request() instanceof Request.Ping) {
+    } else if (effect instanceof Effect.Send send && send.request() instanceof LinkRequest.Ping) {
       subject.feed(new Event.PingAnswered(send.link(), send.attempt(), Event.PingReply.PONG));
     } else if (effect instanceof Effect.Send send
-        && send.request() instanceof Request.IsDown question) {
+        && send.request() instanceof LinkRequest.IsDown question) {
       boolean isVote = question.candidate().isPresent();
       Event answer =
           new Event.IsDownAnswered(
               send.link(),
               send.attempt(),
-              question.primaryId(),
+              question.masterId(),
               true,
-              isVote ? Subject.ME : "*",
+              isVote ? EngineFixture.ME : "*",
               isVote ? question.epoch() : 0);
       if (isVote) {
         late.add(answer);
@@ -86,7 +86,7 @@ final class LateVoteTest {
   void votesOfAnEarlierMemberListAreNotCounted(boolean othersVote) {
     agreeOn(3);
     while (late.size() < PEERS.size()) {
-      subject.pass(1);
+      subject.advance(1);
       while (seen < subject.effects.size()) {
         answer(subject.effects.get(seen++));
       }
@@ -96,7 +96,7 @@ final class LateVoteTest {
       agreeOn(5);
     }
     late.forEach(subject::feed);
-    subject.pass(1);
+    subject.advance(1);
     assertThat(subject.announced().stream().anyMatch(n -> n.startsWith("+elected-leader")))
         .isEqualTo(!othersVote);
   }

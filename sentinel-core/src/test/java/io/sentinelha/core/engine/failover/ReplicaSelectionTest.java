@@ -12,14 +12,14 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.core.engine.account.FailoverRecorder;
-import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.OffsetLog;
-import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,19 +36,20 @@ final class ReplicaSelectionTest {
   private static final long NOW = 100_000;
   private static final History STREAM = new History("abcdef0123", "", 900, -1);
 
-  private final Context ctx = new Context(Subject.state(1_000), 26379, new SplittableRandom(1));
-  private final WatchedPrimary primary = primary();
+  private final EngineContext ctx =
+      new EngineContext(EngineFixture.state(1_000), 26379, new SplittableRandom(1));
+  private final MonitoredMaster master = master();
   private final List<DataNode> replicas = new ArrayList<>();
   private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
-  private boolean primaryGone;
+  private boolean masterGone;
   private boolean isIsolated;
   private boolean offsetFirst;
   private Set<String> members = Set.of();
 
-  private WatchedPrimary primary() {
+  private MonitoredMaster master() {
     ctx.now = NOW;
-    Directory directory = new Directory(ctx, FailoverRecorder::new);
-    WatchedPrimary added = directory.add(Subject.state(1_000).primaries().get(0));
+    MasterRegistry directory = new MasterRegistry(ctx, FailoverRecorder::new);
+    MonitoredMaster added = directory.add(EngineFixture.state(1_000).primaries().get(0));
     added.node().wentDown(NOW - 2_000);
     return added;
   }
@@ -58,9 +59,9 @@ final class ReplicaSelectionTest {
   }
 
   private DataNode replica(Consumer<Replica> change) {
-    Endpoint address = new Endpoint("10.0.0." + (2 + primary.replicas().size()), 6379);
-    primary.addReplica(address);
-    DataNode node = primary.replica(address).orElseThrow();
+    Endpoint address = new Endpoint("10.0.0." + (2 + master.replicas().size()), 6379);
+    master.addReplica(address);
+    DataNode node = master.replica(address).orElseThrow();
     node.link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
     Replica replica = new Replica(node, "run-" + replicas.size());
     change.accept(replica);
@@ -73,11 +74,11 @@ final class ReplicaSelectionTest {
   private static final class Replica {
     final DataNode node;
     String runId;
-    long downSince = Times.NEVER;
+    long downSince = EngineTime.NEVER;
     long infoAt = NOW - 20;
     Role reportedRole = Role.REPLICA;
     Optional<History> history = Optional.of(new History(STREAM.id(), "", 800, -1));
-    Optional<Endpoint> follows = Optional.of(Subject.PRIMARY);
+    Optional<Endpoint> follows = Optional.of(EngineFixture.MASTER);
     OptionalLong keys = OptionalLong.empty();
     long offset = 800;
     long linkDownMillis;
@@ -95,10 +96,10 @@ final class ReplicaSelectionTest {
     }
 
     void report() {
-      node.reported(info(hasFollowed), infoAt);
-      node.reported(info(false), infoAt);
+      node.applyInfo(info(hasFollowed), infoAt);
+      node.applyInfo(info(false), infoAt);
       node.changedRole(reportedRole, false, NOW);
-      if (downSince != Times.NEVER) {
+      if (downSince != EngineTime.NEVER) {
         node.wentDown(downSince);
       }
     }
@@ -139,10 +140,10 @@ final class ReplicaSelectionTest {
     SelectionContext selection =
         new SelectionContext(
             NOW,
-            NodeReport.of(primary.node()),
-            new MasterState(primaryGone, false, isIsolated, 0),
-            replicas.stream().map(NodeReport::of).toList(),
-            primary.settings,
+            NodeSnapshot.of(master.node()),
+            new MasterState(masterGone, false, isIsolated, 0),
+            replicas.stream().map(NodeSnapshot::of).toList(),
+            master.settings,
             1_000,
             10_000,
             Optional.of(STREAM),
@@ -177,7 +178,7 @@ final class ReplicaSelectionTest {
         .isEqualTo(text(told, "in cluster mode, which does not allow REPLICAOF"));
     assertThat(reason(r -> r.infoAt = NOW - 5_001))
         .isEqualTo(text(told, "its last INFO is too old") + ": 5001 ms ago, 5000 ms allowed");
-    assertThat(reason(r -> r.infoAt = Times.NEVER)).contains("never, 5000 ms allowed");
+    assertThat(reason(r -> r.infoAt = EngineTime.NEVER)).contains("never, 5000 ms allowed");
     assertThat(reason(r -> r.linkDownMillis = 13_000))
         .isEqualTo(
             text(told, "disconnected from its master for too long") + ": 13 s, 12 s allowed");
@@ -208,16 +209,16 @@ final class ReplicaSelectionTest {
                 + ": eligible once the master has been down for ");
     members = Set.of("another");
     assertThat(reason(r -> {})).isEqualTo(text(told, "not yet in the replica set"));
-    primary.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
-    assertThat(reason(r -> primary.node().reported(NodeInfo.parse("run_id:" + r.runId), NOW)))
+    master.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
+    assertThat(reason(r -> master.node().applyInfo(NodeInfo.parse("run_id:" + r.runId), NOW)))
         .isEqualTo(text(told, "its address leads to the master itself"));
     members = Set.of();
-    Endpoint inZone = new Endpoint("10.0.0." + (3 + primary.replicas().size()), 6379);
-    primary.settings =
-        primary.settings.withZones(
+    Endpoint inZone = new Endpoint("10.0.0." + (3 + master.replicas().size()), 6379);
+    master.settings =
+        master.settings.withZones(
             ZoneSettings.DEFAULT
                 .with("zone-policy", "require")
-                .with("node-zones", Subject.PRIMARY + "=a," + inZone + "=a"));
+                .with("node-zones", EngineFixture.MASTER + "=a," + inZone + "=a"));
     assertThat(reason(r -> r.runId = "outside"))
         .isEqualTo(
             text(told, "zone-policy is require")
@@ -233,7 +234,7 @@ final class ReplicaSelectionTest {
 
   @Test
   void olderDataMayTakeOverFromAMasterWhoseProcessIsGone() {
-    primaryGone = true;
+    masterGone = true;
     DataNode older = replica(r -> r.linkDownMillis = -1_000);
     DataNode newer =
         replica(
@@ -262,7 +263,7 @@ final class ReplicaSelectionTest {
 
   @Test
   void aReplicaWithoutAReplicationIdIsTheLastResort() {
-    primaryGone = true;
+    masterGone = true;
     Consumer<Replica> forgetful =
         r -> {
           r.linkDownMillis = -1_000;
@@ -362,7 +363,7 @@ final class ReplicaSelectionTest {
 
   @Test
   void anEmptyReplicaIsEligibleOnlyIfTheMasterDeletedTheKeys() {
-    primaryGone = true;
+    masterGone = true;
     Consumer<Replica> empty = r -> r.keys = OptionalLong.of(0);
     assertThat(reason(empty)).as("behind the master").startsWith("empty");
     assertThat(reason(empty.andThen(r -> r.offset = 1))).as("flushed").startsWith("empty");

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,19 +20,19 @@ final class RestartedReplicaTest {
   private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
   private static final String STREAM = "b".repeat(40);
 
-  private final Subject subject = Subject.fresh();
+  private final EngineFixture subject = EngineFixture.fresh();
 
   @BeforeEach
   void bothAreConnectedAndUpToDate() {
-    subject.connect(Subject.PRIMARY);
-    reportPrimary(1_000);
+    subject.connect(EngineFixture.MASTER);
+    reportMaster(1_000);
     subject.connect(REPLICA);
     reportReplica("1", 1_000);
   }
 
   @Test
   void eligibleWithoutARestart() {
-    reportPrimary(5_000);
+    reportMaster(5_000);
 
     assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
   }
@@ -42,12 +42,12 @@ final class RestartedReplicaTest {
     reportReplica("2", 10);
     assertThat(judgement()).isEqualTo(Judgement.EXCLUDED);
 
-    subject.pass(1);
-    reportPrimary(5_000);
+    subject.advance(1);
+    reportMaster(5_000);
     reportReplica("2", 4_999);
     assertThat(judgement()).isEqualTo(Judgement.EXCLUDED);
 
-    reportPrimary(6_000); // Writes after its return do not matter.
+    reportMaster(6_000); // Writes after its return do not matter.
     reportReplica("2", 5_000);
     assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
   }
@@ -55,7 +55,7 @@ final class RestartedReplicaTest {
   @Test
   void itMayReplaceAMasterThatIsGone() {
     reportReplica("2", 10);
-    Effect.Open open = subject.channel(Subject.PRIMARY);
+    Effect.Open open = subject.channel(EngineFixture.MASTER);
     subject.feed(
         new Event.ChannelClosed(open.link(), open.kind(), open.attempt(), Event.Cause.REFUSED));
 
@@ -65,7 +65,7 @@ final class RestartedReplicaTest {
   @Test
   void eligibleIfNoOtherReplicaHasMore() {
     Endpoint other = new Endpoint("10.0.0.3", 6379);
-    reportPrimary(1_000, "\r\nslave1:ip=10.0.0.3,port=6379,state=online,offset=1,lag=0");
+    reportMaster(1_000, "\r\nslave1:ip=10.0.0.3,port=6379,state=online,offset=1,lag=0");
     subject.connect(other);
     reportReplica(other, "3", 1_000);
     reportReplica("2", 999);
@@ -84,13 +84,13 @@ final class RestartedReplicaTest {
     return subject.verdicts().get(0).judgement();
   }
 
-  private void reportPrimary(long offset) {
-    reportPrimary(offset, "");
+  private void reportMaster(long offset) {
+    reportMaster(offset, "");
   }
 
-  private void reportPrimary(long offset, String moreReplicas) {
-    subject.tell(
-        Subject.PRIMARY,
+  private void reportMaster(long offset, String moreReplicas) {
+    subject.answerInfo(
+        EngineFixture.MASTER,
         "run_id:"
             + "a".repeat(40)
             + "\r\nrole:master\r\nslave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0"
@@ -103,7 +103,7 @@ final class RestartedReplicaTest {
   }
 
   private void reportReplica(Endpoint replica, String life, long offset) {
-    subject.tell(
+    subject.answerInfo(
         replica,
         "run_id:"
             + life.repeat(40)

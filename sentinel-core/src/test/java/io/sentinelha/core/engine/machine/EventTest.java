@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Farewell;
+import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.quorum.Epoch;
 import java.lang.reflect.Constructor;
@@ -31,7 +31,7 @@ final class EventTest {
           Map.entry(Optional.class, Optional.empty()),
           Map.entry(List.class, List.of()),
           Map.entry(Map.class, Map.of()),
-          Map.entry(Farewell.class, new Farewell("unknown", "unknown")),
+          Map.entry(HandoverRequest.class, new HandoverRequest("unknown", "unknown")),
           Map.entry(LinkId.class, new LinkId(99)),
           Map.entry(
               Electorate.class, new Electorate(2, Epoch.ZERO, List.of(), List.of(), 2, false)),
@@ -61,7 +61,7 @@ final class EventTest {
                     type.getSimpleName(),
                     () -> {
                       Event event = example(type);
-                      Subject subject = Subject.fresh();
+                      EngineFixture subject = EngineFixture.fresh();
                       assertThatCode(() -> subject.feed(event)).doesNotThrowAnyException();
                     }));
   }

@@ -19,7 +19,7 @@ class StartTest {
 
   @Test
   void aSlowStartDoesNotCountAsATimeout() {
-    Engine engine = new Engine(watching(), 26379, new SplittableRandom(1), 0);
+    SupervisorEngine engine = new SupervisorEngine(watching(), 26379, new SplittableRandom(1), 0);
     long late = SETTINGS.downAfterMillis() + 1;
 
     assertThat(events(engine.step(late, new Event.Started()))).containsExactly("+monitor");
@@ -28,7 +28,7 @@ class StartTest {
 
   @Test
   void aNodeIsNotDownBeforeTheFirstConnectionAttempt() {
-    Engine engine = new Engine(watching(), 26379, new SplittableRandom(1), 0);
+    SupervisorEngine engine = new SupervisorEngine(watching(), 26379, new SplittableRandom(1), 0);
     engine.step(0, new Event.Started());
 
     for (long now = 1; now <= 3 * SETTINGS.downAfterMillis(); now += 1_000) {
@@ -38,7 +38,7 @@ class StartTest {
 
   @Test
   void silenceSinceTheFirstAttemptCounts() {
-    Engine engine = new Engine(watching(), 26379, new SplittableRandom(1), 0);
+    SupervisorEngine engine = new SupervisorEngine(watching(), 26379, new SplittableRandom(1), 0);
     for (Effect effect : engine.step(0, new Event.Started())) {
       if (effect instanceof Effect.Open open) {
         engine.step(
@@ -56,7 +56,7 @@ class StartTest {
   }
 
   private static DurableState watching() {
-    Endpoint primary = new Endpoint("10.0.0.1", 6379);
+    Endpoint master = new Endpoint("10.0.0.1", 6379);
     DurableState.Peer peer = new DurableState.Peer("b".repeat(40), new Endpoint("10.0.0.2", 1));
     return new DurableState(
         "a".repeat(40),
@@ -64,7 +64,7 @@ class StartTest {
         DurableState.Identity.DEFAULT,
         List.of(
             new DurableState.Primary(
-                "orders", primary, Epoch.ZERO, Epoch.ZERO, SETTINGS, List.of(), List.of(peer))));
+                "orders", master, Epoch.ZERO, Epoch.ZERO, SETTINGS, List.of(), List.of(peer))));
   }
 
   private static List<String> events(List<Effect> effects) {

@@ -6,9 +6,9 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ final class LoginTest {
   private static final int RETRY_MILLIS = 1_000;
   private static final String PEER = "1".repeat(40);
 
-  private final Subject subject = new Subject(Subject.state(10_000));
+  private final EngineFixture subject = new EngineFixture(EngineFixture.state(10_000));
 
   @Test
   void anAuthenticationErrorCausesAReconnect() {
@@ -29,7 +29,7 @@ final class LoginTest {
     answered(first, Event.PingReply.LOCKED_OUT);
     assertThat(isLost()).isTrue();
 
-    subject.pass(2 * RETRY_MILLIS);
+    subject.advance(2 * RETRY_MILLIS);
     Effect.Open second = lastOpen(ChannelKind.COMMAND);
     assertThat(second.attempt()).isEqualTo(first.attempt() + 1);
     opened(second);
@@ -38,7 +38,7 @@ final class LoginTest {
 
     answered(second, Event.PingReply.PONG);
     assertThat(isLost()).isFalse();
-    subject.pass(2 * RETRY_MILLIS);
+    subject.advance(2 * RETRY_MILLIS);
     assertThat(lastOpen(ChannelKind.COMMAND)).isEqualTo(second);
   }
 
@@ -47,11 +47,11 @@ final class LoginTest {
     Effect.Open first = lastOpen(ChannelKind.COMMAND);
     opened(first);
     answered(first, Event.PingReply.LOCKED_OUT);
-    subject.pass(2 * RETRY_MILLIS);
+    subject.advance(2 * RETRY_MILLIS);
     Effect.Open second = lastOpen(ChannelKind.COMMAND);
     opened(second);
 
-    subject.pass(2 * RETRY_MILLIS);
+    subject.advance(2 * RETRY_MILLIS);
 
     assertThat(lastOpen(ChannelKind.COMMAND)).isEqualTo(second);
   }
@@ -61,7 +61,7 @@ final class LoginTest {
     Effect.Open first = lastOpen(ChannelKind.COMMAND);
     opened(first);
     answered(first, Event.PingReply.PONG);
-    subject.pass(2 * RETRY_MILLIS);
+    subject.advance(2 * RETRY_MILLIS);
 
     set("rename-command", "ping", "XPING");
 
@@ -74,38 +74,39 @@ final class LoginTest {
 
   @Test
   void aPeerWithoutAHelloIsSilentSinceItsDiscovery() {
-    DurableState plain = Subject.state(10_000);
-    DurableState.Primary primary = plain.primaries().get(0);
-    Subject restarted =
-        new Subject(
+    DurableState plain = EngineFixture.state(10_000);
+    DurableState.Primary master = plain.primaries().get(0);
+    EngineFixture restarted =
+        new EngineFixture(
             new DurableState(
                 plain.myId(),
                 plain.currentEpoch(),
                 plain.identity(),
                 List.of(
                     new DurableState.Primary(
-                        primary.name(),
-                        primary.address(),
-                        primary.configEpoch(),
-                        primary.leaderEpoch(),
-                        primary.settings(),
+                        master.name(),
+                        master.address(),
+                        master.configEpoch(),
+                        master.leaderEpoch(),
+                        master.settings(),
                         List.of(),
                         List.of(new DurableState.Peer(PEER, new Endpoint("10.0.0.7", 26379)))))));
 
-    restarted.pass(5_000);
+    restarted.advance(5_000);
 
-    assertThat(restarted.primary().peers())
+    assertThat(restarted.master().peers())
         .singleElement()
         .satisfies(peer -> assertThat(peer.heardAt()).isZero());
   }
 
   private void set(String... options) {
-    Optional<Reply> answer = subject.ask(id -> new Event.Set(id, Subject.NAME, List.of(options)));
-    assertThat(answer).contains(Reply.OK);
+    Optional<EngineReply> answer =
+        subject.ask(id -> new Event.Set(id, EngineFixture.NAME, List.of(options)));
+    assertThat(answer).contains(EngineReply.OK);
   }
 
   private boolean isLost() {
-    return subject.primary().node().link().isLost(subject.now());
+    return subject.master().node().link().isLost(subject.now());
   }
 
   private void opened(Effect.Open open) {

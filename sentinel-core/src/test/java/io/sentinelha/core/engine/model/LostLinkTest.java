@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,8 @@ final class LostLinkTest {
 
   private static final int RENEWAL_MILLIS = 1_000;
 
-  private final Subject subject = new Subject(Subject.state(Epoch.ZERO, Epoch.ZERO));
+  private final EngineFixture subject =
+      new EngineFixture(EngineFixture.state(Epoch.ZERO, Epoch.ZERO));
   private final Effect.Open first = lastOpen();
 
   @Test
@@ -32,17 +33,17 @@ final class LostLinkTest {
 
   @Test
   void aLinkThatCannotBeMadeIsLost() {
-    Subject nowhere = new Subject(Subject.state(new Endpoint("10.0.0.1", 0)));
+    EngineFixture nowhere = new EngineFixture(EngineFixture.state(new Endpoint("10.0.0.1", 0)));
 
-    assertThat(nowhere.primary().node().link().isLost(nowhere.now())).isTrue();
+    assertThat(nowhere.master().node().link().isLost(nowhere.now())).isTrue();
   }
 
   @Test
   void anAttemptThatTakesForeverIsALossAfterASecond() {
-    subject.pass(RENEWAL_MILLIS - 1);
+    subject.advance(RENEWAL_MILLIS - 1);
     assertThat(isLost()).isFalse();
 
-    subject.pass(1);
+    subject.advance(1);
     assertThat(isLost()).isTrue();
   }
 
@@ -57,14 +58,14 @@ final class LostLinkTest {
   @Test
   void aQuickReconnectIsNotALoss() {
     served(first);
-    subject.pass(RENEWAL_MILLIS);
+    subject.advance(RENEWAL_MILLIS);
     closed(first, Event.Cause.RESET);
     assertThat(isLost()).isFalse();
 
-    subject.pass(RENEWAL_MILLIS - 1);
+    subject.advance(RENEWAL_MILLIS - 1);
     assertThat(isLost()).isFalse();
     opened(lastOpen());
-    subject.pass(RENEWAL_MILLIS);
+    subject.advance(RENEWAL_MILLIS);
 
     assertThat(isLost()).isFalse();
   }
@@ -72,7 +73,7 @@ final class LostLinkTest {
   @Test
   void aFailedReconnectIsALoss() {
     served(first);
-    subject.pass(RENEWAL_MILLIS);
+    subject.advance(RENEWAL_MILLIS);
     closed(first, Event.Cause.RESET);
 
     closed(lastOpen(), Event.Cause.REFUSED);
@@ -85,7 +86,7 @@ final class LostLinkTest {
     opened(first);
     long given = subject.effects.stream().filter(Effect.Close.class::isInstance).count();
 
-    subject.pass(60_000);
+    subject.advance(60_000);
 
     assertThat(subject.effects.stream().filter(Effect.Close.class::isInstance).count())
         .isGreaterThan(given);
@@ -93,7 +94,7 @@ final class LostLinkTest {
   }
 
   private boolean isLost() {
-    return subject.primary().node().link().isLost(subject.now());
+    return subject.master().node().link().isLost(subject.now());
   }
 
   private void served(Effect.Open open) {

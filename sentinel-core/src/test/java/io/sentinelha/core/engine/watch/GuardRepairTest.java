@@ -9,7 +9,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -21,16 +21,16 @@ final class GuardRepairTest {
 
   private static final Guard WANTED = new Guard(1, 2);
 
-  private final Subject subject =
-      new Subject(
+  private final EngineFixture subject =
+      new EngineFixture(
           new DurableState(
-              Subject.ME,
+              EngineFixture.ME,
               Epoch.ZERO,
               DurableState.Identity.DEFAULT,
               List.of(
                   new DurableState.Primary(
-                      Subject.NAME,
-                      Subject.PRIMARY,
+                      EngineFixture.NAME,
+                      EngineFixture.MASTER,
                       Epoch.ZERO,
                       Epoch.ZERO,
                       PrimarySettings.defaults(2).withGuard(WANTED),
@@ -40,7 +40,7 @@ final class GuardRepairTest {
   private Effect.Open channel;
 
   @BeforeEach
-  void primaryIsConnected() {
+  void masterIsConnected() {
     channel =
         subject.effects.stream()
             .filter(Effect.Open.class::isInstance)
@@ -60,7 +60,7 @@ final class GuardRepairTest {
       subject.feed(
           new Event.GuardAnswered(channel.link(), channel.attempt(), Optional.of("NOPERM")));
       subject.feed(new Event.PingAnswered(channel.link(), channel.attempt(), Event.PingReply.PONG));
-      subject.pass(1);
+      subject.advance(1);
     }
 
     assertThat(count("+guard-fix")).isBetween(3L, 6L);
@@ -71,7 +71,7 @@ final class GuardRepairTest {
     report(0);
     assertThat(count("+guard-unsatisfied")).isEqualTo(1);
 
-    subject.ask(id -> new Event.Set(id, Subject.NAME, List.of("min-replicas-to-write", "0")));
+    subject.ask(id -> new Event.Set(id, EngineFixture.NAME, List.of("min-replicas-to-write", "0")));
     report(0);
 
     assertThat(count("-guard-unsatisfied")).isEqualTo(1);

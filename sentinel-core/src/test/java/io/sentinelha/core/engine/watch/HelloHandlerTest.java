@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ final class HelloHandlerTest {
   private static final String PEER = "a".repeat(40);
   private static final String OTHER = "b".repeat(40);
 
-  private static String hello(String runId, int host, long epoch, int primary, long config) {
+  private static String hello(String runId, int host, long epoch, int master, long config) {
     return "10.0.1."
         + host
         + ",26379,"
@@ -25,32 +25,32 @@ final class HelloHandlerTest {
         + ","
         + epoch
         + ",p,10.0.0."
-        + primary
+        + master
         + ",6379,"
         + config;
   }
 
-  private static void tell(Subject subject, String payload) {
+  private static void tell(EngineFixture subject, String payload) {
     subject.feed(new Event.HelloTold(payload));
   }
 
   /** The master has the replicas 10.0.0.2 and 10.0.0.3. */
-  private static Subject withReplicas() {
-    Subject subject = Subject.fresh();
-    subject.connect(Subject.PRIMARY);
-    subject.tell(
-        Subject.PRIMARY,
+  private static EngineFixture withReplicas() {
+    EngineFixture subject = EngineFixture.fresh();
+    subject.connect(EngineFixture.MASTER);
+    subject.answerInfo(
+        EngineFixture.MASTER,
         "role:master\r\nslave0:ip=10.0.0.2,port=6379\r\nslave1:ip=10.0.0.3,port=6379");
     return subject;
   }
 
-  private static List<String> peers(Subject subject) {
-    return subject.primary().peers().stream().map(p -> p.runId() + "@" + p.address()).toList();
+  private static List<String> peers(EngineFixture subject) {
+    return subject.master().peers().stream().map(p -> p.runId() + "@" + p.address()).toList();
   }
 
   @Test
   void aFirstHelloMakesAPeer() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
 
     tell(subject, hello(PEER, 2, 0, 1, 0));
 
@@ -62,9 +62,9 @@ final class HelloHandlerTest {
 
   @Test
   void theOwnHelloIsIgnored() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
 
-    tell(subject, hello(Subject.ME, 2, 7, 3, 7));
+    tell(subject, hello(EngineFixture.ME, 2, 7, 3, 7));
 
     assertThat(peers(subject)).isEmpty();
     assertThat(subject.view().currentEpoch()).isEqualTo(Epoch.ZERO);
@@ -93,19 +93,19 @@ final class HelloHandlerTest {
         "10.0.1.2,26379,x,0,p,10.0.0.2,6379,9223372036854775807"
       })
   void malformedHellosAndUnknownMastersAreIgnored(String payload) {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
     SupervisorView before = subject.view();
 
     tell(subject, payload);
 
     assertThat(peers(subject)).isEmpty();
     assertThat(subject.view().currentEpoch()).isEqualTo(before.currentEpoch());
-    assertThat(subject.primary().address()).isEqualTo(Subject.PRIMARY);
+    assertThat(subject.master().address()).isEqualTo(EngineFixture.MASTER);
   }
 
   @Test
   void aHigherEpochIsAdoptedAndALowerOneIsNot() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
 
     tell(subject, hello(PEER, 2, 7, 1, 0));
     tell(subject, hello(PEER, 2, 3, 1, 0));
@@ -117,47 +117,47 @@ final class HelloHandlerTest {
 
   @Test
   void onlyAStrictlyHigherConfigurationMovesTheMaster() {
-    Subject subject = withReplicas();
+    EngineFixture subject = withReplicas();
 
     tell(subject, hello(PEER, 2, 0, 2, 0));
-    assertThat(subject.primary().address()).isEqualTo(Subject.PRIMARY);
+    assertThat(subject.master().address()).isEqualTo(EngineFixture.MASTER);
 
     tell(subject, hello(PEER, 2, 1, 2, 1));
-    assertThat(subject.primary().address()).isEqualTo(new Endpoint("10.0.0.2", 6379));
+    assertThat(subject.master().address()).isEqualTo(new Endpoint("10.0.0.2", 6379));
     assertThat(subject.announced())
         .containsSubsequence(
             "+config-update-from sentinel " + PEER + " 10.0.1.2 26379 @ p 10.0.0.1 6379",
             "+switch-master p 10.0.0.1 6379 10.0.0.2 6379");
 
     tell(subject, hello(OTHER, 3, 1, 3, 1));
-    assertThat(subject.primary().address()).isEqualTo(new Endpoint("10.0.0.2", 6379));
+    assertThat(subject.master().address()).isEqualTo(new Endpoint("10.0.0.2", 6379));
   }
 
   @Test
   void theFormerMasterIsKeptAsAReplica() {
-    Subject subject = withReplicas();
+    EngineFixture subject = withReplicas();
 
     tell(subject, hello(PEER, 2, 1, 2, 1));
 
-    assertThat(subject.primary().replicas())
+    assertThat(subject.master().replicas())
         .extracting(SupervisorView.NodeView::address)
-        .containsExactly(new Endpoint("10.0.0.3", 6379), Subject.PRIMARY);
+        .containsExactly(new Endpoint("10.0.0.3", 6379), EngineFixture.MASTER);
     assertThat(peers(subject)).containsExactly(PEER + "@10.0.1.2:26379");
   }
 
   @Test
   void aHigherConfigurationWithTheSameAddressRaisesTheVersionOnly() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
 
     tell(subject, hello(PEER, 2, 4, 1, 4));
 
-    assertThat(subject.primary().configEpoch()).isEqualTo(new Epoch(4));
+    assertThat(subject.master().configEpoch()).isEqualTo(new Epoch(4));
     assertThat(subject.announced()).noneMatch(w -> w.startsWith("+switch-master"));
   }
 
   @Test
   void aPeerThatMovedIsFollowedToItsNewAddress() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
     tell(subject, hello(PEER, 2, 0, 1, 0));
 
     tell(subject, hello(PEER, 9, 0, 1, 0));
@@ -170,7 +170,7 @@ final class HelloHandlerTest {
 
   @Test
   void aNewPeerAtAKnownAddressReplacesTheOneThatWasThere() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
     tell(subject, hello(PEER, 2, 0, 1, 0));
 
     tell(subject, hello(OTHER, 2, 0, 1, 0));
@@ -182,7 +182,7 @@ final class HelloHandlerTest {
 
   @Test
   void aNewEpochIsAnnouncedOnlyAfterItIsSaved() {
-    Subject subject = Subject.fresh().withSlowDisk();
+    EngineFixture subject = EngineFixture.fresh().withSlowDisk();
 
     tell(subject, hello(PEER, 2, 7, 1, 0));
     assertThat(subject.announced()).doesNotContain("+new-epoch 7");

@@ -6,11 +6,11 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Map;
@@ -21,20 +21,20 @@ import org.junit.jupiter.api.Test;
 /** Nodes that are known by host name while peers and INFO use their address, and the reverse. */
 final class HostNamesTest {
 
-  private static final Endpoint PRIMARY = new Endpoint("redis-1", 6379);
+  private static final Endpoint MASTER = new Endpoint("redis-1", 6379);
   private static final Endpoint REPLICA = new Endpoint("redis-2", 6379);
   private static final String PEER = "b".repeat(40);
 
-  private static Subject subject(boolean announcesNames, Endpoint... replicas) {
-    return new Subject(
+  private static EngineFixture subject(boolean announcesNames, Endpoint... replicas) {
+    return new EngineFixture(
         new DurableState(
-            Subject.ME,
+            EngineFixture.ME,
             Epoch.ZERO,
             new DurableState.Identity("", 0, Credentials.NONE, true, announcesNames),
             List.of(
                 new DurableState.Primary(
-                    Subject.NAME,
-                    PRIMARY,
+                    EngineFixture.NAME,
+                    MASTER,
                     Epoch.ZERO,
                     Epoch.ZERO,
                     PrimarySettings.defaults(2).withDownAfterMillis(1_000),
@@ -42,52 +42,52 @@ final class HostNamesTest {
                     List.of()))));
   }
 
-  private static void leads(Subject subject, Endpoint name, String address) {
+  private static void leads(EngineFixture subject, Endpoint name, String address) {
     subject.feed(new Event.LookedUp(name.host(), Optional.of(address)));
   }
 
-  private static String hello(String primary, int epoch) {
-    return "10.0.0.9,26379," + PEER + ",1,p," + primary + ",6379," + epoch;
+  private static String hello(String master, int epoch) {
+    return "10.0.0.9,26379," + PEER + ",1,p," + master + ",6379," + epoch;
   }
 
   @Test
   void aReplicaOfTheAddressIsAReplicaOfTheName() {
-    Subject subject = subject(false);
-    leads(subject, PRIMARY, "10.0.0.1");
-    subject.connect(PRIMARY);
-    subject.tell(PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
+    EngineFixture subject = subject(false);
+    leads(subject, MASTER, "10.0.0.1");
+    subject.connect(MASTER);
+    subject.answerInfo(MASTER, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
     Endpoint replica = new Endpoint("10.0.0.2", 6379);
     subject.connect(replica);
-    subject.tell(replica, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379");
+    subject.answerInfo(replica, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379");
 
-    assertThat(subject.primary().replicas())
+    assertThat(subject.master().replicas())
         .singleElement()
         .satisfies(
             r -> {
               assertThat(r.address()).isEqualTo(replica);
-              assertThat(r.follows()).contains(subject.primary().address());
+              assertThat(r.follows()).contains(subject.master().address());
             });
   }
 
   @Test
   void peersGetAddressesUnlessNamesAreAnnounced() {
-    Subject addresses = subject(false);
-    leads(addresses, PRIMARY, "10.0.0.1");
-    assertThat(addresses.primary().address().host()).isEqualTo("10.0.0.1");
+    EngineFixture addresses = subject(false);
+    leads(addresses, MASTER, "10.0.0.1");
+    assertThat(addresses.master().address().host()).isEqualTo("10.0.0.1");
 
-    Subject names = subject(true);
-    leads(names, PRIMARY, "10.0.0.1");
-    assertThat(names.primary().address()).isEqualTo(PRIMARY);
+    EngineFixture names = subject(true);
+    leads(names, MASTER, "10.0.0.1");
+    assertThat(names.master().address()).isEqualTo(MASTER);
   }
 
   @Test
   void aMasterThatReturnsWithAnotherAddressIsTheSameAndClientsAreTold() {
-    Subject subject = subject(false);
-    leads(subject, PRIMARY, "10.0.0.1");
-    subject.connect(PRIMARY);
-    leads(subject, PRIMARY, "10.0.0.5");
+    EngineFixture subject = subject(false);
+    leads(subject, MASTER, "10.0.0.1");
+    subject.connect(MASTER);
+    leads(subject, MASTER, "10.0.0.5");
 
-    assertThat(subject.primary().node().link().connected()).isTrue();
+    assertThat(subject.master().node().link().connected()).isTrue();
     assertThat(subject.announced())
         .last()
         .isEqualTo("+switch-master p 10.0.0.1 6379 10.0.0.5 6379");
@@ -95,74 +95,74 @@ final class HostNamesTest {
 
   @Test
   void aQuestionAboutTheAddressIsAboutTheNamedMaster() {
-    Subject subject = subject(false).alone();
-    leads(subject, PRIMARY, "10.0.0.1");
-    subject.pass(2_000);
+    EngineFixture subject = subject(false).alone();
+    leads(subject, MASTER, "10.0.0.1");
+    subject.advance(2_000);
 
     for (String host : List.of("10.0.0.1", "redis-1")) {
       assertThat(subject.ask(id -> new Event.IsDownAsked(id, host, 6379, 0, "*")))
-          .contains(new Reply.DownState(true, "*", 0));
+          .contains(new EngineReply.DownState(true, "*", 0));
     }
   }
 
   @Test
   void aNewerConfigurationForTheSameMachineIsNoSwitch() {
-    Subject subject = subject(false);
-    leads(subject, PRIMARY, "10.0.0.1");
+    EngineFixture subject = subject(false);
+    leads(subject, MASTER, "10.0.0.1");
     subject.feed(new Event.HelloTold(hello("10.0.0.1", 1)));
 
     assertThat(subject.announced()).noneMatch(line -> line.startsWith("+switch-master"));
-    assertThat(subject.primary().configEpoch()).isEqualTo(new Epoch(1));
+    assertThat(subject.master().configEpoch()).isEqualTo(new Epoch(1));
   }
 
   @Test
   void aNameInAnotherSpellingIsTheSameNodeEvenIfDnsDoesNotAnswer() {
-    Subject subject = subject(true).alone();
-    leads(subject, PRIMARY, "10.0.0.1");
-    subject.pass(2_000);
+    EngineFixture subject = subject(true).alone();
+    leads(subject, MASTER, "10.0.0.1");
+    subject.advance(2_000);
 
     subject.feed(new Event.HelloTold(hello("Redis-1.", 1)));
 
     assertThat(subject.announced()).noneMatch(line -> line.startsWith("+switch-master"));
-    assertThat(subject.primary().configEpoch()).isEqualTo(new Epoch(1));
-    assertThat(subject.primary().address().host()).isEqualTo("redis-1");
+    assertThat(subject.master().configEpoch()).isEqualTo(new Epoch(1));
+    assertThat(subject.master().address().host()).isEqualTo("redis-1");
     assertThat(subject.ask(id -> new Event.IsDownAsked(id, "REDIS-1", 6379, 0, "*")))
-        .contains(new Reply.DownState(true, "*", 0));
-    assertThat(Set.of(PRIMARY)).contains(new Endpoint("REDIS-1.", 6379));
+        .contains(new EngineReply.DownState(true, "*", 0));
+    assertThat(Set.of(MASTER)).contains(new Endpoint("REDIS-1.", 6379));
   }
 
   @Test
   void aSwitchToAnUnknownNameWaitsForTheLookup() {
-    Subject subject = subject(false, new Endpoint("10.0.0.2", 6379));
-    leads(subject, PRIMARY, "10.0.0.1");
+    EngineFixture subject = subject(false, new Endpoint("10.0.0.2", 6379));
+    leads(subject, MASTER, "10.0.0.1");
     subject.feed(new Event.HelloTold(hello("redis-2", 1)));
     assertThat(subject.effects).contains(new Effect.LookUp("redis-2"));
-    assertThat(subject.primary().configEpoch()).isEqualTo(Epoch.ZERO);
+    assertThat(subject.master().configEpoch()).isEqualTo(Epoch.ZERO);
 
     leads(subject, REPLICA, "10.0.0.2");
     subject.feed(new Event.HelloTold(hello("redis-2", 1)));
 
     assertThat(subject.announced()).contains("+switch-master p 10.0.0.1 6379 10.0.0.2 6379");
-    assertThat(subject.primary().replicas())
+    assertThat(subject.master().replicas())
         .singleElement()
         .satisfies(former -> assertThat(former.address().host()).isEqualTo("10.0.0.1"));
   }
 
   @Test
   void replicasThatGiveANameAreAddedWhenItIsFound() {
-    Subject subject = subject(true);
-    leads(subject, PRIMARY, "10.0.0.1");
-    subject.connect(PRIMARY);
+    EngineFixture subject = subject(true);
+    leads(subject, MASTER, "10.0.0.1");
+    subject.connect(MASTER);
     String report = "role:master\r\nslave0:ip=redis-2,port=6379,state=online";
-    subject.tell(PRIMARY, report);
-    assertThat(subject.primary().replicas()).isEmpty();
+    subject.answerInfo(MASTER, report);
+    assertThat(subject.master().replicas()).isEmpty();
     int before = subject.effects.size();
 
     leads(subject, REPLICA, "10.0.0.2");
     assertThat(subject.effects.subList(before, subject.effects.size()))
-        .anyMatch(e -> e instanceof Effect.Send s && s.request() instanceof Request.Info);
-    subject.tell(PRIMARY, report);
-    assertThat(subject.primary().replicas())
+        .anyMatch(e -> e instanceof Effect.Send s && s.request() instanceof LinkRequest.Info);
+    subject.answerInfo(MASTER, report);
+    assertThat(subject.master().replicas())
         .singleElement()
         .satisfies(r -> assertThat(r.address()).isEqualTo(REPLICA));
   }
@@ -170,14 +170,14 @@ final class HostNamesTest {
   @Test
   void twoNamesOfOneNodeAreOneReplica() {
     Endpoint alias = new Endpoint("redis-2.example", 6379);
-    Subject subject = subject(true, REPLICA, alias);
-    leads(subject, PRIMARY, "10.0.0.1");
+    EngineFixture subject = subject(true, REPLICA, alias);
+    leads(subject, MASTER, "10.0.0.1");
     leads(subject, REPLICA, "10.0.0.2");
     leads(subject, alias, "10.0.0.2");
-    subject.connect(PRIMARY);
-    subject.tell(PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
+    subject.connect(MASTER);
+    subject.answerInfo(MASTER, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
 
-    assertThat(subject.primary().replicas())
+    assertThat(subject.master().replicas())
         .singleElement()
         .satisfies(r -> assertThat(r.address()).isEqualTo(REPLICA));
     assertThat(subject.announced())
@@ -187,65 +187,66 @@ final class HostNamesTest {
 
   @Test
   void aNodeWhoseNameNeverResolvedIsNotMarkedDown() {
-    Subject subject = subject(false);
-    Effect.Open open = subject.channel(PRIMARY);
+    EngineFixture subject = subject(false);
+    Effect.Open open = subject.channel(MASTER);
     subject.feed(
         new Event.ChannelClosed(open.link(), open.kind(), open.attempt(), Event.Cause.UNRESOLVED));
-    subject.pass(5_000);
+    subject.advance(5_000);
 
-    assertThat(subject.primary().status()).isEqualTo("ok");
+    assertThat(subject.master().status()).isEqualTo("ok");
   }
 
   @Test
   void resolvedAddressesAreSaved() {
-    Subject subject = subject(false);
-    leads(subject, PRIMARY, "10.0.0.1");
+    EngineFixture subject = subject(false);
+    leads(subject, MASTER, "10.0.0.1");
     subject.feed(new Event.LookedUp("somebody-else", Optional.of("10.0.0.7")));
-    subject.pass(5_000);
+    subject.advance(5_000);
 
     assertThat(subject.lastSave().state().addresses()).isEqualTo(Map.of("redis-1", "10.0.0.1"));
   }
 
   @Test
   void namesAreIgnoredWithoutResolveHostnames() {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
     subject.feed(new Event.HelloTold(hello("redis-2", 1)));
-    subject.connect(Subject.PRIMARY);
-    subject.tell(Subject.PRIMARY, "role:master\r\nslave0:ip=redis-2,port=6379,state=online");
+    subject.connect(EngineFixture.MASTER);
+    subject.answerInfo(
+        EngineFixture.MASTER, "role:master\r\nslave0:ip=redis-2,port=6379,state=online");
 
     assertThat(subject.effects).noneMatch(Effect.LookUp.class::isInstance);
-    assertThat(subject.primary().peers()).isEmpty();
-    assertThat(subject.primary().replicas()).isEmpty();
+    assertThat(subject.master().peers()).isEmpty();
+    assertThat(subject.master().replicas()).isEmpty();
   }
 
-  private static void isGone(Subject subject, Endpoint name) {
+  private static void isGone(EngineFixture subject, Endpoint name) {
     subject.feed(new Event.LookedUp(name.host(), Optional.empty()));
   }
 
   @Test
   void aReplicaThatGetsTheAddressOfOneWhoseNameIsGoneKeepsItsOwnName() {
     Endpoint heir = new Endpoint("redis-3", 6379);
-    Subject subject = subject(true, REPLICA);
-    leads(subject, PRIMARY, "10.0.0.1");
+    EngineFixture subject = subject(true, REPLICA);
+    leads(subject, MASTER, "10.0.0.1");
     leads(subject, REPLICA, "10.0.0.2");
     isGone(subject, REPLICA);
     leads(subject, heir, "10.0.0.2");
-    subject.connect(PRIMARY);
+    subject.connect(MASTER);
 
     for (int report = 0; report < 2; report++) {
-      subject.tell(PRIMARY, "role:master\r\nslave0:ip=redis-3,port=6379,state=online");
+      subject.answerInfo(MASTER, "role:master\r\nslave0:ip=redis-3,port=6379,state=online");
     }
 
-    assertThat(subject.primary().replicas()).extracting(r -> r.address()).containsExactly(heir);
+    assertThat(subject.master().replicas()).extracting(r -> r.address()).containsExactly(heir);
   }
 
   @Test
   void aServerAtTheAddressOfAnUnresolvableNameIsNotReconfigured() {
-    Subject subject = subject(true, REPLICA);
-    leads(subject, PRIMARY, "10.0.0.1");
+    EngineFixture subject = subject(true, REPLICA);
+    leads(subject, MASTER, "10.0.0.1");
     leads(subject, REPLICA, "10.0.0.2");
     isGone(subject, REPLICA);
-    subject.connect(PRIMARY);
+    subject.connect(MASTER);
     subject.connect(REPLICA);
 
     bothReportTheMasterRole(subject);
@@ -257,15 +258,15 @@ final class HostNamesTest {
     assertThat(subject.announced()).anyMatch(line -> line.startsWith("+convert-to-slave"));
   }
 
-  private static void bothReportTheMasterRole(Subject subject) {
+  private static void bothReportTheMasterRole(EngineFixture subject) {
     for (int look = 0; look < 40; look++) {
-      for (Endpoint node : List.of(PRIMARY, REPLICA)) {
+      for (Endpoint node : List.of(MASTER, REPLICA)) {
         Effect.Open channel = subject.channel(node);
         subject.feed(
             new Event.PingAnswered(channel.link(), channel.attempt(), Event.PingReply.PONG));
-        subject.tell(node, "role:master");
+        subject.answerInfo(node, "role:master");
       }
-      subject.pass(300);
+      subject.advance(300);
     }
   }
 }

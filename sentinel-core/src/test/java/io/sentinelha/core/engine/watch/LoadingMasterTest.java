@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,14 +26,14 @@ final class LoadingMasterTest {
   @ParameterizedTest
   @CsvSource({"120, 1", "80, 0"})
   void anEmptyReplicaIsEligibleOnlyIfItHasTheWholeStream(long offset, int eligible) {
-    Subject subject = Subject.fresh();
+    EngineFixture subject = EngineFixture.fresh();
     String master = "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online";
     String keys = "\r\n# Keyspace\r\ndb0:keys=5,expires=0";
-    subject.connect(Subject.PRIMARY);
-    subject.tell(
-        Subject.PRIMARY, master + "\r\nrun_id:" + "1".repeat(40) + history("a", 100) + keys);
+    subject.connect(EngineFixture.MASTER);
+    subject.answerInfo(
+        EngineFixture.MASTER, master + "\r\nrun_id:" + "1".repeat(40) + history("a", 100) + keys);
     subject.connect(REPLICA);
-    subject.tell(
+    subject.answerInfo(
         REPLICA,
         "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379\r\nmaster_link_status:down"
             + "\r\nmaster_link_down_since_seconds:1\r\nslave_repl_offset:"
@@ -41,10 +41,10 @@ final class LoadingMasterTest {
             + history("a", offset)
             + "\r\n# Keyspace");
 
-    subject.tell(
-        Subject.PRIMARY,
+    subject.answerInfo(
+        EngineFixture.MASTER,
         "role:master\r\nloading:1\r\nrun_id:" + "2".repeat(40) + history("b", 0) + keys);
 
-    assertThat(subject.primary().promotable()).isEqualTo(eligible);
+    assertThat(subject.master().promotable()).isEqualTo(eligible);
   }
 }

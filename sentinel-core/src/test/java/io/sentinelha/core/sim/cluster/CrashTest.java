@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim.cluster;
 
-import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
-import static io.sentinelha.core.sim.cluster.Scene.members;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.MANUAL;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
+import io.sentinelha.quorum.roster.ClusterPolicy;
 import io.sentinelha.quorum.roster.NodeName;
-import io.sentinelha.quorum.roster.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class CrashTest {
 
-  private static final Rules SEARCHING = new Rules(true, 1, 1_000, 2_000, 0, 3);
+  private static final ClusterPolicy SEARCHING = new ClusterPolicy(true, 1, 1_000, 2_000, 0, 3);
 
   /** Each node's member list and monitored masters. */
   private static String picture(List<Node> nodes) {
@@ -34,22 +34,22 @@ final class CrashTest {
   }
 
   private static void killEverywhere(
-      int downMillis, Function<Scene, List<Node>> begin, Consumer<List<Node>> command) {
-    Scene whole = new Scene();
+      int downMillis, Function<ClusterFixture, List<Node>> begin, Consumer<List<Node>> command) {
+    ClusterFixture whole = new ClusterFixture();
     List<Node> n = begin.apply(whole);
     String before = picture(n);
-    int first = whole.world.moments + 1;
+    int first = whole.world.crashPoints + 1;
     command.accept(n);
     whole.world.run(1_000);
-    int last = whole.world.moments;
+    int last = whole.world.crashPoints;
     whole.world.run(25_000);
     String after = picture(n);
     assertThat(after).isNotEqualTo(before);
     Set<String> ends = new TreeSet<>();
     for (int moment = first; moment <= last; moment++) {
-      Scene scene = new Scene();
+      ClusterFixture scene = new ClusterFixture();
       List<Node> nodes = begin.apply(scene);
-      scene.world.fatalMoment = moment;
+      scene.world.fatalCrashPoint = moment;
       scene.world.downMillis = downMillis;
       command.accept(nodes);
       scene.world.run(25_000);
@@ -62,7 +62,7 @@ final class CrashTest {
     assertThat(ends).containsExactlyInAnyOrder(before, after);
   }
 
-  private static List<Node> found(Scene scene) {
+  private static List<Node> found(ClusterFixture scene) {
     List<Node> n = scene.start(3, SEARCHING);
     List<NodeName> names = n.stream().map(node -> node.self.name()).toList();
     n.forEach(node -> scene.search(node, names));
@@ -79,7 +79,7 @@ final class CrashTest {
         scene -> scene.start(2, MANUAL),
         n -> {
           n.get(1).cluster().join(0, 1, n.get(0).self.name(), false);
-          n.get(1).carryOut();
+          n.get(1).applyOutputs();
         });
   }
 
@@ -99,7 +99,7 @@ final class CrashTest {
         },
         n -> {
           n.get(2).cluster().join(0, 1, n.get(3).self.name(), false);
-          n.get(2).carryOut();
+          n.get(2).applyOutputs();
         });
   }
 
@@ -111,7 +111,7 @@ final class CrashTest {
         scene -> searches ? found(scene) : scene.joined(3, MANUAL),
         n -> {
           n.get(2).cluster().leave(0, 1, false);
-          n.get(2).carryOut();
+          n.get(2).applyOutputs();
         });
   }
 
@@ -123,7 +123,7 @@ final class CrashTest {
         scene -> searches ? found(scene) : scene.joined(3, MANUAL),
         n -> {
           n.get(0).cluster().forceLeave(0, 1, n.get(2).self.name(), false);
-          n.get(0).carryOut();
+          n.get(0).applyOutputs();
         });
   }
 }

@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim.cluster;
 
-import static io.sentinelha.core.sim.cluster.Scene.members;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
+import io.sentinelha.quorum.roster.ClusterPolicy;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
-import io.sentinelha.quorum.roster.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,10 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that supervisors that discover each other form one cluster. */
 final class DiscoveryTest {
 
-  private static final Rules SEARCHING = new Rules(true, 2, 1_000, 2_000, 0, 3);
+  private static final ClusterPolicy SEARCHING = new ClusterPolicy(true, 2, 1_000, 2_000, 0, 3);
 
-  private final Scene scene = new Scene();
-  private final ClusterWorld world = scene.world;
+  private final ClusterFixture scene = new ClusterFixture();
+  private final MembershipSimulation world = scene.world;
 
   /** Starts nodes together. Each one's discovery returns the first {@code found} of them. */
   private List<Node> start(int count, int found) {
@@ -35,7 +35,7 @@ final class DiscoveryTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
   void seedsThatStartTogetherFormOneCluster(int seed) {
-    Scene fresh = new Scene(seed);
+    ClusterFixture fresh = new ClusterFixture(seed);
     List<Node> n = fresh.start(3, SEARCHING);
     n.forEach(node -> fresh.search(node, names(n)));
     fresh.world.run(15_000);
@@ -49,7 +49,7 @@ final class DiscoveryTest {
     n.get(2).stop();
     for (Node node : n.subList(0, 2)) {
       node.cluster().unreachable(world.now, n.get(2).self.name(), "no route to host");
-      node.carryOut();
+      node.applyOutputs();
     }
     world.run(15_000);
     assertThat(members(n.get(0))).containsExactlyInAnyOrder("sup1", "sup2");
@@ -84,12 +84,12 @@ final class DiscoveryTest {
 
   @Test
   void twoHalvesDoNotBothFoundACluster() {
-    List<Node> n = scene.start(4, new Rules(true, 3, 1_000, 2_000, 0, 3));
+    List<Node> n = scene.start(4, new ClusterPolicy(true, 3, 1_000, 2_000, 0, 3));
     world.cut(n.subList(0, 2), n.subList(2, 4));
     n.forEach(node -> scene.search(node, names(n)));
     world.run(20_000);
     assertThat(n).allSatisfy(node -> assertThat(node.roster().exists()).isFalse());
-    world.mend();
+    world.heal();
     world.run(20_000);
     assertThat(n).allSatisfy(node -> assertThat(node.roster().members()).hasSize(4));
   }
@@ -118,20 +118,20 @@ final class DiscoveryTest {
   void crashDuringFoundingDoesNotBlockTheOthers(int seed) {
     int moments = 0;
     for (int fatal = 0; fatal <= moments; fatal++) {
-      Scene one = new Scene(seed);
-      one.world.fatalMoment = fatal;
+      ClusterFixture one = new ClusterFixture(seed);
+      one.world.fatalCrashPoint = fatal;
       one.world.downMillis = 1_000_000;
       List<Node> n = one.start(3, SEARCHING);
       n.forEach(node -> one.search(node, names(n)));
       one.world.run(fatal == 0 ? 1_000 : 15_000);
       List<Node> left = n.stream().filter(Node::runs).toList();
       if (fatal == 0) {
-        moments = one.world.moments;
+        moments = one.world.crashPoints;
         assertThat(left.get(0).roster().members()).hasSize(3);
       } else {
         assertThat(left).hasSize(2);
         assertThat(left.get(0).roster()).isEqualTo(left.get(1).roster());
-        assertThat(left.get(0).cluster().status().working()).isTrue();
+        assertThat(left.get(0).cluster().status().hasMajority()).isTrue();
       }
     }
   }

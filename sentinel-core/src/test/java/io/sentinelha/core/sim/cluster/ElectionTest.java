@@ -1,10 +1,10 @@
 package io.sentinelha.core.sim.cluster;
 
-import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
-import static io.sentinelha.core.sim.cluster.Scene.members;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.MANUAL;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.Roster;
 import java.util.List;
@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests leader elections during membership changes. */
 final class ElectionTest {
 
-  private final Scene scene = new Scene();
-  private final ClusterWorld world = scene.world;
+  private final ClusterFixture scene = new ClusterFixture();
+  private final MembershipSimulation world = scene.world;
 
   /** The simulation itself checks for one leader per epoch and one member list per version. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void electionsSucceedDuringMembershipChanges(long seed) {
-    Scene one = new Scene(seed);
+    ClusterFixture one = new ClusterFixture(seed);
     List<Node> n = one.joined(6, MANUAL);
     Random random = one.world.random;
     int withLeader = 0;
@@ -35,7 +35,7 @@ final class ElectionTest {
         case 1 -> node.cluster().forceLeave(one.world.now, 0, other.self.name(), false);
         default -> node.cluster().join(one.world.now, 0, other.self.name(), false);
       }
-      node.carryOut();
+      node.applyOutputs();
       int before = one.world.leaders.size();
       one.elect(n, 500);
       withLeader += one.world.leaders.size() > before ? 1 : 0;
@@ -51,8 +51,8 @@ final class ElectionTest {
     world.cut(n.subList(0, 3), n.subList(3, 4));
     world.run(5_000);
     assertThat(scene.forceLeave(n.get(0), removed)).isEqualTo("OK");
-    world.mend();
-    removed.stand();
+    world.heal();
+    removed.startElection();
     world.run(50);
     assertThat(world.leaders).isEmpty();
     world.run(2_000);
@@ -65,7 +65,7 @@ final class ElectionTest {
     assertThat(scene.join(n.get(1), n.get(0), false)).isEqualTo("OK");
     Node learner = n.get(2);
     learner.cluster().join(world.now, 1, n.get(0).self.name(), false);
-    learner.carryOut();
+    learner.applyOutputs();
     while (learner.disk.pledge().isEmpty()) {
       world.run(1);
     }

@@ -1,10 +1,10 @@
 package io.sentinelha.core.sim.cluster;
 
-import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
-import static io.sentinelha.core.sim.cluster.Scene.members;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.MANUAL;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
 import io.sentinelha.quorum.roster.Roster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /** Tests joining a cluster. */
 final class JoinTest {
 
-  private final Scene scene = new Scene();
-  private final ClusterWorld world = scene.world;
+  private final ClusterFixture scene = new ClusterFixture();
+  private final MembershipSimulation world = scene.world;
 
   @Test
   void joiningNodeAdoptsTheClustersConfiguration() {
@@ -34,7 +34,7 @@ final class JoinTest {
   @Test
   void nodeThatLostItsDiskReplacesItsOldEntry() {
     List<Node> n = scene.joined(3, MANUAL);
-    Node again = n.get(2).reborn("z");
+    Node again = n.get(2).replacement("z");
     world.replace(n.get(2), again);
     again.start();
     assertThat(scene.join(again, n.get(0), false)).isEqualTo("OK");
@@ -92,7 +92,7 @@ final class JoinTest {
     List<Node> n = scene.start(2, MANUAL);
     Node joining = n.get(1);
     joining.cluster().join(world.now, 1, n.get(0).self.name(), false);
-    joining.carryOut();
+    joining.applyOutputs();
     while (joining.disk.pledge().isEmpty()) {
       world.run(1);
     }
@@ -110,7 +110,7 @@ final class JoinTest {
   void forcedJoinOverridesAnUndecidedOne() {
     List<Node> n = scene.start(3, MANUAL);
     n.get(1).cluster().join(world.now, 1, n.get(0).self.name(), false);
-    n.get(1).carryOut();
+    n.get(1).applyOutputs();
     while (n.get(1).disk.pledge().isEmpty()) {
       world.run(1);
     }
@@ -130,7 +130,7 @@ final class JoinTest {
     List<Node> n = scene.start(3, MANUAL);
     n.get(1).cluster().join(world.now, 1, n.get(0).self.name(), false);
     n.get(2).cluster().join(world.now, 1, n.get(0).self.name(), false);
-    n.get(1).carryOut();
+    n.get(1).applyOutputs();
     assertThat(scene.outcome(n.get(2))).isEqualTo("OK");
     assertThat(n.get(1).answers).containsEntry(1L, "OK");
     assertThat(n.get(0).roster().version()).isEqualTo(3);
@@ -142,7 +142,7 @@ final class JoinTest {
     List<Node> n = scene.start(2, MANUAL);
     n.get(0).cluster().join(world.now, 1, n.get(1).self.name(), false);
     n.get(1).cluster().join(world.now, 1, n.get(0).self.name(), false);
-    n.get(0).carryOut();
+    n.get(0).applyOutputs();
     scene.outcome(n.get(1));
     assertThat(n.get(0).roster()).isEqualTo(n.get(1).roster());
     assertThat(members(n.get(0))).hasSize(2);

@@ -1,10 +1,10 @@
 package io.sentinelha.core.sim.cluster;
 
-import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
-import static io.sentinelha.core.sim.cluster.Scene.members;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.MANUAL;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
 import io.sentinelha.quorum.roster.ClusterStatus;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests leaving a cluster and removing members by command. */
 final class LeaveTest {
 
-  private final Scene scene = new Scene();
-  private final ClusterWorld world = scene.world;
+  private final ClusterFixture scene = new ClusterFixture();
+  private final MembershipSimulation world = scene.world;
 
   @Test
   void nodeThatLeftDoesNotRejoinAfterARestart() {
@@ -22,8 +22,8 @@ final class LeaveTest {
     assertThat(scene.leave(n.get(2))).isEqualTo("OK");
     n.get(2).stop();
     n.get(2).start();
-    n.get(2).cluster().found(world.now, List.of(n.get(0).self.name()));
-    n.get(2).carryOut();
+    n.get(2).cluster().onDiscovered(world.now, List.of(n.get(0).self.name()));
+    n.get(2).applyOutputs();
     world.run(30_000);
     assertThat(members(n.get(2))).containsExactly("sup3");
     assertThat(n.get(2).shared).isEmpty();
@@ -86,7 +86,7 @@ final class LeaveTest {
     for (Node node : n) {
       boolean isMajority = n.indexOf(node) < 3;
       ClusterStatus status = node.cluster().status();
-      assertThat(status.working()).isEqualTo(isMajority);
+      assertThat(status.hasMajority()).isEqualTo(isMajority);
       assertThat(running(status, true)).isEqualTo(isMajority ? "sup1 sup2 sup3" : "sup4 sup5");
       assertThat(running(status, false)).isEqualTo(isMajority ? "sup4 sup5" : "sup1 sup2 sup3");
     }
@@ -106,7 +106,7 @@ final class LeaveTest {
     world.run(5_000);
     assertThat(scene.forceLeave(n.get(3), n.get(0))).startsWith("NO_QUORUM");
     assertThat(scene.forceLeave(n.get(0), n.get(4))).isEqualTo("OK");
-    world.mend();
+    world.heal();
     world.run(10_000);
     assertThat(members(n.get(4))).containsExactly("sup5");
     assertThat(members(n.get(3))).hasSize(4);

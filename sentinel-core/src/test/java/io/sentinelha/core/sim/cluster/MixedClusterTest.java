@@ -2,11 +2,11 @@ package io.sentinelha.core.sim.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
+import io.sentinelha.quorum.roster.ClusterPolicy;
 import io.sentinelha.quorum.roster.ClusterStatus;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
-import io.sentinelha.quorum.roster.Rules;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests clusters that vote alongside a Redis Sentinel, and recovery that needs an operator. */
 final class MixedClusterTest {
 
-  private static final Rules MANUAL = new Rules(false, 1, 1_000, 2_000, 0, 3);
-  private static final Rules CLEANING = new Rules(false, 1, 1_000, 2_000, 20_000, 3);
-  private static final Rules NOT_HEALING = new Rules(false, 1, 1_000, 0, 0, 3);
+  private static final ClusterPolicy MANUAL = new ClusterPolicy(false, 1, 1_000, 2_000, 0, 3);
+  private static final ClusterPolicy CLEANING =
+      new ClusterPolicy(false, 1, 1_000, 2_000, 20_000, 3);
+  private static final ClusterPolicy NOT_HEALING = new ClusterPolicy(false, 1, 1_000, 0, 0, 3);
 
-  private ClusterWorld world = new ClusterWorld(1);
+  private MembershipSimulation world = new MembershipSimulation(1);
 
-  private List<Node> joined(int count, Rules rules) {
+  private List<Node> joined(int count, ClusterPolicy rules) {
     List<Node> nodes = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
       nodes.add(world.add(i, rules));
@@ -42,15 +43,15 @@ final class MixedClusterTest {
 
   private String outcome(Node who) {
     who.answers.clear();
-    who.carryOut();
+    who.applyOutputs();
     world.run(6_000);
     return who.answers.getOrDefault(1L, "nothing");
   }
 
-  private PlainVoter joinedBy(String id, List<Node> nodes) {
-    PlainVoter plain = new PlainVoter(world, id, nodes.get(0).roster().cluster());
+  private RedisSentinelVoter joinedBy(String id, List<Node> nodes) {
+    RedisSentinelVoter plain = new RedisSentinelVoter(world, id, nodes.get(0).roster().cluster());
     world.plain.put(id, plain);
-    nodes.forEach(plain::hears);
+    nodes.forEach(plain::onHello);
     see(nodes);
     return plain;
   }
@@ -59,8 +60,8 @@ final class MixedClusterTest {
   private void see(List<Node> nodes) {
     for (Node node : nodes) {
       if (node.runs()) {
-        node.cluster().met(world.now, Set.copyOf(world.plain.keySet()));
-        node.carryOut();
+        node.cluster().observeVoters(world.now, Set.copyOf(world.plain.keySet()));
+        node.applyOutputs();
       }
     }
     world.at(world.now + 1_000, () -> see(nodes));
@@ -69,7 +70,7 @@ final class MixedClusterTest {
   @Test
   void redisSentinelCountsAsAVoterUntilAnOperatorRemovesIt() {
     List<Node> n = joined(3, CLEANING);
-    PlainVoter plain = joinedBy("p", n);
+    RedisSentinelVoter plain = joinedBy("p", n);
     world.run(7_000);
     assertThat(n).allSatisfy(node -> assertThat(node.roster().plain()).containsExactly("p"));
     world.plain.clear(); // It dies.
@@ -109,9 +110,9 @@ final class MixedClusterTest {
   @Slow
   void anEpochHasOneLeaderAlsoWithARedisSentinel(int count) {
     for (int seed = 1; seed <= 150; seed++) {
-      world = new ClusterWorld(seed);
+      world = new MembershipSimulation(seed);
       List<Node> n = joined(count, MANUAL);
-      PlainVoter plain = joinedBy("p", n);
+      RedisSentinelVoter plain = joinedBy("p", n);
       String cluster = n.get(0).roster().cluster();
       long end = world.now + 60_000;
       campaign(plain, cluster, end);
@@ -123,36 +124,36 @@ final class MixedClusterTest {
     }
   }
 
-  private void campaign(PlainVoter plain, String cluster, long end) {
+  private void campaign(RedisSentinelVoter plain, String cluster, long end) {
     List<Node> all = new ArrayList<>(world.nodes.values());
     int who = world.random.nextInt(all.size() + 1);
     if (who == all.size()) {
-      plain.stand();
+      plain.startElection();
     } else if (all.get(who).runs() && all.get(who).roster().cluster().equals(cluster)) {
-      all.get(who).stand();
+      all.get(who).startElection();
     }
     if (world.now < end) {
       world.at(world.now + 1 + world.random.nextInt(200), () -> campaign(plain, cluster, end));
     }
   }
 
-  private void disturb(List<Node> nodes, PlainVoter plain) {
+  private void disturb(List<Node> nodes, RedisSentinelVoter plain) {
     Node node = nodes.get(world.random.nextInt(nodes.size()));
     Node other = nodes.get(world.random.nextInt(nodes.size()));
     switch (world.random.nextInt(7)) {
       case 0 -> world.cut(List.of(node, plain), nodes.stream().filter(n -> n != node).toList());
-      case 1, 2 -> world.mend();
+      case 1, 2 -> world.heal();
       case 3 -> node.stop();
       case 4 -> {
         if (node.runs()) {
           node.cluster().forceLeave(world.now, 1, other.self.name(), true);
-          node.carryOut();
+          node.applyOutputs();
         }
       }
       case 5 -> {
         if (node.runs() && node.roster().members().size() == 1) {
           node.cluster().join(world.now, 1, other.self.name(), false);
-          node.carryOut();
+          node.applyOutputs();
         }
       }
       default -> {
@@ -192,7 +193,7 @@ final class MixedClusterTest {
 
   @Test
   void soleSurvivorStaysStandaloneWhenItsPeerReturns() {
-    Rules searching = new Rules(true, 2, 1_000, 2_000, 0, 3);
+    ClusterPolicy searching = new ClusterPolicy(true, 2, 1_000, 2_000, 0, 3);
     List<Node> n = List.of(world.add(1, searching), world.add(2, searching));
     List<NodeName> names = n.stream().map(node -> node.self.name()).toList();
     n.forEach(Node::start);
@@ -204,7 +205,7 @@ final class MixedClusterTest {
     assertThat(goOnWithout(n.get(0), n.get(1), ClusterStatus.token(n.get(0).roster())))
         .isEqualTo("OK");
     Roster alone = n.get(0).roster();
-    assertThat(n.get(0).cluster().isAloneByOrder()).isTrue();
+    assertThat(n.get(0).cluster().isForcedAlone()).isTrue();
     n.get(1).start();
     world.run(60_000);
     assertThat(n.get(0).roster()).isEqualTo(alone);
@@ -212,14 +213,14 @@ final class MixedClusterTest {
 
   private void search(Node node, List<NodeName> names) {
     if (node.runs()) {
-      node.cluster().found(world.now, names);
-      node.carryOut();
+      node.cluster().onDiscovered(world.now, names);
+      node.applyOutputs();
     }
     world.at(world.now + 500 + world.random.nextInt(100), () -> search(node, names));
   }
 
   private String goOnWithout(Node by, Node who, String word) {
-    by.cluster().goOnWithout(world.now, 1, who.self.name(), word);
+    by.cluster().forceNewCluster(world.now, 1, who.self.name(), word);
     return outcome(by);
   }
 
@@ -229,15 +230,15 @@ final class MixedClusterTest {
     List<Node> n = joined(5, NOT_HEALING);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(6_000);
-    n.get(0).cluster().share(world.now, 1, new TreeMap<>(Map.of("x", Optional.of("y"))));
+    n.get(0).cluster().updateSettings(world.now, 1, new TreeMap<>(Map.of("x", Optional.of("y"))));
     assertThat(outcome(n.get(0))).isEqualTo("OK");
-    world.mend();
+    world.heal();
     world.run(60_000);
     assertThat(n.get(4).shared).doesNotContainKey("x");
     assertThat(n.get(0).cluster().status().members().get(4).version())
         .isLessThan(n.get(0).roster().version());
     n.get(asked).cluster().heal(world.now);
-    n.get(asked).carryOut();
+    n.get(asked).applyOutputs();
     world.run(1_000);
     assertThat(n.get(4).shared).containsEntry("x", "y");
   }

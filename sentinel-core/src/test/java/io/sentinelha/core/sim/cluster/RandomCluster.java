@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim.cluster;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
-import io.sentinelha.core.sim.run.Outcome;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
+import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.sim.run.Simulation;
-import io.sentinelha.quorum.roster.Member;
+import io.sentinelha.quorum.roster.ClusterMember;
+import io.sentinelha.quorum.roster.ClusterPolicy;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
-import io.sentinelha.quorum.roster.Rules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,28 +26,28 @@ public final class RandomCluster {
   private static final int FAULTS_MILLIS = 60_000;
   private static final int CALM_MILLIS = 60_000;
 
-  private final ClusterWorld world;
+  private final MembershipSimulation world;
   private final Random random;
   private final List<NodeName> names = new ArrayList<>();
   private int lastId = 100;
 
   private RandomCluster(long seed) {
-    world = new ClusterWorld(seed);
+    world = new MembershipSimulation(seed);
     random = world.random;
   }
 
   /** Runs one seed. */
-  public static Outcome live(long seed) {
+  public static RunOutcome run(long seed) {
     RandomCluster cluster = new RandomCluster(seed);
     Optional<String> rule = Optional.empty();
     String message = "";
     try {
-      cluster.live();
-    } catch (ClusterWorld.Broken e) {
+      cluster.run();
+    } catch (MembershipSimulation.MembershipViolation e) {
       rule = Optional.of(e.rule);
       message = String.valueOf(e.getMessage());
     }
-    return new Outcome(
+    return new RunOutcome(
         seed,
         cluster.world.elections,
         cluster.world.now,
@@ -66,14 +66,15 @@ public final class RandomCluster {
   public static void main(String[] args) throws IOException, InterruptedException {
     System.exit(
         Simulation.run(
-            List.of(args), RandomCluster::live, RandomCluster::live, System.out, System.err));
+            List.of(args), RandomCluster::run, RandomCluster::run, System.out, System.err));
   }
 
-  private void live() {
+  private void run() {
     int count = 3 + random.nextInt(3);
     boolean searches = random.nextBoolean();
     long clean = random.nextBoolean() ? 10_000 : 0;
-    Rules rules = new Rules(searches, count / 2 + 1, 1_000, 1 + random.nextInt(5_000), clean, 3);
+    ClusterPolicy rules =
+        new ClusterPolicy(searches, count / 2 + 1, 1_000, 1 + random.nextInt(5_000), clean, 3);
     for (int i = 1; i <= count; i++) {
       Node node = world.add(i, rules);
       node.quorum = 1 + random.nextInt(2);
@@ -85,7 +86,7 @@ public final class RandomCluster {
       search(node);
       if (!searches && node != first) {
         node.cluster().join(0, 0, first.self.name(), false);
-        node.carryOut();
+        node.applyOutputs();
       }
     }
     world.run(BEGIN_MILLIS);
@@ -95,17 +96,17 @@ public final class RandomCluster {
     campaign(end);
     while (world.now < end) {
       for (int i = random.nextInt(3); i >= 0; i--) { // Concurrent changes are the hard case.
-        disturb();
+        injectFault();
       }
       world.run(random.nextInt(3_000));
     }
-    calm();
+    checkConvergence();
   }
 
   /** Starts elections continually, so that they overlap with membership changes. */
   private void campaign(long end) {
     if (world.now < end) {
-      any().stand();
+      any().startElection();
       world.at(world.now + 1 + random.nextInt(200), () -> campaign(end));
     }
   }
@@ -124,13 +125,13 @@ public final class RandomCluster {
       return;
     }
     if (node.runs()) {
-      node.cluster().found(world.now, names);
-      node.carryOut();
+      node.cluster().onDiscovered(world.now, names);
+      node.applyOutputs();
     }
     world.at(world.now + 2_000 + random.nextInt(500), () -> search(node));
   }
 
-  private void disturb() {
+  private void injectFault() {
     Node node = any();
     Node other = any();
     int what = 7 + random.nextInt(9);
@@ -142,7 +143,7 @@ public final class RandomCluster {
       return;
     }
     if (what == 8) {
-      world.mend();
+      world.heal();
       return;
     }
     if (!node.runs()) {
@@ -158,7 +159,7 @@ public final class RandomCluster {
       default -> nodes().stream().filter(Node::runs).forEach(this::share);
     }
     if (node.runs()) {
-      node.carryOut();
+      node.applyOutputs();
     }
   }
 
@@ -166,26 +167,27 @@ public final class RandomCluster {
   private void share(Node node) {
     String text = node + " " + world.now;
     node.cluster()
-        .share(world.now, 1, new TreeMap<>(Map.of("m" + random.nextInt(3), Optional.of(text))));
-    node.carryOut();
+        .updateSettings(
+            world.now, 1, new TreeMap<>(Map.of("m" + random.nextInt(3), Optional.of(text))));
+    node.applyOutputs();
   }
 
   private void loseDisk(Node node) {
-    Node again = node.reborn("n" + ++lastId);
+    Node again = node.replacement("n" + ++lastId);
     world.replace(node, again);
     again.start();
     search(again);
   }
 
   /** Ends the faults and checks that the members of each cluster converge on one roster. */
-  private void calm() {
+  private void checkConvergence() {
     world.crashes = 0;
     world.lossPercent = 0;
-    world.mend();
+    world.heal();
     nodes().stream().filter(node -> !node.runs()).forEach(Node::start);
     world.run(CALM_MILLIS);
     for (Node node : nodes()) {
-      for (Member member : node.roster().members()) {
+      for (ClusterMember member : node.roster().members()) {
         Optional.ofNullable(world.nodes.get(member.id()))
             .filter(other -> !isSame(other.roster(), node.roster()))
             .filter(other -> other.roster().cluster().equals(node.roster().cluster()))

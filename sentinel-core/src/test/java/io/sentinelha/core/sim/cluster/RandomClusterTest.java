@@ -2,7 +2,7 @@ package io.sentinelha.core.sim.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.run.Outcome;
+import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.testkit.Slow;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -19,8 +19,8 @@ final class RandomClusterTest {
 
   @Test
   void noInvariantIsViolated() {
-    List<Outcome> all = LongStream.rangeClosed(1, WORLDS).mapToObj(RandomCluster::live).toList();
-    assertThat(all).extracting(Outcome::message).containsOnly("");
-    assertThat(all.stream().mapToInt(Outcome::promotions).sum()).isGreaterThan(WORLDS);
+    List<RunOutcome> all = LongStream.rangeClosed(1, WORLDS).mapToObj(RandomCluster::run).toList();
+    assertThat(all).extracting(RunOutcome::message).containsOnly("");
+    assertThat(all.stream().mapToInt(RunOutcome::promotions).sum()).isGreaterThan(WORLDS);
   }
 }

@@ -1,9 +1,9 @@
 package io.sentinelha.core.sim.cluster;
 
-import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
+import static io.sentinelha.core.sim.cluster.ClusterFixture.MANUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.cluster.MembershipSimulation.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,20 +13,20 @@ import org.junit.jupiter.api.Test;
 /** Tests the configuration entries that cluster members replicate. */
 final class SharingTest {
 
-  private final Scene scene = new Scene();
-  private final ClusterWorld world = scene.world;
+  private final ClusterFixture scene = new ClusterFixture();
+  private final MembershipSimulation world = scene.world;
 
   @Test
   void changesNeedAMajority() {
     List<Node> n = scene.joined(3, MANUAL);
     TreeMap<String, Optional<String>> texts = new TreeMap<>(Map.of("m7", Optional.of("here")));
-    n.get(1).cluster().share(world.now, 1, texts);
+    n.get(1).cluster().updateSettings(world.now, 1, texts);
     assertThat(scene.outcome(n.get(1))).isEqualTo("OK");
     assertThat(n.get(2).shared).containsEntry("m7", "here");
     n.get(0).stop();
     n.get(2).stop();
     world.run(5_000);
-    n.get(1).cluster().share(world.now, 1, texts);
+    n.get(1).cluster().updateSettings(world.now, 1, texts);
     assertThat(scene.outcome(n.get(1))).startsWith("NO_QUORUM");
   }
 
@@ -36,9 +36,11 @@ final class SharingTest {
     List<Node> n = scene.joined(5, MANUAL);
     n.get(4).stop();
     world.run(5_000);
-    n.get(1).cluster().share(world.now, 1, new TreeMap<>(Map.of("m7", Optional.of("here"))));
+    n.get(1)
+        .cluster()
+        .updateSettings(world.now, 1, new TreeMap<>(Map.of("m7", Optional.of("here"))));
     n.get(1).answers.clear();
-    n.get(1).carryOut();
+    n.get(1).applyOutputs();
     long begin = world.now;
     while (n.get(1).answers.isEmpty()) {
       world.run(1);
@@ -54,8 +56,9 @@ final class SharingTest {
     for (int i = 0; i < 10; i++) {
       for (Node node : n) {
         String key = node + " " + i;
-        node.cluster().share(world.now, i + 1, new TreeMap<>(Map.of(key, Optional.of("x"))));
-        node.carryOut();
+        node.cluster()
+            .updateSettings(world.now, i + 1, new TreeMap<>(Map.of(key, Optional.of("x"))));
+        node.applyOutputs();
       }
       world.run(10);
     }

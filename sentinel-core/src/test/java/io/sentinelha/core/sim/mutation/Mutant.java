@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.FileObject;
@@ -35,7 +37,7 @@ import javax.tools.ToolProvider;
  */
 final class Mutant {
 
-  private static final String OURS = "io.sentinelha.";
+  private static final String PROJECT_PREFIX = "io.sentinelha.";
 
   private final Method run;
 
@@ -49,11 +51,11 @@ final class Mutant {
    * @throws IllegalStateException if the original text does not occur exactly once, or the result
    *     does not compile
    */
-  static Mutant of(Mutation mutation) {
+  static Mutant of(SourceMutation mutation) {
     Map<String, byte[]> compiled = compile(mutation.type(), mutated(mutation));
     ClassLoader loader = new Loader(Mutant.class.getClassLoader(), compiled);
     try {
-      Class<?> entry = Class.forName(Trial.class.getName(), true, loader);
+      Class<?> entry = Class.forName(MutantEntryPoint.class.getName(), true, loader);
       String method = mutation.isOfCluster() ? "brokenRuleOfCluster" : "brokenRule";
       return new Mutant(entry.getMethod(method, long.class));
     } catch (ReflectiveOperationException e) {
@@ -73,7 +75,7 @@ final class Mutant {
     }
   }
 
-  private static String mutated(Mutation mutation) {
+  private static String mutated(SourceMutation mutation) {
     Path file =
         root()
             .resolve(mutation.module())
@@ -81,15 +83,24 @@ final class Mutant {
             .resolve(mutation.type().replace('.', '/') + ".java");
     try {
       String source = Files.readString(file);
-      int at = source.indexOf(mutation.original());
-      if (at < 0 || source.indexOf(mutation.original(), at + 1) >= 0) {
+      // The formatter may break a line anywhere, so whitespace between tokens does not count.
+      Pattern original =
+          Pattern.compile(
+              Pattern.compile("\\w+|\\S")
+                  .matcher(mutation.original())
+                  .results()
+                  .map(token -> Pattern.quote(token.group()))
+                  .collect(Collectors.joining("\\s*")));
+      if (original.matcher(source).results().count() != 1) {
         throw new IllegalStateException(
             "mutation '"
                 + mutation.name()
                 + "': the original text must occur exactly once in  "
                 + file);
       }
-      return source.replace(mutation.original(), mutation.replacement());
+      return original
+          .matcher(source)
+          .replaceFirst(Matcher.quoteReplacement(mutation.replacement()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -108,11 +119,11 @@ final class Mutant {
     StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
     try (Memory memory = new Memory(files)) {
       files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath());
-      StringWriter said = new StringWriter();
+      StringWriter diagnostics = new StringWriter();
       List<String> options = List.of("-proc:none", "-Xlint:none", "-nowarn");
       JavaFileObject unit = new Source(type, source);
-      if (!compiler.getTask(said, memory, null, options, null, List.of(unit)).call()) {
-        throw new IllegalStateException(type + " does not compile: " + said);
+      if (!compiler.getTask(diagnostics, memory, null, options, null, List.of(unit)).call()) {
+        throw new IllegalStateException(type + " does not compile: " + diagnostics);
       }
       return memory.classes();
     } catch (IOException e) {
@@ -123,7 +134,7 @@ final class Mutant {
   /** Where the classes of the modules and of the annotations were loaded from. */
   private static List<Path> classPath() {
     return Stream.of(
-            io.sentinelha.core.engine.machine.Engine.class,
+            io.sentinelha.core.engine.machine.SupervisorEngine.class,
             io.sentinelha.quorum.Ballot.class,
             org.jspecify.annotations.NullMarked.class)
         .map(c -> c.getProtectionDomain().getCodeSource().getLocation())
@@ -200,7 +211,7 @@ final class Mutant {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (!name.startsWith(OURS)) {
+      if (!name.startsWith(PROJECT_PREFIX)) {
         return super.loadClass(name, resolve);
       }
       synchronized (getClassLoadingLock(name)) {

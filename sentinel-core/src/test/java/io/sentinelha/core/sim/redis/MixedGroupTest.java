@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.sim.DataServer;
-import io.sentinelha.core.sim.Member;
-import io.sentinelha.core.sim.Supervisor;
-import io.sentinelha.core.sim.World;
+import io.sentinelha.core.sim.SimulatedDataServer;
+import io.sentinelha.core.sim.SimulatedSentinel;
+import io.sentinelha.core.sim.SimulatedSupervisor;
+import io.sentinelha.core.sim.SimulationRun;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 final class MixedGroupTest {
 
-  private static final String P = World.PRIMARY;
+  private static final String P = SimulationRun.MASTER;
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(5_000);
 
@@ -40,23 +40,23 @@ final class MixedGroupTest {
         .flatMap(redis -> LongStream.rangeClosed(1, 40).mapToObj(s -> Arguments.of(redis, s)));
   }
 
-  private static World group(int redis, long seed) {
-    World world = new World(seed);
+  private static SimulationRun group(int redis, long seed) {
+    SimulationRun world = new SimulationRun(seed);
     world.addGroup(P, 2);
-    Endpoint primary = world.dataOf(P).get(0).address;
+    Endpoint master = world.dataOf(P).get(0).address;
     for (int i = 0; i < 3; i++) {
-      Member member = i < redis ? redisSentinel(world, i, primary) : world.addSupervisor(SETTINGS);
+      SimulatedSentinel member =
+          i < redis ? redisSentinel(world, i, master) : world.addSupervisor(SETTINGS);
       world.begin(member);
     }
-    await(world, "all supervisors know the group", world::isAcquainted, 30_000);
+    await(world, "all supervisors know the group", world::isDiscoveryComplete, 30_000);
     world.run(2_000 + seed % 1_000);
     return world;
   }
 
-  private static RedisSentinel redisSentinel(World world, int i, Endpoint primary) {
+  private static RedisSentinel redisSentinel(SimulationRun world, int i, Endpoint master) {
     DurableState.Primary watched =
-        new DurableState.Primary(
-            P, primary, Epoch.ZERO, Epoch.ZERO, SETTINGS, List.of(), List.of());
+        new DurableState.Primary(P, master, Epoch.ZERO, Epoch.ZERO, SETTINGS, List.of(), List.of());
     DurableState state =
         new DurableState(
             Integer.toString(i + 1).repeat(40),
@@ -64,10 +64,11 @@ final class MixedGroupTest {
             DurableState.Identity.DEFAULT,
             List.of(watched));
     return new RedisSentinel(
-        world, "r" + (i + 1), world.nextMemberAddress(), state, world.chance());
+        world, "r" + (i + 1), world.nextMemberAddress(), state, world.newRandom());
   }
 
-  private static void await(World world, String what, BooleanSupplier condition, long millis) {
+  private static void await(
+      SimulationRun world, String what, BooleanSupplier condition, long millis) {
     long end = world.scheduler.now() + millis;
     while (!condition.getAsBoolean()) {
       assertThat(world.scheduler.now()).as("seed " + world.seed + ": " + what).isLessThan(end);
@@ -75,9 +76,9 @@ final class MixedGroupTest {
     }
   }
 
-  private static boolean agreeOnAnother(World world, Endpoint former) {
+  private static boolean agreeOnAnother(SimulationRun world, Endpoint former) {
     Set<Optional<Endpoint>> named = new HashSet<>();
-    for (Member member : world.members()) {
+    for (SimulatedSentinel member : world.members()) {
       if (member.isRunning()) {
         named.add(member.addressOf(P));
       }
@@ -86,9 +87,9 @@ final class MixedGroupTest {
   }
 
   /** Collects the configuration epoch of every promotion. */
-  private List<Long> promotionEpochs(World world) {
+  private List<Long> promotionEpochs(SimulationRun world) {
     List<Long> epochs = new ArrayList<>();
-    for (Member member : world.members()) {
+    for (SimulatedSentinel member : world.members()) {
       member.onNotice(
           (who, notice) -> {
             if (notice.event().equals("+promoted-slave")) {
@@ -101,20 +102,20 @@ final class MixedGroupTest {
     return epochs;
   }
 
-  private static long epochOf(Member who) {
-    return who instanceof Supervisor s ? s.primary(P).configEpoch().value() : -1;
+  private static long epochOf(SimulatedSentinel who) {
+    return who instanceof SimulatedSupervisor s ? s.master(P).configEpoch().value() : -1;
   }
 
   @ParameterizedTest
   @MethodSource("groups")
-  void aKilledPrimaryIsReplacedOnceAndAllAgree(int redis, long seed) {
-    World world = group(redis, seed);
+  void aKilledMasterIsReplacedOnceAndAllAgree(int redis, long seed) {
+    SimulationRun world = group(redis, seed);
     List<Long> epochs = promotionEpochs(world);
-    DataServer primary = world.dataOf(P).get(0);
+    SimulatedDataServer master = world.dataOf(P).get(0);
 
-    primary.kill();
+    master.kill();
     // A Redis Sentinel that voted for a failed leader waits twice the failover timeout.
-    await(world, "a new master", () -> agreeOnAnother(world, primary.address), 40_000);
+    await(world, "a new master", () -> agreeOnAnother(world, master.address), 40_000);
     world.run(20_000);
 
     if (redis < 3) {
@@ -122,38 +123,38 @@ final class MixedGroupTest {
       assertThat(foundDown).as("the new master is reached in time").hasSize(1);
     }
     assertThat(epochs).doesNotHaveDuplicates().isNotEmpty();
-    assertThat(agreeOnAnother(world, primary.address)).isTrue();
-    primary.restart();
-    await(world, "the former master follows", () -> !primary.isPrimary(), 30_000);
+    assertThat(agreeOnAnother(world, master.address)).isTrue();
+    master.restart();
+    await(world, "the former master follows", () -> !master.isMaster(), 30_000);
   }
 
   @ParameterizedTest
   @MethodSource("groups")
-  void aHangingPrimaryIsReplacedAndFollowsWhenItWakes(int redis, long seed) {
-    World world = group(redis, seed);
+  void aHangingMasterIsReplacedAndFollowsWhenItWakes(int redis, long seed) {
+    SimulationRun world = group(redis, seed);
     List<Long> epochs = promotionEpochs(world);
-    DataServer primary = world.dataOf(P).get(0);
+    SimulatedDataServer master = world.dataOf(P).get(0);
 
-    primary.pause();
-    await(world, "a new master", () -> agreeOnAnother(world, primary.address), 40_000);
+    master.pause();
+    await(world, "a new master", () -> agreeOnAnother(world, master.address), 40_000);
     world.run(5_000);
-    primary.resume();
-    await(world, "the former master follows", () -> !primary.isPrimary(), 30_000);
+    master.resume();
+    await(world, "the former master follows", () -> !master.isMaster(), 30_000);
     world.run(20_000);
 
     assertThat(epochs).doesNotHaveDuplicates();
-    assertThat(world.dataOf(P).stream().filter(DataServer::isPrimary)).hasSize(1);
-    assertThat(agreeOnAnother(world, primary.address)).isTrue();
+    assertThat(world.dataOf(P).stream().filter(SimulatedDataServer::isMaster)).hasSize(1);
+    assertThat(agreeOnAnother(world, master.address)).isTrue();
   }
 
   @ParameterizedTest
   @MethodSource("groups")
   void aLeaderThatDiesIsReplacedToo(int redis, long seed) {
-    World world = group(redis, seed);
-    DataServer primary = world.dataOf(P).get(0);
-    List<Member> dead = new ArrayList<>();
+    SimulationRun world = group(redis, seed);
+    SimulatedDataServer master = world.dataOf(P).get(0);
+    List<SimulatedSentinel> dead = new ArrayList<>();
     List<Long> epochs = new ArrayList<>();
-    for (Member member : world.members()) {
+    for (SimulatedSentinel member : world.members()) {
       member.onNotice(
           (who, notice) -> {
             if (notice.event().equals("+elected-leader") && dead.isEmpty()) {
@@ -165,13 +166,13 @@ final class MixedGroupTest {
           });
     }
 
-    primary.kill();
-    await(world, "a new master", () -> agreeOnAnother(world, primary.address), 60_000);
+    master.kill();
+    await(world, "a new master", () -> agreeOnAnother(world, master.address), 60_000);
     world.run(5_000);
-    dead.forEach(Member::restart);
+    dead.forEach(SimulatedSentinel::restart);
     world.run(20_000);
 
     assertThat(epochs).doesNotHaveDuplicates();
-    assertThat(agreeOnAnother(world, primary.address)).isTrue();
+    assertThat(agreeOnAnother(world, master.address)).isTrue();
   }
 }

@@ -5,13 +5,13 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.sim.Connection;
-import io.sentinelha.core.sim.Member;
-import io.sentinelha.core.sim.World;
+import io.sentinelha.core.sim.SimulatedConnection;
+import io.sentinelha.core.sim.SimulatedSentinel;
+import io.sentinelha.core.sim.SimulationRun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,25 +24,29 @@ import java.util.SplittableRandom;
  * A model of Redis Sentinel, for simulating mixed groups. As in Redis, saves are synchronous, and
  * unsaved state (the candidate it voted for, down states) is lost in a crash.
  */
-public final class RedisSentinel extends Member {
+public final class RedisSentinel extends SimulatedSentinel {
 
   private final String runId;
   private final SplittableRandom random;
-  private final Map<String, Master> masters = new LinkedHashMap<>();
+  private final Map<String, RedisMasterState> masters = new LinkedHashMap<>();
   private final Map<LinkId, Holder> byLink = new HashMap<>();
-  private final Gossip gossip = new Gossip(this, masters);
+  private final RedisPeerHandler gossip = new RedisPeerHandler(this, masters);
   private DurableState disk;
   private long lastLink;
   private long lastMaster;
 
   long currentEpoch;
-  private long previousTick = Instance.NEVER;
-  private long tiltSince = Instance.NEVER;
+  private long previousTick = RedisInstanceState.NEVER;
+  private long tiltSince = RedisInstanceState.NEVER;
 
-  private record Holder(Master master, Instance instance, boolean isPeer) {}
+  private record Holder(RedisMasterState master, RedisInstanceState instance, boolean isPeer) {}
 
   public RedisSentinel(
-      World world, String name, Endpoint address, DurableState initial, SplittableRandom random) {
+      SimulationRun world,
+      String name,
+      Endpoint address,
+      DurableState initial,
+      SplittableRandom random) {
     super(world, name, address);
     world.add(this);
     this.runId = initial.myId();
@@ -56,8 +60,8 @@ public final class RedisSentinel extends Member {
     byLink.clear();
     currentEpoch = disk.currentEpoch().value();
     for (DurableState.Primary p : disk.primaries()) {
-      Instance node = newInstance(p.address(), Role.PRIMARY);
-      Master master = new Master(p.name(), ++lastMaster, p.settings(), node);
+      RedisInstanceState node = newInstance(p.address(), Role.PRIMARY);
+      RedisMasterState master = new RedisMasterState(p.name(), ++lastMaster, p.settings(), node);
       register(master, node, false);
       master.configEpoch = p.configEpoch().value();
       master.leaderEpoch = p.leaderEpoch().value();
@@ -67,24 +71,24 @@ public final class RedisSentinel extends Member {
     }
   }
 
-  Instance newInstance(Endpoint address, Role role) {
-    return new Instance(address, new LinkId(++lastLink), role, localNow());
+  RedisInstanceState newInstance(Endpoint address, Role role) {
+    return new RedisInstanceState(address, new LinkId(++lastLink), role, localNow());
   }
 
-  void register(Master master, Instance instance, boolean isPeer) {
+  void register(RedisMasterState master, RedisInstanceState instance, boolean isPeer) {
     byLink.put(instance.link, new Holder(master, instance, isPeer));
   }
 
-  void addReplica(Master master, Endpoint address) {
+  void addReplica(RedisMasterState master, Endpoint address) {
     if (!address.equals(master.node.address) && !master.replicas.containsKey(address)) {
-      Instance replica = newInstance(address, Role.REPLICA);
+      RedisInstanceState replica = newInstance(address, Role.REPLICA);
       master.replicas.put(address, replica);
       register(master, replica, false);
     }
   }
 
-  Instance addPeer(Master master, String id, Endpoint address) {
-    Instance peer = newInstance(address, Role.PRIMARY);
+  RedisInstanceState addPeer(RedisMasterState master, String id, Endpoint address) {
+    RedisInstanceState peer = newInstance(address, Role.PRIMARY);
     peer.runId = id;
     master.peers.put(id, peer);
     register(master, peer, true);
@@ -100,8 +104,8 @@ public final class RedisSentinel extends Member {
 
   @Override
   public void begin() {
-    for (Master master : masters.values()) {
-      say("+monitor", subject(master) + " quorum " + master.settings.quorum());
+    for (RedisMasterState master : masters.values()) {
+      publishEvent("+monitor", subject(master) + " quorum " + master.settings.quorum());
     }
     planTick();
   }
@@ -110,8 +114,8 @@ public final class RedisSentinel extends Member {
   public void restart() {
     start();
     load();
-    previousTick = Instance.NEVER;
-    tiltSince = Instance.NEVER;
+    previousTick = RedisInstanceState.NEVER;
+    tiltSince = RedisInstanceState.NEVER;
     begin();
   }
 
@@ -124,76 +128,82 @@ public final class RedisSentinel extends Member {
   }
 
   @Override
-  public Optional<Endpoint> addressOf(String primaryName) {
-    return Optional.ofNullable(masters.get(primaryName)).map(Master::address);
+  public Optional<Endpoint> addressOf(String masterName) {
+    return Optional.ofNullable(masters.get(masterName)).map(RedisMasterState::address);
   }
 
   @Override
-  public boolean isFailingOver(String primaryName) {
-    return master(primaryName).stage != Master.Stage.NONE;
+  public boolean isFailingOver(String masterName) {
+    return master(masterName).stage != RedisMasterState.Stage.NONE;
   }
 
   @Override
-  public int peersOf(String primaryName) {
-    return master(primaryName).peers.size();
+  public int peersOf(String masterName) {
+    return master(masterName).peers.size();
   }
 
   @Override
-  public int replicasOf(String primaryName) {
-    return master(primaryName).replicas.size();
+  public int replicasOf(String masterName) {
+    return master(masterName).replicas.size();
   }
 
   @Override
-  public Promises promises(String primaryName) {
-    return State.promises(disk, primaryName);
+  public PersistedElectionState persistedState(String masterName) {
+    return RedisSavedState.promises(disk, masterName);
   }
 
-  private Master master(String primaryName) {
-    return Optional.ofNullable(masters.get(primaryName)).orElseThrow();
+  private RedisMasterState master(String masterName) {
+    return Optional.ofNullable(masters.get(masterName)).orElseThrow();
   }
 
   // Events and persistence.
 
-  void say(String event, String details) {
+  void publishEvent(String event, String details) {
     announce(new Notice(Notice.Level.WARNING, event, details));
   }
 
-  String subject(Master master) {
-    return "master " + master.name + " " + words(master.node.address);
+  String subject(RedisMasterState master) {
+    return "master " + master.name + " " + hostAndPort(master.node.address);
   }
 
-  String subject(Master master, Instance of) {
+  String subject(RedisMasterState master, RedisInstanceState of) {
     if (of == master.node) {
       return subject(master);
     }
     boolean peer = master.peers.containsValue(of);
     String kind = peer ? "sentinel " + of.runId : "slave " + of.address;
-    return kind + " " + words(of.address) + " @ " + master.name + " " + words(master.node.address);
+    return kind
+        + " "
+        + hostAndPort(of.address)
+        + " @ "
+        + master.name
+        + " "
+        + hostAndPort(master.node.address);
   }
 
-  static String words(Endpoint address) {
+  static String hostAndPort(Endpoint address) {
     return address.host() + " " + address.port();
   }
 
   /** Saves synchronously. If the disk fails, the in-memory state still takes effect. */
   void flush() {
     if (!diskFails()) {
-      disk = State.of(disk, currentEpoch, masters.values());
+      disk = RedisSavedState.of(disk, currentEpoch, masters.values());
     }
   }
 
-  int chance(int bound) {
+  int randomBelow(int bound) {
     return random.nextInt(bound);
   }
 
   void adopt(long epoch) {
     currentEpoch = epoch;
     flush();
-    say("+new-epoch", Long.toString(epoch));
+    publishEvent("+new-epoch", Long.toString(epoch));
   }
 
   /** Grants one vote per master and epoch, to the first candidate that asks. */
-  Optional<String> vote(Master master, long epoch, String candidate) {
+  Optional<String> vote(RedisMasterState master, long epoch, String candidate) {
     if (epoch > currentEpoch) {
       adopt(epoch);
     }
@@ -201,29 +211,29 @@ public final class RedisSentinel extends Member {
       master.leader = Optional.of(candidate);
       master.leaderEpoch = currentEpoch;
       flush();
-      say("+vote-for-leader", candidate + " " + epoch);
+      publishEvent("+vote-for-leader", candidate + " " + epoch);
       if (!candidate.equals(runId)) {
-        master.failoverStart = localNow() + chance(Periods.DESYNC);
+        master.failoverStart = localNow() + randomBelow(RedisPeriods.DESYNC);
       }
     }
     return master.leader;
   }
 
   boolean isTilted() {
-    return tiltSince != Instance.NEVER;
+    return tiltSince != RedisInstanceState.NEVER;
   }
 
   // The timer.
 
   private void planTick() {
-    int hertz = 10 + chance(10);
-    int thisLife = life();
+    int hertz = 10 + randomBelow(10);
+    int thisLife = incarnation();
     long due = localNow() + 1_000 / hertz;
     world.scheduler.in(untilLocal(due), () -> wake(thisLife));
   }
 
   private void wake(int thatLife) {
-    if (thatLife != life() || !isAlive()) {
+    if (thatLife != incarnation() || !isAlive()) {
       return;
     }
     receive(
@@ -236,24 +246,27 @@ public final class RedisSentinel extends Member {
   private void tick() {
     long now = localNow();
     long passed = now - previousTick;
-    if (previousTick != Instance.NEVER && (passed < 0 || passed > Periods.TILT_TRIGGER)) {
+    if (previousTick != RedisInstanceState.NEVER
+        && (passed < 0 || passed > RedisPeriods.TILT_TRIGGER)) {
       tiltSince = now;
-      say("+tilt", "#tilt mode entered");
+      publishEvent("+tilt", "#tilt mode entered");
     }
     previousTick = now;
-    if (isTilted() && now - tiltSince > Periods.TILT) {
-      tiltSince = Instance.NEVER;
-      say("-tilt", "#tilt mode exited");
+    if (isTilted() && now - tiltSince > RedisPeriods.TILT) {
+      tiltSince = RedisInstanceState.NEVER;
+      publishEvent("-tilt", "#tilt mode exited");
     }
-    for (Master master : masters.values()) {
-      new Watching(this, master).tick();
+    for (RedisMasterState master : masters.values()) {
+      new RedisMonitor(this, master).tick();
     }
     // Switch at most one master per tick: the last one that is ready.
-    List<Master> ready = new ArrayList<>();
-    masters.values().stream().filter(m -> m.stage == Master.Stage.UPDATE).forEach(ready::add);
+    List<RedisMasterState> ready = new ArrayList<>();
+    masters.values().stream()
+        .filter(m -> m.stage == RedisMasterState.Stage.UPDATE)
+        .forEach(ready::add);
     if (!ready.isEmpty()) {
-      Master last = ready.get(ready.size() - 1);
-      Instance promoted = last.promoted;
+      RedisMasterState last = ready.get(ready.size() - 1);
+      RedisInstanceState promoted = last.promoted;
       if (promoted != null) {
         moveTo(last, promoted.address);
       }
@@ -261,12 +274,12 @@ public final class RedisSentinel extends Member {
   }
 
   /** Switches to a new master address. Peers are kept and all other state is reset. */
-  void moveTo(Master master, Endpoint to) {
+  void moveTo(RedisMasterState master, Endpoint to) {
     Endpoint from = master.node.address;
-    say("+switch-master", master.name + " " + words(from) + " " + words(to));
+    publishEvent("+switch-master", master.name + " " + hostAndPort(from) + " " + hostAndPort(to));
     List<Endpoint> replicas = new ArrayList<>(master.replicas.keySet());
     replicas.add(from);
-    for (Instance node : master.dataNodes()) {
+    for (RedisInstanceState node : master.dataNodes()) {
       forget(node);
     }
     master.replicas.clear();
@@ -274,37 +287,37 @@ public final class RedisSentinel extends Member {
     master.node = newInstance(to, Role.PRIMARY);
     master.node.lastAttempt = lastAttempt; // Redis keeps the link and its retry time.
     register(master, master.node, false);
-    master.objectivelyDownSince = Instance.NEVER;
+    master.objectivelyDownSince = RedisInstanceState.NEVER;
     master.leader = Optional.empty();
     master.promoted = null;
     master.forced = false;
     master.failoverStart = -2 * master.settings.failoverTimeoutMillis();
-    master.enter(Master.Stage.NONE, localNow());
+    master.enter(RedisMasterState.Stage.NONE, localNow());
     for (Endpoint replica : replicas) {
       addReplica(master, replica);
-      Instance added = master.replicas.get(replica);
+      RedisInstanceState added = master.replicas.get(replica);
       if (added != null) {
-        say("+slave", subject(master, added));
+        publishEvent("+slave", subject(master, added));
       }
     }
-    for (Instance peer : master.peers.values()) {
+    for (RedisInstanceState peer : master.peers.values()) {
       peer.saysDown = false;
       peer.leader = Optional.empty();
-      peer.lastHello = Instance.NEVER;
+      peer.lastHello = RedisInstanceState.NEVER;
     }
     flush();
   }
 
-  void forget(Instance instance) {
+  void forget(RedisInstanceState instance) {
     close(instance);
     byLink.remove(instance.link);
   }
 
   // Links.
 
-  void open(Instance to, ChannelKind kind) {
+  void open(RedisInstanceState to, ChannelKind kind) {
     long attempt = ++to.attempts;
-    Connection connection = connect(to.link, kind, attempt, to.address, 60_000);
+    SimulatedConnection connection = connect(to.link, kind, attempt, to.address, 60_000);
     long now = localNow();
     if (kind == ChannelKind.COMMAND) {
       to.command = connection;
@@ -317,19 +330,19 @@ public final class RedisSentinel extends Member {
     }
   }
 
-  void close(Instance instance) {
+  void close(RedisInstanceState instance) {
     closeCommand(instance);
     closePubsub(instance);
   }
 
-  void closeCommand(Instance instance) {
+  void closeCommand(RedisInstanceState instance) {
     if (instance.command != null) {
       instance.command.closedByClient();
       instance.command = null;
     }
   }
 
-  void closePubsub(Instance instance) {
+  void closePubsub(RedisInstanceState instance) {
     if (instance.pubsub != null) {
       instance.pubsub.closedByClient();
       instance.pubsub = null;
@@ -337,7 +350,7 @@ public final class RedisSentinel extends Member {
   }
 
   /** Sends on the command link. Returns false if the link is not open. */
-  boolean tell(Instance to, Request request) {
+  boolean sendCommand(RedisInstanceState to, LinkRequest request) {
     if (to.command == null || !to.commandOpen) {
       return false;
     }
@@ -346,16 +359,16 @@ public final class RedisSentinel extends Member {
   }
 
   @Override
-  protected void heard(Connection connection, Event event) {
+  protected void onEvent(SimulatedConnection connection, Event event) {
     Holder holder = byLink.get(connection.link());
     if (holder == null) {
       return;
     }
-    Instance instance = holder.instance;
+    RedisInstanceState instance = holder.instance;
     if (event instanceof Event.ChannelOpened) {
       if (connection == instance.command) {
         instance.commandOpen = true;
-        tell(instance, new Request.Ping());
+        sendCommand(instance, new LinkRequest.Ping());
       }
     } else if (event instanceof Event.ChannelClosed) {
       if (connection == instance.command) {
@@ -364,31 +377,31 @@ public final class RedisSentinel extends Member {
         instance.pubsub = null;
       }
     } else {
-      new Hearing(this, holder.master, instance, holder.isPeer).take(event);
+      new RedisReplyHandler(this, holder.master, instance, holder.isPeer).handle(event);
     }
   }
 
   // Requests from peers.
 
   @Override
-  protected void handle(Connection from, Request request) {
+  protected void handle(SimulatedConnection from, LinkRequest request) {
     long attempt = from.attempt();
-    if (request instanceof Request.Ping) {
-      from.back(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
-    } else if (request instanceof Request.Info) {
-      from.back(new Event.InfoAnswered(from.link(), attempt, Optional.of(NodeInfo.parse(""))));
-    } else if (request instanceof Request.Hello hello) {
-      greet(hello.payload());
-      from.back(new Event.HelloAnswered(from.link(), attempt, hello.primaryId(), true));
-    } else if (request instanceof Request.IsDown question) {
-      answer(from, question, gossip.judge(question));
+    if (request instanceof LinkRequest.Ping) {
+      from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
+    } else if (request instanceof LinkRequest.Info) {
+      from.toClient(new Event.InfoAnswered(from.link(), attempt, Optional.of(NodeInfo.parse(""))));
+    } else if (request instanceof LinkRequest.Hello hello) {
+      onHello(hello.payload());
+      from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
+    } else if (request instanceof LinkRequest.IsDown question) {
+      answer(from, question, gossip.answerDownQuery(question));
     } else {
       throw new AssertionError("unexpected request to a Redis Sentinel:  " + request);
     }
   }
 
   /** Handles a hello message, received through Pub/Sub or directly from the peer. */
-  void greet(String payload) {
-    gossip.hear(payload);
+  void onHello(String payload) {
+    gossip.onHello(payload);
   }
 }

@@ -2,14 +2,14 @@ package io.sentinelha.core.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.sim.Member;
-import io.sentinelha.core.sim.Observer;
-import io.sentinelha.core.sim.Supervisor;
-import io.sentinelha.core.sim.World;
-import io.sentinelha.core.sim.fault.Plan;
+import io.sentinelha.core.sim.SimulatedSentinel;
+import io.sentinelha.core.sim.SimulatedSupervisor;
+import io.sentinelha.core.sim.SimulationObserver;
+import io.sentinelha.core.sim.SimulationRun;
+import io.sentinelha.core.sim.fault.FaultPlan;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,35 +32,37 @@ final class MaintenanceTest {
 
   /** Excludes runs with switchovers and runs that start with discovery. */
   private static boolean isSuitable(long seed) {
-    return seed % 4 != 0 && Plan.of(seed).acquainted();
+    return seed % 4 != 0 && FaultPlan.of(seed).acquainted();
   }
 
   private static Heard live(long seed) {
-    Plan plan = Plan.of(seed);
-    World world = plan.build(seed);
+    FaultPlan plan = FaultPlan.of(seed);
+    SimulationRun world = plan.build(seed);
     List<String> events = new ArrayList<>();
     world.run(2_000);
     for (String group : world.groups()) {
       pause(world, group);
     }
     world.observe(
-        new Observer() {
+        new SimulationObserver() {
           @Override
-          public void announced(Member who, Notice notice) {
+          public void announced(SimulatedSentinel who, Notice notice) {
             events.add(notice.event());
           }
         });
-    plan.unleash(world);
-    world.run(Plan.CALM_BEFORE_MILLIS + Plan.STORM_MILLIS + Plan.LONGEST_FAULT_MILLIS);
+    plan.scheduleFaults(world);
+    world.run(
+        FaultPlan.WARM_UP_MILLIS + FaultPlan.FAULT_PHASE_MILLIS + FaultPlan.LONGEST_FAULT_MILLIS);
     return new Heard(seed, events);
   }
 
-  private static void pause(World world, String group) {
+  private static void pause(SimulationRun world, String group) {
     int all = world.members().size();
-    Reply wanted = new Reply.Told("Paused at " + all + " of " + all + " supervisors");
-    List<Reply> replies = new ArrayList<>();
+    EngineReply wanted =
+        new EngineReply.OkWithMessage("Paused at " + all + " of " + all + " supervisors");
+    List<EngineReply> replies = new ArrayList<>();
     for (int i = 0; i < 20 && !replies.contains(wanted); i++) {
-      ((Supervisor) world.members().get(0))
+      ((SimulatedSupervisor) world.members().get(0))
           .ask(
               id -> new Event.PauseFailovers(id, group, PAUSE_MILLIS, world.scheduler.now(), 0, ""),
               replies::add);
@@ -82,7 +84,7 @@ final class MaintenanceTest {
         .noneMatch(world -> world.says("+selected-slave") || world.says("+switch-master"));
     // A lossless master needs an election to resume after a restart.
     assertThat(worlds)
-        .filteredOn(world -> !Plan.isLossless(world.seed()))
+        .filteredOn(world -> !FaultPlan.isLossless(world.seed()))
         .noneMatch(world -> world.says("+elected-leader"));
     assertThat(worlds)
         .filteredOn(world -> world.says("+failover-held-back"))

@@ -1,19 +1,19 @@
 package io.sentinelha.core.sim.run;
 
-import io.sentinelha.core.sim.Violation;
-import io.sentinelha.core.sim.World;
-import io.sentinelha.core.sim.check.Agreement;
-import io.sentinelha.core.sim.check.Leadership;
-import io.sentinelha.core.sim.check.Ledger;
-import io.sentinelha.core.sim.check.Lineage;
-import io.sentinelha.core.sim.check.LossWindow;
-import io.sentinelha.core.sim.check.PausedWrites;
-import io.sentinelha.core.sim.check.Preference;
-import io.sentinelha.core.sim.check.Promises;
-import io.sentinelha.core.sim.check.Settlement;
-import io.sentinelha.core.sim.check.WriteRule;
-import io.sentinelha.core.sim.fault.Plan;
-import io.sentinelha.core.sim.fault.Storm;
+import io.sentinelha.core.sim.InvariantViolation;
+import io.sentinelha.core.sim.SimulationRun;
+import io.sentinelha.core.sim.check.ConvergenceChecker;
+import io.sentinelha.core.sim.check.ElectionSafetyChecker;
+import io.sentinelha.core.sim.check.EpochDurabilityChecker;
+import io.sentinelha.core.sim.check.LossWindowChecker;
+import io.sentinelha.core.sim.check.QuorumAgreementChecker;
+import io.sentinelha.core.sim.check.ReplicaPreferenceChecker;
+import io.sentinelha.core.sim.check.ReplicationHistoryChecker;
+import io.sentinelha.core.sim.check.WriteInvariant;
+import io.sentinelha.core.sim.check.WriteLedger;
+import io.sentinelha.core.sim.check.WritePauseChecker;
+import io.sentinelha.core.sim.fault.FaultPlan;
+import io.sentinelha.core.sim.fault.SimulatedFaults;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,59 +24,59 @@ import java.util.function.Supplier;
  */
 public final class SeedRun {
 
-  private static final long LOOK_MILLIS = 250;
-  private static final long ACQUAINTANCE_MILLIS = 30_000;
-  private static final long PEACE_MILLIS = 6_000;
+  private static final long POLL_MILLIS = 250;
+  private static final long DISCOVERY_MILLIS = 30_000;
+  private static final long STABLE_MILLIS = 6_000;
 
-  private final Plan plan;
-  private final World world;
-  private final Leadership leadership;
-  private final Ledger ledger;
-  private final Settlement settlement;
+  private final FaultPlan plan;
+  private final SimulationRun world;
+  private final ElectionSafetyChecker leadership;
+  private final WriteLedger ledger;
+  private final ConvergenceChecker settlement;
 
   private SeedRun(long seed, boolean lines) {
-    this.plan = Plan.of(seed);
+    this.plan = FaultPlan.of(seed);
     this.world = plan.build(seed);
     if (lines) {
       world.journal.writeLines();
     }
-    Promises promises = new Promises(world);
-    this.leadership = new Leadership(world, promises, plan.quorum());
-    this.ledger = new Ledger(world);
-    this.settlement = new Settlement(world);
+    EpochDurabilityChecker promises = new EpochDurabilityChecker(world);
+    this.leadership = new ElectionSafetyChecker(world, promises, plan.quorum());
+    this.ledger = new WriteLedger(world);
+    this.settlement = new ConvergenceChecker(world);
     world.observe(promises);
     world.observe(leadership);
-    world.observe(new Agreement(world, plan.quorum(), Plan.LONGEST_FAULT_MILLIS));
-    world.observe(new Lineage(world));
-    world.observe(new Preference(world));
-    world.observe(new LossWindow(world));
-    world.observe(new PausedWrites(world));
+    world.observe(new QuorumAgreementChecker(world, plan.quorum(), FaultPlan.LONGEST_FAULT_MILLIS));
+    world.observe(new ReplicationHistoryChecker(world));
+    world.observe(new ReplicaPreferenceChecker(world));
+    world.observe(new LossWindowChecker(world));
+    world.observe(new WritePauseChecker(world));
     world.observe(ledger);
   }
 
-  public static Outcome of(long seed) {
+  public static RunOutcome of(long seed) {
     return new SeedRun(seed, false).run();
   }
 
   /** Runs a seed and records a transcript. */
-  public static Outcome withTranscript(long seed) {
+  public static RunOutcome withTranscript(long seed) {
     return new SeedRun(seed, true).run();
   }
 
-  private Outcome run() {
-    List<Ledger.Lost> lost = List.of();
-    Optional<Violation> violation = Optional.empty();
+  private RunOutcome run() {
+    List<WriteLedger.Lost> lost = List.of();
+    Optional<InvariantViolation> violation = Optional.empty();
     long settledAfter = -1;
     try {
-      settledAfter = live();
+      settledAfter = runFaults();
       lost = ledger.close();
-      WriteRule.ALL.forEach(rule -> rule.check(world, ledger));
-    } catch (Violation e) {
+      WriteInvariant.ALL.forEach(rule -> rule.check(world, ledger));
+    } catch (InvariantViolation e) {
       violation = Optional.of(e);
     } catch (RuntimeException | AssertionError e) {
-      violation = Optional.of(new Violation(world, "nothing throws", describe(e)));
+      violation = Optional.of(new InvariantViolation(world, "nothing throws", describe(e)));
     }
-    return Outcome.of(world, plan, ledger, lost, leadership, settledAfter, violation);
+    return RunOutcome.of(world, plan, ledger, lost, leadership, settledAfter, violation);
   }
 
   private static String describe(Throwable e) {
@@ -85,48 +85,48 @@ public final class SeedRun {
   }
 
   /** Returns the time from the end of the faults until convergence. */
-  private long live() {
+  private long runFaults() {
     if (!plan.acquainted()) {
-      long end = world.scheduler.now() + ACQUAINTANCE_MILLIS;
-      await("everybody knows everybody", end, this::strangers);
+      long end = world.scheduler.now() + DISCOVERY_MILLIS;
+      await("everybody knows everybody", end, this::pendingDiscovery);
     }
-    Storm storm = plan.unleash(world);
-    world.run(Plan.CALM_BEFORE_MILLIS + Plan.STORM_MILLIS);
-    storm.end();
+    SimulatedFaults faultPhase = plan.scheduleFaults(world);
+    world.run(FaultPlan.WARM_UP_MILLIS + FaultPlan.FAULT_PHASE_MILLIS);
+    faultPhase.end();
     return settle();
   }
 
   /** Waits until the system converges and stays stable, and returns the time to convergence. */
   private long settle() {
     long calm = world.scheduler.now();
-    long end = calm + plan.settlingMillis();
+    long end = calm + plan.convergenceMillis();
     while (true) {
-      await("after the faults all is well again", end, settlement::trouble);
+      await("after the faults all is well again", end, settlement::divergence);
       long well = world.scheduler.now();
-      int commotion = leadership.commotion();
-      world.run(PEACE_MILLIS);
-      Optional<String> trouble = settlement.trouble();
-      if (trouble.isEmpty() && leadership.commotion() == commotion) {
+      int activity = leadership.failoverActivity();
+      world.run(STABLE_MILLIS);
+      Optional<String> trouble = settlement.divergence();
+      if (trouble.isEmpty() && leadership.failoverActivity() == activity) {
         return well - calm;
       }
       if (world.scheduler.now() >= end) {
-        throw new Violation(
+        throw new InvariantViolation(
             world, "a healthy group stays as it is", trouble.orElse("it was failed over again"));
       }
     }
   }
 
-  private Optional<String> strangers() {
-    return world.isAcquainted() ? Optional.empty() : Optional.of("discovery is incomplete");
+  private Optional<String> pendingDiscovery() {
+    return world.isDiscoveryComplete() ? Optional.empty() : Optional.of("discovery is incomplete");
   }
 
   private void await(String rule, long end, Supplier<Optional<String>> trouble) {
     Optional<String> found = trouble.get();
     while (found.isPresent()) {
       if (world.scheduler.now() >= end) {
-        throw new Violation(world, rule, "not in time: " + found.get());
+        throw new InvariantViolation(world, rule, "not in time: " + found.get());
       }
-      world.run(LOOK_MILLIS);
+      world.run(POLL_MILLIS);
       found = trouble.get();
     }
   }

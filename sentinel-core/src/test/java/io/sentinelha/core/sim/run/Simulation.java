@@ -2,7 +2,7 @@ package io.sentinelha.core.sim.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import io.sentinelha.core.sim.fault.Plan;
+import io.sentinelha.core.sim.fault.FaultPlan;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -25,61 +25,62 @@ public final class Simulation {
 
   private static final int WRONG_USAGE = 2;
 
-  private final Tally tally = new Tally();
+  private final RunSummary tally = new RunSummary();
   private final int threads;
-  private final LongFunction<Outcome> worlds;
+  private final LongFunction<RunOutcome> worlds;
   private final PrintStream err;
   private final AtomicBoolean died = new AtomicBoolean();
   private final long began = System.nanoTime();
 
-  private Simulation(int threads, LongFunction<Outcome> worlds, PrintStream err) {
+  private Simulation(int threads, LongFunction<RunOutcome> worlds, PrintStream err) {
     this.threads = threads;
     this.worlds = worlds;
     this.err = err;
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    System.exit(run(List.of(args), SeedRun::of, Simulation::tell, System.out, System.err));
+    System.exit(
+        run(List.of(args), SeedRun::of, Simulation::runWithTranscript, System.out, System.err));
   }
 
   /**
    * Runs a command line and returns the exit status.
    *
    * @param worlds runs one seed
-   * @param told runs one seed with a transcript
+   * @param transcriptRunner runs one seed with a transcript
    */
   public static int run(
       List<String> args,
-      LongFunction<Outcome> worlds,
-      LongFunction<Outcome> told,
+      LongFunction<RunOutcome> worlds,
+      LongFunction<RunOutcome> transcriptRunner,
       PrintStream out,
       PrintStream err)
       throws IOException, InterruptedException {
-    Request request;
+    SimulationOptions request;
     try {
-      request = Request.read(args);
+      request = SimulationOptions.read(args);
     } catch (IllegalArgumentException e) {
       err.println("sim: " + e.getMessage());
-      err.print(Request.USAGE);
+      err.print(SimulationOptions.USAGE);
       return WRONG_USAGE;
     }
     if (request.help()) {
-      out.print(Request.USAGE);
+      out.print(SimulationOptions.USAGE);
       return 0;
     }
     if (request.json().isPresent() && !isWritable(request.json().get(), err)) {
       return WRONG_USAGE;
     }
     if (request.only().isPresent()) {
-      return one(told.apply(request.only().get()), out);
+      return one(transcriptRunner.apply(request.only().get()), out);
     }
     Simulation simulation =
         new Simulation(
             request.threads(),
-            request.lossless() ? n -> worlds.apply(Plan.losslessSeed(n)) : worlds,
+            request.lossless() ? n -> worlds.apply(FaultPlan.losslessSeed(n)) : worlds,
             err);
-    simulation.inARow(request.from(), request.seeds());
-    simulation.atRandom(request.randomSeconds());
+    simulation.runConsecutive(request.from(), request.seeds());
+    simulation.runRandom(request.randomSeconds());
     return simulation.report(request.json(), out);
   }
 
@@ -95,19 +96,19 @@ public final class Simulation {
     }
   }
 
-  private static Outcome tell(long seed) {
-    System.out.println("seed " + seed + ": " + Plan.of(seed));
+  private static RunOutcome runWithTranscript(long seed) {
+    System.out.println("seed " + seed + ": " + FaultPlan.of(seed));
     return SeedRun.withTranscript(seed);
   }
 
-  private static int one(Outcome outcome, PrintStream out) {
+  private static int one(RunOutcome outcome, PrintStream out) {
     outcome.lines().forEach(out::println);
-    out.println(outcome.isSound() ? "no rule was broken" : "BROKEN " + outcome.message());
+    out.println(outcome.hasPassed() ? "no rule was broken" : "BROKEN " + outcome.message());
     out.printf("history %016x, %d writes acknowledged%n", outcome.hash(), outcome.acknowledged());
-    return outcome.isSound() ? 0 : 1;
+    return outcome.hasPassed() ? 0 : 1;
   }
 
-  private void inARow(long from, long count) throws InterruptedException {
+  private void runConsecutive(long from, long count) throws InterruptedException {
     if (count == 0) {
       return;
     }
@@ -116,7 +117,7 @@ public final class Simulation {
     work(next::getAndIncrement, () -> left.getAndDecrement() > 0, count);
   }
 
-  private void atRandom(long seconds) throws InterruptedException {
+  private void runRandom(long seconds) throws InterruptedException {
     if (seconds <= 0) {
       return;
     }
@@ -143,7 +144,7 @@ public final class Simulation {
                 boolean whole = false;
                 try {
                   while (more.getAsBoolean()) {
-                    live(seeds.getAsLong());
+                    runSeed(seeds.getAsLong());
                   }
                   whole = true;
                 } finally {
@@ -162,8 +163,8 @@ public final class Simulation {
   }
 
   /** Counts any exception as a failure of this seed, so that the other seeds continue. */
-  private void live(long seed) {
-    Outcome outcome;
+  private void runSeed(long seed) {
+    RunOutcome outcome;
     try {
       outcome = worlds.apply(seed);
     } catch (Throwable e) {
@@ -173,7 +174,7 @@ public final class Simulation {
       return;
     }
     tally.add(outcome);
-    if (!outcome.isSound()) {
+    if (!outcome.hasPassed()) {
       err.println("BROKEN " + outcome.message());
     }
   }

@@ -21,8 +21,8 @@ final class SimulationTest {
         LongStream.rangeClosed(1, SEEDS)
             .parallel()
             .mapToObj(SeedRun::of)
-            .filter(outcome -> !outcome.isSound())
-            .map(Outcome::message)
+            .filter(outcome -> !outcome.hasPassed())
+            .map(RunOutcome::message)
             .toList();
 
     assertThat(broken).isEmpty();
@@ -31,8 +31,8 @@ final class SimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void theSameSeedGivesTheSameHistoryWithAndWithoutATranscript(long seed) {
-    Outcome first = SeedRun.of(seed);
-    Outcome second = SeedRun.withTranscript(seed);
+    RunOutcome first = SeedRun.of(seed);
+    RunOutcome second = SeedRun.withTranscript(seed);
 
     assertThat(second.hash()).isEqualTo(first.hash());
     assertThat(second.acknowledged()).isEqualTo(first.acknowledged());

@@ -28,17 +28,17 @@ final class ScenarioTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("scripts")
   void transcriptMatches(String file) throws IOException {
-    Script script = Script.parse(Files.readAllLines(FOLDER.resolve(file)));
-    Script.Block first = script.blocks().get(0);
-    Stage stage = Stage.set(first.orders().get(0));
-    List<Script.Block> played = new ArrayList<>();
-    for (Script.Block block : script.blocks()) {
+    ScenarioFile script = ScenarioFile.parse(Files.readAllLines(FOLDER.resolve(file)));
+    ScenarioFile.Block first = script.blocks().get(0);
+    ScenarioRunner stage = ScenarioRunner.set(first.commands().get(0));
+    List<ScenarioFile.Block> played = new ArrayList<>();
+    for (ScenarioFile.Block block : script.blocks()) {
       boolean isFirst = played.isEmpty();
       List<String> orders =
-          isFirst ? block.orders().subList(1, block.orders().size()) : block.orders();
-      played.add(new Script.Block(block.line(), block.orders(), stage.play(orders)));
+          isFirst ? block.commands().subList(1, block.commands().size()) : block.commands();
+      played.add(new ScenarioFile.Block(block.line(), block.commands(), stage.play(orders)));
     }
-    Script result = new Script(script.heading(), played);
+    ScenarioFile result = new ScenarioFile(script.heading(), played);
     if (Boolean.getBoolean("scenarios.update")) {
       Files.write(FOLDER.resolve(file), result.format());
     } else {

@@ -1,5 +1,0 @@
-/** Statistics, option converters and temporary directories shared by all benchmarks. */
-@NullMarked
-package io.sentinelha.bench.figure;
-
-import org.jspecify.annotations.NullMarked;

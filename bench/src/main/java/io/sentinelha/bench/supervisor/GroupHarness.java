@@ -1,0 +1,202 @@
+package io.sentinelha.bench.supervisor;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The harness of the group benchmarks: shared options, and rounds that alternate contenders. */
+final class GroupHarness {
+
+  private static final int HEALTH_MILLIS = 60_000;
+
+  /** The supervisor implementation of a group. */
+  enum Contender {
+    OURS,
+    /** Another build of this product, such as the last release. */
+    BASELINE,
+    REDIS;
+
+    /** Returns the name used in options and output. */
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** One round of a contender. */
+  @FunctionalInterface
+  interface Measurement<R> {
+    R take(Contender contender, ProcessGroup group, int round)
+        throws IOException, InterruptedException;
+  }
+
+  @Option(
+      names = "--rounds",
+      converter = PositiveIntConverter.class,
+      description = "Rounds per contender (${DEFAULT-VALUE}).")
+  private int rounds = 10;
+
+  @Option(names = "--down-after", description = "Milliseconds (${DEFAULT-VALUE}).")
+  private int downAfter;
+
+  @Option(names = "--failover-timeout", description = "Milliseconds (${DEFAULT-VALUE}).")
+  private int failoverTimeout = 10_000;
+
+  @Option(
+      names = "--contender",
+      split = ",",
+      defaultValue = "ours,redis",
+      description = "ours, baseline, redis, or several (${DEFAULT-VALUE}).")
+  private Set<Contender> contenders;
+
+  @Option(
+      names = "--mixed",
+      description = "Run one Sentinel HA supervisor with two redis-sentinels.")
+  private boolean mixed;
+
+  @Option(names = "--ours", description = "Command line of our supervisor (${DEFAULT-VALUE}).")
+  private String ours = "bin/sentinel {conf}";
+
+  @Option(
+      names = {"--data", "--servers"},
+      defaultValue = "redis-server",
+      converter = DataNodes.class,
+      description =
+          "Data nodes of all groups: redis-server (or redis), bundled (or ours), or mixed"
+              + " (${DEFAULT-VALUE}).")
+  private ContenderCommands.Servers servers;
+
+  @Option(
+      names = "--our-server",
+      description = "Command line of the bundled server (${DEFAULT-VALUE}).")
+  private String ourServer = "bin/sentinel server {conf}";
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "LAUNCHER",
+      description = "bin/sentinel of another build, for the contender baseline.")
+  private String baseline = "";
+
+  @Option(
+      names = "--write-safety",
+      paramLabel = "LEVEL",
+      description = "For our supervisors and the baseline's; lossless needs --data bundled.")
+  private Optional<String> writeSafety = Optional.empty();
+
+  /** Takes the benchmark's default for --down-after, in milliseconds. */
+  GroupHarness(int downAfter) {
+    this.downAfter = downAfter;
+  }
+
+  /** Parses the values of --data. */
+  static final class DataNodes implements ITypeConverter<ContenderCommands.Servers> {
+    @Override
+    public ContenderCommands.Servers convert(String value) {
+      return switch (value.toLowerCase(Locale.ROOT)) {
+        case "redis-server", "redis" -> ContenderCommands.Servers.REDIS;
+        case "bundled", "ours" -> ContenderCommands.Servers.OURS;
+        case "mixed" -> ContenderCommands.Servers.MIXED;
+        default ->
+            throw new TypeConversionException(
+                "expected redis-server, bundled or mixed, but was '" + value + "'");
+      };
+    }
+  }
+
+  int downAfterMillis() {
+    return downAfter;
+  }
+
+  /** Returns the kind of data nodes, for the output. */
+  String dataNodes() {
+    return servers.name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Starts a group per contender and runs their rounds in turn, printing a JSON line for each.
+   * Every round starts with a healthy, empty group. {@code linesOfOurs} is extra configuration for
+   * Sentinel HA supervisors.
+   */
+  <R extends RoundResult> Map<Contender, List<R>> runRounds(
+      PrintWriter out, List<String> linesOfOurs, Measurement<R> measurement)
+      throws IOException, InterruptedException {
+    Path directory = RunDirectories.create("group-bench");
+    Map<Contender, ProcessGroup> groups = new EnumMap<>(Contender.class);
+    Map<Contender, List<R>> all = new EnumMap<>(Contender.class);
+    try {
+      for (Contender contender : contenders) {
+        ProcessGroup.Setup setup = setup(contender, linesOfOurs);
+        groups.put(contender, ProcessGroup.start(setup, directory.resolve(contender.label())));
+      }
+      for (int n = 1; n <= rounds; n++) {
+        for (Map.Entry<Contender, ProcessGroup> one : groups.entrySet()) {
+          one.getValue().awaitHealthy(HEALTH_MILLIS);
+          clear(one.getValue());
+          R round = measurement.take(one.getKey(), one.getValue(), n);
+          all.computeIfAbsent(one.getKey(), c -> new ArrayList<>()).add(round);
+          out.println(json(one.getKey(), n, round));
+          out.flush();
+        }
+      }
+    } finally {
+      groups.values().forEach(ProcessGroup::close);
+    }
+    return all;
+  }
+
+  /** Data from earlier rounds would make each later full sync longer. */
+  private static void clear(ProcessGroup group) throws IOException {
+    try (RespClient client = group.serverAt(group.primary().port)) {
+      client.send("FLUSHALL");
+      client.receive(10_000);
+    }
+  }
+
+  static String json(Contender contender, int number, RoundResult round)
+      throws JsonProcessingException {
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("contender", contender.label());
+    line.put("round", number);
+    line.putAll(round.figures());
+    return new ObjectMapper().writeValueAsString(line);
+  }
+
+  /** Returns a contender's group setup. In a mixed group, Sentinel HA is the first supervisor. */
+  ProcessGroup.Setup setup(Contender contender, List<String> linesOfOurs) {
+    boolean isBaseline = contender == Contender.BASELINE;
+    if (isBaseline && baseline.isEmpty()) {
+      throw new IllegalArgumentException("--contender baseline needs --baseline LAUNCHER");
+    }
+    List<String> first =
+        isBaseline
+            ? List.of(baseline, "{conf}")
+            : ContenderCommands.command(contender.label(), ours);
+    List<String> others = mixed ? ContenderCommands.command(Contender.REDIS.label(), ours) : first;
+    List<String> lines = new ArrayList<>(linesOfOurs);
+    writeSafety.ifPresent(
+        level -> lines.add("sentinel write-safety " + ProcessGroup.NAME + " " + level));
+    return new ProcessGroup.Setup(
+        List.of(first, others, others),
+        ContenderCommands.servers(servers, isBaseline ? baseline + " server {conf}" : ourServer),
+        downAfter,
+        failoverTimeout,
+        contender == Contender.REDIS ? List.of() : lines);
+  }
+}

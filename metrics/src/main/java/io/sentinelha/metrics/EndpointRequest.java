@@ -1,0 +1,54 @@
+package io.sentinelha.metrics;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A parsed HTTP request. Missing headers are empty strings.
+ *
+ * @param path the decoded segments; one empty segment for the root
+ * @param query the first value of each parameter
+ */
+record EndpointRequest(
+    String method,
+    List<String> path,
+    Map<String, String> query,
+    String accept,
+    String authorization) {
+
+  boolean isRead() {
+    return method.equals("GET") || method.equals("HEAD");
+  }
+
+  Optional<String> text(String name) {
+    return Optional.ofNullable(query.get(name));
+  }
+
+  OptionalLong number(String name, long min, long max) {
+    String text = query.get(name);
+    if (text == null) {
+      return OptionalLong.empty();
+    }
+    if (!text.matches("\\d{1,18}") || Long.parseLong(text) < min || Long.parseLong(text) > max) {
+      throw new Malformed(name + " must be a number from " + min + " to " + max);
+    }
+    return OptionalLong.of(Long.parseLong(text));
+  }
+
+  /** Never shows the token. */
+  @Override
+  public String toString() {
+    return method + " " + path;
+  }
+
+  /** An invalid parameter; the message is sent to the client. */
+  static final class Malformed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Malformed(String message) {
+      super(message, null, false, false);
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package io.sentinelha.metrics;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Controls;
+import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.RoleChecks;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The HTTP API: routes that report a supervisor's state, and routes that control failovers. */
+public final class HttpApi {
+
+  private static final long SWITCHOVER_MILLIS = 10_000;
+
+  /** Shorter than the connection's response timeout. */
+  private static final long MAX_SWITCHOVER_MILLIS = 25_000;
+
+  private static final long PAUSE_SECONDS = 300;
+  private static final long MAX_PAUSE_SECONDS = 86_400;
+  private static final int HISTORY = 20;
+  private static final int MAX_HISTORY = 1_000;
+  private static final Set<String> ACTIONS = Set.of("switchover", "failover", "pause", "resume");
+  private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+?)]?:([1-9]\\d{0,4})");
+  private static final EndpointResponse NO_SUCH_MASTER =
+      EndpointResponse.text(404, "no master with that name is monitored; see /status\n");
+
+  private final Overview overview;
+  private final Controls controls;
+  private final HttpAuthorizer access;
+
+  public HttpApi(Overview overview, Controls controls, HttpAuthorizer access) {
+    this.overview = overview;
+    this.controls = controls;
+    this.access = access;
+  }
+
+  /**
+   * Ready once every master has replied to INFO or is marked as down. A lost quorum does not
+   * matter, because clients still need the master's address.
+   */
+  EndpointResponse readiness() {
+    long unknown =
+        overview.view().primaries().values().stream()
+            .filter(p -> p.node().infoAt() < 0 && !p.node().isDown())
+            .count();
+    return unknown == 0
+        ? EndpointResponse.text(200, "ready\n")
+        : EndpointResponse.text(503, "masters without an INFO reply yet: " + unknown + "\n");
+  }
+
+  CompletableFuture<EndpointResponse> status(EndpointRequest request) {
+    return access.authorizeRead(
+        request, () -> overview.status(Optional.empty()).thenApply(EndpointResponse::json));
+  }
+
+  CompletableFuture<EndpointResponse> events(EndpointRequest request) {
+    return access.authorizeRead(request, EndpointResponse.EVENTS::completed);
+  }
+
+  /** Answers {@code /masters/NAME/WHAT}. */
+  CompletableFuture<EndpointResponse> master(EndpointRequest request, String name, String what) {
+    boolean isAction = ACTIONS.contains(what);
+    if (isAction ? !request.method().equals("POST") : !request.isRead()) {
+      return (isAction
+              ? EndpointResponse.methodNotAllowed("POST")
+              : EndpointResponse.methodNotAllowed("GET", "HEAD"))
+          .completed();
+    }
+    PrimaryView master = overview.view().primaries().get(name);
+    if (master == null) {
+      return NO_SUCH_MASTER.completed();
+    }
+    if (isAction) {
+      return access.authorizeChange(
+          request,
+          () -> perform(request, name, what).thenApply(refusal -> verdict(refusal, 409, "ok")));
+    }
+    return switch (what) {
+      case "primary", "master" ->
+          verdict(RoleChecks.whyNotMaster(master, node(request)), 503, "master").completed();
+      case "replica" -> {
+        overview.refresh(name);
+        OptionalLong lag = request.number("lag", 0, Long.MAX_VALUE);
+        yield verdict(RoleChecks.whyNotReplica(master, node(request), lag), 503, "replica")
+            .completed();
+      }
+      default -> access.authorizeRead(request, () -> document(request, name, what));
+    };
+  }
+
+  private CompletableFuture<EndpointResponse> document(
+      EndpointRequest request, String name, String what) {
+    return switch (what) {
+      case "status" -> overview.status(Optional.of(name)).thenApply(EndpointResponse::json);
+      case "what-if" ->
+          overview
+              .forecast(name)
+              .thenApply(
+                  found -> found.map(f -> list("ForecastList", List.of(f))).orElse(NO_SUCH_MASTER));
+      case "history" ->
+          list(
+                  "FailoverList",
+                  overview.history(
+                      name, (int) request.number("count", 1, MAX_HISTORY).orElse(HISTORY)))
+              .completed();
+      case "explain" ->
+          overview
+              .account(name, request.text("failover"))
+              .map(EndpointResponse::json)
+              .orElse(EndpointResponse.text(404, "no such failover is on record\n"))
+              .completed();
+      default ->
+          EndpointResponse.text(
+                  404,
+                  "not found; a master has primary, replica, status, what-if, history and explain\n")
+              .completed();
+    };
+  }
+
+  private CompletableFuture<Optional<String>> perform(
+      EndpointRequest request, String name, String what) {
+    return switch (what) {
+      case "switchover" ->
+          controls.switchover(
+              name,
+              request.text("to").map(HttpApi::address),
+              request.number("timeout", 1, MAX_SWITCHOVER_MILLIS).orElse(SWITCHOVER_MILLIS));
+      case "failover" -> controls.failover(name);
+      case "pause" ->
+          controls.pause(
+              name, 1_000 * request.number("seconds", 1, MAX_PAUSE_SECONDS).orElse(PAUSE_SECONDS));
+      default -> controls.pause(name, 0);
+    };
+  }
+
+  private static String node(EndpointRequest request) {
+    return request
+        .text("node")
+        .orElseThrow(() -> new EndpointRequest.Malformed("missing parameter: ?node=HOST:PORT"));
+  }
+
+  private static Endpoint address(String text) {
+    Matcher parts = ADDRESS.matcher(text);
+    if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
+      throw new EndpointRequest.Malformed("to must be HOST:PORT");
+    }
+    return new Endpoint(parts.group(1), Integer.parseInt(parts.group(2)));
+  }
+
+  private static EndpointResponse verdict(
+      Optional<String> objection, int status, String otherwise) {
+    return EndpointResponse.text(
+        objection.isPresent() ? status : 200, objection.orElse(otherwise) + "\n");
+  }
+
+  private static EndpointResponse list(String kind, List<?> items) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    return EndpointResponse.json(
+        json.put("apiVersion", "v1").put("kind", kind).putPOJO("items", items).toString());
+  }
+}

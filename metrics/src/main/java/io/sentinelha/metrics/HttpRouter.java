@@ -1,0 +1,80 @@
+package io.sentinelha.metrics;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes HTTP requests by path. */
+final class HttpRouter {
+
+  private static final Logger log = LoggerFactory.getLogger(HttpRouter.class);
+  private static final EndpointResponse NOT_FOUND =
+      EndpointResponse.text(
+          404,
+          "not found; available: /, /metrics, /healthz, /readyz, /status, /events and"
+              + " /masters/NAME/...\n");
+
+  private final SupervisorMetrics metrics;
+  private final Supplier<HttpEndpoint.Health> health;
+  private final HttpApi api;
+
+  HttpRouter(SupervisorMetrics metrics, Supplier<HttpEndpoint.Health> health, HttpApi api) {
+    this.metrics = metrics;
+    this.health = health;
+    this.api = api;
+  }
+
+  EventFeed events() {
+    return metrics.feed();
+  }
+
+  /** Never completes exceptionally: a failure becomes an error response. */
+  CompletableFuture<EndpointResponse> handle(EndpointRequest request) {
+    return CompletableFuture.completedFuture(request)
+        .thenCompose(this::route)
+        .exceptionally(HttpRouter::failure);
+  }
+
+  private CompletableFuture<EndpointResponse> route(EndpointRequest request) {
+    List<String> path = request.path();
+    if (path.size() == 3 && path.get(0).equals("masters")) {
+      return api.master(request, path.get(1), path.get(2));
+    }
+    if (!request.isRead()) {
+      return EndpointResponse.methodNotAllowed("GET", "HEAD").completed();
+    }
+    if (path.size() != 1) {
+      return NOT_FOUND.completed();
+    }
+    return switch (path.get(0)) {
+      case "metrics" -> {
+        String type = SupervisorMetrics.negotiate(request.accept());
+        yield new EndpointResponse(200, type, metrics.scrape(type)).completed();
+      }
+      case "healthz" -> health().completed();
+      case "readyz" -> (health.get().ok() ? api.readiness() : health()).completed();
+      case "status" -> api.status(request);
+      case "events" -> api.events(request);
+      default -> StatusPage.file(path.get(0)).orElse(NOT_FOUND).completed();
+    };
+  }
+
+  private EndpointResponse health() {
+    HttpEndpoint.Health now = health.get();
+    return EndpointResponse.text(now.ok() ? 200 : 503, now.text());
+  }
+
+  private static EndpointResponse failure(Throwable wrapped) {
+    if (wrapped.getCause() instanceof EndpointRequest.Malformed malformed) {
+      return EndpointResponse.text(400, malformed.getMessage() + "\n");
+    }
+    if (wrapped.getCause() instanceof RejectedExecutionException) {
+      return EndpointResponse.text(503, "too many concurrent requests; try again\n");
+    }
+    log.atError().setCause(wrapped).log("the HTTP endpoint could not answer");
+    return EndpointResponse.text(500, "internal error\n");
+  }
+}

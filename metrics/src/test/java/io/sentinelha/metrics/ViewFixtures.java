@@ -1,0 +1,154 @@
+package io.sentinelha.metrics;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.Epoch;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Builds supervisor views and failover records for tests. */
+final class ViewFixtures {
+
+  static final String ID = "0123456789012345678901234567890123456789";
+
+  private ViewFixtures() {}
+
+  static SupervisorView of(PrimaryView... masters) {
+    Map<String, PrimaryView> byName = new LinkedHashMap<>();
+    for (PrimaryView master : masters) {
+      byName.put(master.name(), master);
+    }
+    return new SupervisorView(
+        ID, new Epoch(9), DurableState.Identity.DEFAULT, -1, 0, false, Map.of(), 0, byName);
+  }
+
+  /** A healthy master with two replicas and two peers; one of each is down and disconnected. */
+  static PrimaryView master(String name, boolean down) {
+    return master(name, down, OptionalLong.of(100));
+  }
+
+  /**
+   * The same after a failover.
+   *
+   * @param lost how many bytes that cost; empty if unknown
+   */
+  static PrimaryView master(String name, boolean down, OptionalLong lost) {
+    return new PrimaryView(
+        name,
+        new Endpoint("127.0.0.1", 6379),
+        node(6379, Role.PRIMARY, down ? 5_000 : -1),
+        new Epoch(7),
+        PrimarySettings.defaults(2)
+            .withDownAfterMillis(5_000)
+            .withFailoverTimeoutMillis(60_000)
+            .withParallelSyncs(3),
+        -1,
+        down ? "wait_start" : "none",
+        false,
+        down,
+        1,
+        List.of(node(6380, Role.REPLICA, -1), node(6381, Role.REPLICA, 5_000)),
+        List.of(peer(26380, -1), peer(26381, 5_000)),
+        Optional.empty(),
+        Optional.of(
+            new Account.Loss(
+                OptionalLong.of(900),
+                Account.Loss.Source.REPORT_AFTERWARDS,
+                9_000,
+                OptionalLong.of(800),
+                lost,
+                lost.isPresent(),
+                6_000,
+                8_500)),
+        List.of());
+  }
+
+  private static NodeView node(int port, Role role, long downSince) {
+    return new NodeView(
+        new Endpoint("127.0.0.1", port),
+        role == Role.PRIMARY,
+        ID,
+        link(downSince < 0),
+        downSince,
+        false,
+        false,
+        false,
+        Optional.empty(),
+        9_000,
+        "",
+        role,
+        0,
+        0,
+        true,
+        Optional.of(new Endpoint("127.0.0.1", 6379)),
+        100,
+        4711,
+        true,
+        -1,
+        Optional.of(new History(ID, "", role == Role.PRIMARY ? 4811 : 4711, -1)),
+        false,
+        false,
+        false,
+        OptionalLong.empty(),
+        false);
+  }
+
+  private static PeerView peer(int port, long downSince) {
+    return new PeerView(
+        ID,
+        new Endpoint("127.0.0.1", port),
+        link(downSince < 0),
+        1,
+        downSince,
+        false,
+        9_000,
+        Optional.empty(),
+        Epoch.ZERO,
+        false,
+        false);
+  }
+
+  private static LinkView link(boolean connected) {
+    return new LinkView(connected, 0, 0, -1, 8_500, 8_500);
+  }
+
+  /** A failover of "orders" whose master was silent for a second before it was found down. */
+  static Account failover(Account.Standing standing, long lostBytes) {
+    return new Account(
+        "orders",
+        7,
+        ID,
+        standing,
+        Account.Cause.SILENCE,
+        Account.Outcome.SWITCHED,
+        "",
+        new Endpoint("127.0.0.1", 6380),
+        Optional.empty(),
+        Optional.of(ID),
+        2,
+        3,
+        2,
+        0,
+        List.of(
+            new Account.Moment(1_000, Account.What.DOWN, "", ""),
+            new Account.Moment(1_500, Account.What.SWITCHED, "", "")),
+        0,
+        List.of(),
+        List.of(),
+        Map.of(),
+        master("orders", false, OptionalLong.of(lostBytes)).lastLoss(),
+        "");
+  }
+}

@@ -1,0 +1,330 @@
+package io.sentinelha.quorum.roster;
+
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Agrees on roster changes, one version at a time, with single-decree Paxos. It proposes this
+ * node's pending changes and passes other proposers' requests to the local acceptor.
+ */
+final class PaxosProposer {
+
+  private static final long ROUND_MILLIS = 1_000;
+
+  /** How long a command waits for its change to be agreed. */
+  private static final long COMMAND_TIMEOUT_MILLIS = 10_000;
+
+  /** An accepted proposal whose outcome is still unknown after this time is proposed again. */
+  private static final long RECOVERY_MILLIS = 2_000;
+
+  /** How long a reply waits for slow members to learn of the change. */
+  private static final long CONFIRM_MILLIS = 1_000;
+
+  /** How long this node waits for another proposer before it starts a round of its own. */
+  private static final long YIELD_MILLIS = 500;
+
+  /** Random delay that keeps two proposers from colliding again. */
+  private static final int JITTER_MILLIS = 200;
+
+  private final ClusterContext ctx;
+  private final RosterInstaller installer;
+
+  PaxosProposer(ClusterContext ctx, RosterInstaller installer) {
+    this.ctx = ctx;
+    this.installer = installer;
+  }
+
+  /** Queues a change; {@code request} is 0 if no command waits for it. */
+  void submit(RosterChange change, long request, Optional<ClusterMember> joiner) {
+    boolean known = ctx.pendingChanges.stream().anyMatch(w -> w.change().equals(change));
+    if (known && request == 0) {
+      return;
+    }
+    List<PendingChange> more = new ArrayList<>(ctx.pendingChanges);
+    more.add(new PendingChange(change, request, ctx.now + COMMAND_TIMEOUT_MILLIS, joiner, false));
+    ctx.pendingChanges = List.copyOf(more);
+    tick();
+  }
+
+  /** Proposes a new cluster to nodes that have none; {@code needed} nodes must agree. */
+  void bootstrap(List<NodeName> others, int needed) {
+    if (ctx.round.isEmpty() && ctx.now >= ctx.nextRoundAt) {
+      RosterChange change =
+          new RosterChange.Bootstrap(installer.newCluster(), List.of(), new TreeMap<>());
+      begin(change, needed, 0);
+      ClusterMessage question = ctx.round.orElseThrow().prepare();
+      others.forEach(name -> ctx.send(name, question));
+      vote(question);
+    }
+  }
+
+  void tick() {
+    if (ctx.round.isPresent() && ctx.now >= ctx.roundUntil) {
+      abandonRound();
+    }
+    completePending();
+    confirm();
+    if (ctx.round.isPresent() || ctx.now < ctx.nextRoundAt || !ctx.roster().exists()) {
+      return;
+    }
+    if (!ctx.pendingChanges.isEmpty()) {
+      propose();
+    } else if (ctx.acceptor.accepted().isPresent() && ctx.now - ctx.acceptedAt >= RECOVERY_MILLIS) {
+      startRound(ctx.acceptor.accepted().get().change(), 0);
+    }
+  }
+
+  /** Proposes the first pending change, merging consecutive changes of shared settings. */
+  private void propose() {
+    RosterChange first = ctx.pendingChanges.get(0).change();
+    int count = 1;
+    while (first instanceof RosterChange.UpdateSettings share
+        && count < ctx.pendingChanges.size()
+        && ctx.pendingChanges.get(count).change() instanceof RosterChange.UpdateSettings later) {
+      first = share.and(later);
+      count++;
+    }
+    startRound(first, count);
+  }
+
+  private void begin(RosterChange change, int needed, int serves) {
+    ProposalNumber last =
+        ctx.highest.compareTo(ctx.acceptor.promised()) > 0 ? ctx.highest : ctx.acceptor.promised();
+    ctx.highest = last.next(ctx.self.id());
+    ctx.round = Optional.of(PaxosRound.begin(ctx.acceptor.next(), ctx.highest, change, needed));
+    ctx.roundUntil = ctx.now + ROUND_MILLIS;
+    ctx.inRound = serves;
+  }
+
+  private void startRound(RosterChange change, int serves) {
+    begin(change, ctx.roster().majority(), serves);
+    broadcast(ctx.round.orElseThrow().prepare());
+  }
+
+  /** Sends to all acceptors; the local one answers at once. */
+  private void broadcast(ClusterMessage.Paxos message) {
+    ctx.sendOthers(message);
+    vote(message);
+  }
+
+  private void vote(ClusterMessage message) {
+    receive(ctx.self, (ClusterMessage.Paxos) message);
+  }
+
+  private void abandonRound() {
+    ctx.round = Optional.empty();
+    ctx.inRound = 0;
+    ctx.nextRoundAt = ctx.now + ctx.random.nextInt(JITTER_MILLIS);
+  }
+
+  /** Completes pending changes that took effect or no longer can, except those being proposed. */
+  private void completePending() {
+    List<PendingChange> rest = new ArrayList<>();
+    for (int i = 0; i < ctx.pendingChanges.size(); i++) {
+      PendingChange wanted = ctx.pendingChanges.get(i);
+      if (i < ctx.inRound || !completePending(wanted)) {
+        rest.add(wanted);
+      }
+    }
+    ctx.pendingChanges = List.copyOf(rest);
+  }
+
+  private boolean completePending(PendingChange wanted) {
+    if (wanted.isIn(ctx.roster())) {
+      succeeded(wanted);
+      return true;
+    }
+    Optional<String> objection = ctx.roster().validate(wanted.change());
+    if (objection.isPresent()) {
+      failed(wanted, ClusterError.BUSY, objection.get());
+      return true;
+    }
+    if (ctx.now < wanted.until()) {
+      return false;
+    }
+    if (wanted.proposed()) {
+      failed(
+          wanted,
+          ClusterError.UNDECIDED,
+          "timed out waiting for a majority; the change may still take effect");
+    } else {
+      failed(
+          wanted,
+          ctx.reachesMajority() ? ClusterError.BUSY : ClusterError.NO_QUORUM,
+          ctx.reachesMajority()
+              ? "timed out because of concurrent membership changes: try again"
+              : noMajority());
+    }
+    return true;
+  }
+
+  String noMajority() {
+    return "%s of %s members are reachable, and %s must agree: run 'sentinel cluster status'"
+        .formatted(ctx.running(), ctx.roster().members().size(), ctx.roster().majority());
+  }
+
+  private void succeeded(PendingChange wanted) {
+    ctx.answer(wanted.request());
+    wanted
+        .joiner()
+        .ifPresent(who -> ctx.send(who.name(), new ClusterMessage.Install(ctx.roster())));
+  }
+
+  private void failed(PendingChange wanted, ClusterError refusal, String why) {
+    ctx.answer(wanted.request(), refusal, why);
+    wanted
+        .joiner()
+        .ifPresent(who -> ctx.send(who.name(), new ClusterMessage.JoinRefused(refusal, why)));
+  }
+
+  void receive(ClusterMember from, ClusterMessage.Paxos message) {
+    if (message instanceof ClusterMessage.Prepare prepare) {
+      note(prepare.attempt());
+      if (!from.id().equals(ctx.self.id())) {
+        ctx.nextRoundAt = Math.max(ctx.nextRoundAt, ctx.now + YIELD_MILLIS);
+      }
+      answer(from, prepare, ctx.acceptor.prepare(prepare, voted(), offer()));
+    } else if (message instanceof ClusterMessage.Accept accept) {
+      note(accept.attempt());
+      answer(from, accept, ctx.acceptor.accept(accept, voted()));
+      ctx.acceptedAt = ctx.acceptor.accepted().isPresent() ? ctx.now : Long.MAX_VALUE;
+    } else if (message instanceof ClusterMessage.Promise promise) {
+      proceed(round -> round.promised(from.id(), promise));
+    } else if (message instanceof ClusterMessage.Accepted accepted) {
+      proceed(round -> round.accepted(from.id(), accepted));
+    } else if (message instanceof ClusterMessage.Refused refused) {
+      refused(from, refused);
+    } else if (message instanceof ClusterMessage.Agreed agreed
+        && agreed.version() == ctx.acceptor.next()
+        && ctx.roster().validate(agreed.change()).isEmpty()) {
+      installer.next(ctx.roster().with(agreed.change(), agreed.floor()));
+      ctx.nextRoundAt = ctx.now + ctx.random.nextInt(JITTER_MILLIS);
+    }
+  }
+
+  private Epoch voted() {
+    return ctx.supervisor.voted();
+  }
+
+  private Optional<ClusterMessage.Founder> offer() {
+    return ctx.roster().exists()
+        ? Optional.empty()
+        : Optional.of(new ClusterMessage.Founder(ctx.self, ctx.supervisor.shared()));
+  }
+
+  private void note(ProposalNumber attempt) {
+    ctx.highest = attempt.compareTo(ctx.highest) > 0 ? attempt : ctx.highest;
+  }
+
+  private void answer(
+      ClusterMember from, ClusterMessage.Paxos question, AcceptorState.Response entry) {
+    ctx.acceptor = entry.ledger();
+    if (from.id().equals(ctx.self.id())) {
+      receive(from, entry.answer());
+    } else if (question.version() < ctx.acceptor.next()) {
+      ctx.send(from.name(), new ClusterMessage.Install(ctx.roster()));
+    } else {
+      ctx.send(from.name(), entry.answer());
+    }
+  }
+
+  private void proceed(UnaryOperator<PaxosRound> step) {
+    if (ctx.round.isEmpty()) {
+      return;
+    }
+    PaxosRound before = ctx.round.get();
+    PaxosRound after = step.apply(before);
+    ctx.round = Optional.of(after);
+    if (before.proposal().isEmpty() && after.proposal().isPresent()) {
+      propose(after);
+    } else if (before.agreed().isEmpty() && after.agreed().isPresent()) {
+      agreed(after, after.agreed().get());
+    }
+  }
+
+  private void propose(PaxosRound round) {
+    ClusterMessage.Accept proposal = round.proposal().orElseThrow();
+    ctx.roundUntil = ctx.now + ROUND_MILLIS;
+    if (proposal.change().equals(round.wanted())) {
+      List<PendingChange> marked = new ArrayList<>(ctx.pendingChanges);
+      for (int i = 0; i < ctx.inRound; i++) {
+        marked.set(i, marked.get(i).asProposed());
+      }
+      ctx.pendingChanges = List.copyOf(marked);
+    }
+    if (ctx.roster().exists()) {
+      broadcast(proposal);
+    } else {
+      round.promises().values().stream()
+          .flatMap(promise -> promise.offer().stream())
+          .map(ClusterMessage.Founder::member)
+          .filter(member -> !member.id().equals(ctx.self.id()))
+          .forEach(member -> ctx.send(member.name(), proposal));
+      vote(proposal);
+    }
+  }
+
+  private void agreed(PaxosRound round, ClusterMessage.Agreed agreed) {
+    Roster before = ctx.roster();
+    Roster next = before.with(agreed.change(), agreed.floor());
+    ctx.sendOthers(agreed);
+    boolean isOurs = agreed.change().equals(round.wanted());
+    List<PendingChange> served = isOurs ? ctx.pendingChanges.subList(0, ctx.inRound) : List.of();
+    ctx.pendingChanges = ctx.pendingChanges.subList(served.size(), ctx.pendingChanges.size());
+    ctx.nextRoundAt = ctx.now;
+    if (before.exists()) {
+      installer.next(next);
+    } else if (next.has(ctx.self.id())) {
+      installer.enter(next);
+    }
+    next.members().stream()
+        .filter(member -> !before.has(member.id()) && !member.id().equals(ctx.self.id()))
+        .forEach(member -> ctx.send(member.name(), new ClusterMessage.Install(next)));
+    List<PendingConfirmation> more = new ArrayList<>(ctx.confirming);
+    served.stream()
+        .filter(wanted -> wanted.request() != 0)
+        .map(w -> new PendingConfirmation(w.request(), next.version(), ctx.now + CONFIRM_MILLIS))
+        .forEach(more::add);
+    ctx.confirming = List.copyOf(more);
+    confirm();
+    tick();
+  }
+
+  /**
+   * Answers the commands whose change has reached all reachable members, so that the operator can
+   * send the next command to any of them.
+   */
+  void confirm() {
+    List<PendingConfirmation> rest = new ArrayList<>();
+    for (PendingConfirmation one : ctx.confirming) {
+      if (ctx.now >= one.until() || ctx.allHave(one.version())) {
+        ctx.answer(one.request());
+      } else {
+        rest.add(one);
+      }
+    }
+    ctx.confirming = List.copyOf(rest);
+  }
+
+  private void refused(ClusterMember from, ClusterMessage.Refused refused) {
+    note(refused.promised());
+    Optional<PaxosRound> about =
+        ctx.round.filter(
+            r -> r.version() == refused.version() && r.attempt().equals(refused.attempt()));
+    if (about.isEmpty()) {
+      return;
+    }
+    if (refused.have() + 1 < refused.version()) { // The acceptor has missed a version.
+      ctx.send(from.name(), new ClusterMessage.Install(ctx.roster()));
+      ClusterMessage again =
+          about.get().proposal().<ClusterMessage>map(p -> p).orElseGet(about.get()::prepare);
+      ctx.send(from.name(), again);
+    } else {
+      abandonRound();
+    }
+  }
+}

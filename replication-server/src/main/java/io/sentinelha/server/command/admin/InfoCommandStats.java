@@ -1,0 +1,89 @@
+package io.sentinelha.server.command.admin;
+
+import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.stats.CommandStats;
+import io.sentinelha.resp.server.stats.LatencyHistogram;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.observe.InfoFieldProvider;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the Commandstats and Latencystats sections of INFO. */
+final class InfoCommandStats {
+
+  private InfoCommandStats() {}
+
+  static InfoFieldProvider counts(DataEngine engine) {
+    return line -> forEach(engine, command -> count(command, line));
+  }
+
+  static InfoFieldProvider latencies(DataCommandRegistry registry) {
+    TextSetting shown =
+        registry.setting(
+            TextSetting.words(
+                "latency-tracking-info-percentiles", "50 99 99.9", InfoCommandStats::percentiles));
+    return line -> forEach(registry.engine(), command -> latency(command, shown.value(), line));
+  }
+
+  private static String percentiles(String text) {
+    List<String> words = text.isBlank() ? List.of() : List.of(text.strip().split(" +"));
+    if (!words.stream()
+        .allMatch(
+            word -> word.matches("\\d{1,3}(\\.\\d{0,20})?") && Double.parseDouble(word) <= 100)) {
+      throw new IllegalArgumentException("percentiles must be numbers from 0 to 100");
+    }
+    return words.stream()
+        .map(word -> new BigDecimal(word).stripTrailingZeros().toPlainString())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static void forEach(DataEngine engine, Consumer<Command> visitor) {
+    for (Command command : engine.commands().all()) {
+      visitor.accept(command);
+      command.subcommands().forEach(visitor);
+    }
+  }
+
+  private static void count(Command command, BiConsumer<String, Object> line) {
+    CommandStats stats = command.stats();
+    if (stats.calls() + stats.rejected() + stats.failed() == 0) {
+      return;
+    }
+    double each = stats.calls() == 0 ? 0 : (double) stats.micros() / stats.calls();
+    line.accept(
+        "cmdstat_" + command.fullName(),
+        String.format(
+            Locale.ROOT,
+            "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
+            stats.calls(),
+            stats.micros(),
+            each,
+            stats.rejected(),
+            stats.failed()));
+  }
+
+  private static void latency(
+      Command command, String percentiles, BiConsumer<String, Object> line) {
+    LatencyHistogram latencies = command.stats().latencies();
+    if (latencies != null && !percentiles.isEmpty()) {
+      line.accept(
+          "latency_percentiles_usec_" + command.fullName(),
+          Stream.of(percentiles.split(" "))
+              .map(
+                  p ->
+                      String.format(
+                          Locale.ROOT,
+                          "p%s=%.3f",
+                          p,
+                          latencies.percentile(Double.parseDouble(p)) / 1000.0))
+              .collect(Collectors.joining(",")));
+    }
+  }
+}

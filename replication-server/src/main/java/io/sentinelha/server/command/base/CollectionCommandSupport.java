@@ -1,0 +1,54 @@
+package io.sentinelha.server.command.base;
+
+import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
+
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.keyspace.NotificationClass;
+import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.collection.ElementView;
+
+/** Helpers that the hash, list, set and sorted set commands share. */
+public final class CollectionCommandSupport {
+  private CollectionCommandSupport() {}
+
+  /** Deletes the key of a collection that has become empty. */
+  public static void removeIfEmpty(DataCall call, int key, Value value) {
+    if (value.size() == 0) {
+      call.remove(key);
+      call.notify(key, GENERIC, "del");
+    }
+  }
+
+  /** Implements HLEN, LLEN, SCARD, ZCARD and XLEN. */
+  public static void replySize(DataCall call, Class<? extends Value> type) {
+    Value value = call.read(1, type);
+    call.reply().integer(value == null ? 0 : value.size());
+  }
+
+  /** Stores a result and replies with its size; an empty result deletes the key instead. */
+  public static void store(
+      DataCall call, int key, Value result, NotificationClass kind, String event, long changes) {
+    if (result.size() > 0) {
+      call.store(key, result);
+      call.changed(key, kind, event, changes);
+    } else if (call.peek(key) != null) {
+      call.remove(key);
+      call.changed(key, GENERIC, "del");
+    }
+    call.reply().integer(result.size());
+  }
+
+  /** Writes an element as a bulk string. */
+  public static void writeElement(ReplyBuffer reply, ElementView text) {
+    reply.bulk(text.array(), text.start(), text.length());
+  }
+
+  /**
+   * Whether a set difference is faster by removing the other sets' members from a copy of the first
+   * than by looking up each of its members in all the others.
+   */
+  public static boolean isCheaperToRemove(long inFirst, int others, long inOthers) {
+    return inFirst + inOthers < inFirst * others / 2;
+  }
+}

@@ -1,0 +1,131 @@
+package io.sentinelha.server.command.base;
+
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.RequestReader;
+import io.sentinelha.resp.Slice;
+import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.server.engine.DataCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Parses numeric and keyword arguments of commands, with the same errors as Redis. */
+public final class CommandArguments {
+
+  private static final CommandError NOT_POSITIVE =
+      CommandError.of("ERR value is out of range, must be positive");
+  private static final CommandError BAD_TIMEOUT =
+      CommandError.of("ERR timeout is not a float or out of range");
+  private static final CommandError LARGE_TIMEOUT = CommandError.of("ERR timeout is out of range");
+  private static final CommandError NEGATIVE_TIMEOUT = CommandError.of("ERR timeout is negative");
+
+  private CommandArguments() {}
+
+  /** Parses a non-negative integer. */
+  public static long nonNegative(Args args, int index) {
+    return atLeast(0, args, index, NOT_POSITIVE);
+  }
+
+  public static long atLeast(long min, Args args, int index, CommandError error) {
+    long value = args.number(index, error);
+    if (value < min) {
+      throw error;
+    }
+    return value;
+  }
+
+  /**
+   * The maximum string length, {@code proto-max-bulk-len}. It does not apply to commands from the
+   * master or the AOF, which may have run under a higher limit.
+   */
+  public static long maxStringLength(DataCall call) {
+    return !LinkRole.isReplaying(call.client())
+            && call.engine().settings().find("proto-max-bulk-len") instanceof LongSetting limit
+        ? Math.min(limit.value(), RequestReader.MAX_BULK_BYTES)
+        : Integer.MAX_VALUE;
+  }
+
+  /** Parses an integer that can be negated without overflow. */
+  public static long count(Args args, int index) {
+    return between(-Long.MAX_VALUE, Long.MAX_VALUE, args, index);
+  }
+
+  public static int integer(Args args, int index) {
+    return (int) between(Integer.MIN_VALUE, Integer.MAX_VALUE, args, index);
+  }
+
+  /** Whether an argument is the first of two keywords; a syntax error if it is neither. */
+  public static boolean isFirstOf(Args args, int index, String first, String second) {
+    boolean isFirst = args.is(index, first);
+    if (!isFirst && !args.is(index, second)) {
+      throw CommandError.SYNTAX;
+    }
+    return isFirst;
+  }
+
+  /** The enum constant that an argument names, ignoring case. */
+  public static <E extends Enum<E>> E choice(Args args, int index, E[] all, CommandError error) {
+    for (E each : all) {
+      if (args.is(index, each.name())) {
+        return each;
+      }
+    }
+    throw error;
+  }
+
+  /** The error for an argument count that the command table alone cannot reject. */
+  public static CommandError wrongCount(DataCall call) {
+    return CommandError.of(
+        "ERR wrong number of arguments for '" + call.command().name() + "' command");
+  }
+
+  /** Copies a range of arguments into a modifiable list, to propagate a rewritten command. */
+  public static List<byte[]> copies(Args args, int from, int to) {
+    List<byte[]> copies = new ArrayList<>();
+    for (int i = from; i < to; i++) {
+      copies.add(args.bytes(i));
+    }
+    return copies;
+  }
+
+  /** The arguments from an index on, as text. */
+  public static List<String> texts(Args args, int from) {
+    return IntStream.range(from, args.count()).mapToObj(args::text).toList();
+  }
+
+  private static long between(long min, long max, Args args, int index) {
+    long value = args.number(index);
+    if (value < min || value > max) {
+      throw CommandError.of("ERR value is out of range, value must between " + min + " and " + max);
+    }
+    return value;
+  }
+
+  /** Parses a blocking timeout in seconds; returns milliseconds. */
+  public static long timeout(Args args, int index, long now) {
+    Slice text = args.slice(index);
+    double seconds = FloatParser.lenient(text.array(), text.start(), text.length());
+    if (Double.isInfinite(seconds)) {
+      requireNumber(text);
+      throw NEGATIVE_TIMEOUT; // Redis's reply on overflow.
+    }
+    double millis = Math.ceil(FloatParser.strict(text, BAD_TIMEOUT) * 1000);
+    if (millis < 0 || millis >= Long.MAX_VALUE) {
+      throw NEGATIVE_TIMEOUT;
+    }
+    if ((long) millis > Long.MAX_VALUE - now) {
+      throw LARGE_TIMEOUT;
+    }
+    return (long) millis;
+  }
+
+  private static void requireNumber(Slice text) {
+    try {
+      LongDouble.parse(text);
+    } catch (CommandError e) {
+      throw BAD_TIMEOUT;
+    }
+  }
+}

@@ -1,0 +1,359 @@
+package io.sentinelha.server.engine;
+
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.Slice;
+import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.keyspace.DataSession;
+import io.sentinelha.server.keyspace.Database;
+import io.sentinelha.server.keyspace.KeyLifecycle;
+import io.sentinelha.server.keyspace.NotificationClass;
+import io.sentinelha.server.keyspace.PropagationSink;
+import io.sentinelha.server.store.HeapEntry;
+import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.ValueType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The context of one command execution: gives the handler its arguments, key lookups, change
+ * notification and blocking. Instances are reused, so a handler must not keep one.
+ *
+ * <p>A write looks up the key, modifies it and calls {@link #changed}. The original request is then
+ * propagated to the AOF and the replicas, unless the handler calls {@link #propagate}.
+ */
+public final class DataCall extends io.sentinelha.resp.server.CommandCall {
+
+  private record Sized(HeapEntry entry, long before) {}
+
+  private final DataEngine engine;
+  private final List<Sized> sized = new ArrayList<>();
+  private Database db;
+  private long dirty;
+  private boolean rewritten;
+  private boolean blocked;
+  private boolean borrows;
+  private boolean isResumed;
+
+  /** The key that woke a blocked command; null on the first execution. */
+  private byte @Nullable [] readyKey;
+
+  DataCall(DataEngine engine, ServerClient client, Command command, Args args) {
+    super(engine, client, command, args);
+    this.engine = engine;
+    this.db = DataSession.of(client).db();
+  }
+
+  /** Marks this execution as the retry of a blocked command, woken by the given key. */
+  void readyKey(byte @Nullable [] key) {
+    readyKey = key;
+    isResumed = true;
+  }
+
+  @Override
+  protected boolean isResumed() {
+    return isResumed;
+  }
+
+  @Override
+  protected void begin(ServerClient newClient, Command newCommand, Args newArgs) {
+    super.begin(newClient, newCommand, newArgs);
+    db = DataSession.of(newClient).db();
+    dirty = 0;
+    rewritten = false;
+    blocked = false;
+    borrows = false;
+  }
+
+  public DataEngine engine() {
+    return engine;
+  }
+
+  /** The database that the client had selected when the command began. */
+  public Database db() {
+    return db;
+  }
+
+  // --- Looking keys up ---
+
+  /** Lets lookups reuse one buffer, so that a string is valid only until the next lookup. */
+  public DataCall borrowing() {
+    borrows = true;
+    return this;
+  }
+
+  /** Looks up the key at an argument index for reading. Returns null if it does not exist. */
+  public @Nullable Object read(int key) {
+    Object item = inspect(key);
+    if (item != null && !engine.eviction().policy().ignoresReads()) {
+      engine.recordAccess(db, item);
+    }
+    return item;
+  }
+
+  /** Like {@link #read(int)}, but fails with WRONGTYPE if the value has another type. */
+  public <V extends Value> @Nullable V read(int key, Class<V> type) {
+    return cast(read(key), type);
+  }
+
+  /** Like {@link #read(int)}, but fails with WRONGTYPE if the value is not a string. */
+  public @Nullable Object readString(int key) {
+    Object item = read(key);
+    if (item != null && !Items.isString(item)) {
+      throw CommandError.WRONG_TYPE;
+    }
+    return item;
+  }
+
+  /** Like {@link #peek}, but counts a keyspace hit or miss. */
+  public @Nullable Object inspect(int key) {
+    Object item = peek(key);
+    if (item == null) {
+      engine.stats().misses++;
+      if (engine.notifications().isEnabled(NotificationClass.MISS)) {
+        engine.notifications().send(NotificationClass.MISS, "keymiss", args().bytes(key), db);
+      }
+      return null;
+    }
+    engine.stats().hits++;
+    return item;
+  }
+
+  /** Looks up the key at an argument index without updating its LRU/LFU data or statistics. */
+  public @Nullable Object peek(int key) {
+    Args args = args();
+    return borrows
+        ? engine.keys().borrow(db, args.buffer(), args.start(key), args.length(key))
+        : engine.keys().find(db, args.buffer(), args.start(key), args.length(key));
+  }
+
+  /** Looks up a key in order to replace or remove it. Returns null if it does not exist. */
+  public @Nullable Object find(int key) {
+    Object item = peek(key);
+    if (item != null) {
+      engine.recordAccess(db, item);
+    }
+    return item;
+  }
+
+  /** Like {@link #find}, but fails with WRONGTYPE if the value is not a string. */
+  public @Nullable Object findString(int key) {
+    Object item = find(key);
+    if (item != null && !Items.isString(item)) {
+      throw CommandError.WRONG_TYPE;
+    }
+    return item;
+  }
+
+  /**
+   * Looks up a value in order to modify it in place. Returns null if the key does not exist, and
+   * fails with WRONGTYPE if the value has another type.
+   */
+  public <V extends Value> @Nullable V write(int key, Class<V> type) {
+    Object item = find(key);
+    V value = cast(item, type);
+    if (item instanceof HeapEntry entry) {
+      db.keys().touch();
+      measure(entry);
+    }
+    return value;
+  }
+
+  /** Records a value's size before modification, for memory accounting. */
+  private void measure(HeapEntry entry) {
+    for (int i = 0; i < sized.size(); i++) {
+      if (sized.get(i).entry() == entry) {
+        return;
+      }
+    }
+    sized.add(new Sized(entry, Items.memory(entry)));
+  }
+
+  private static <V extends Value> @Nullable V cast(@Nullable Object item, Class<V> type) {
+    if (item == null) {
+      return null;
+    }
+    if (item instanceof HeapEntry entry && type.isInstance(entry.value())) {
+      return type.cast(entry.value());
+    }
+    throw CommandError.WRONG_TYPE;
+  }
+
+  // --- Changing keys ---
+
+  /** Adds a key that {@link #write} did not find. The value may still be filled afterwards. */
+  public void add(int key, Value value) {
+    db.find(args().buffer(), args().start(key), args().length(key));
+    HeapEntry entry = new HeapEntry(args().bytes(key), value, Items.NEVER);
+    put(null, entry);
+    measure(entry);
+  }
+
+  /** Stores an item in place of {@code old}, the result of the preceding {@link #find}. */
+  public void put(@Nullable Object old, Object item) {
+    // Keep the LRU/LFU data: a write counts as a use of the same key.
+    Items.access(item, old == null ? engine.accessClock().initial(now()) : Items.access(old));
+    engine.keys().put(db, old, item);
+  }
+
+  /** Stores a value under a key, replacing any existing value. */
+  public void store(int key, Value value) {
+    put(find(key), new HeapEntry(args().bytes(key), value, Items.NEVER));
+  }
+
+  /** Stores a string in place of {@code old}, the result of the preceding {@link #find}. */
+  public void putString(
+      int key,
+      @Nullable Object old,
+      byte[] text,
+      int from,
+      int length,
+      long expireAt,
+      boolean raw) {
+    if (old instanceof HeapEntry entry
+        && KeyLifecycle.overwrite(db, entry, text, from, length, expireAt)) {
+      put(old, old);
+      return;
+    }
+    put(
+        old,
+        Items.string(
+            args().buffer(),
+            args().start(key),
+            args().length(key),
+            text,
+            from,
+            length,
+            expireAt,
+            raw,
+            engine.keys().writeBuffers));
+  }
+
+  /** Removes a key if it exists. */
+  public void remove(int key) {
+    Object item = db.find(args().buffer(), args().start(key), args().length(key));
+    if (item != null) {
+      engine.keys().remove(db, args().bytes(key));
+    }
+  }
+
+  /** Records a change to a key: notifies watchers and subscribers, and enables propagation. */
+  public void changed(int key, NotificationClass kind, String event) {
+    dirty++;
+    if (engine.keys().isWatched(db)) {
+      engine.keys().changed(db, args().bytes(key));
+    }
+    notify(key, kind, event);
+  }
+
+  /** Records a change that concerns no key, or whose watchers have already been notified. */
+  public void changed() {
+    dirty++;
+  }
+
+  /** Like {@link #changed()}, but counts and propagates now, because the command saves next. */
+  public void changedBeforeSave() {
+    engine.addChanges(1);
+    rewritten = true;
+    engine.propagator().append(db.index(), args());
+  }
+
+  /** Like {@link #changed(int, NotificationClass, String)}, but counts several changes. */
+  public void changed(int key, NotificationClass kind, String event, long changes) {
+    dirty += changes - 1;
+    changed(key, kind, event);
+  }
+
+  /** Notifies the watchers of a key as if it had changed. */
+  public void touched(int key) {
+    engine.keys().changed(db, args().bytes(key));
+  }
+
+  /** Publishes a keyspace event if its class is enabled. */
+  public void notify(int key, NotificationClass kind, String event) {
+    if (engine.notifications().isEnabled(kind)) {
+      engine.notifications().send(kind, event, args().bytes(key), db);
+    }
+  }
+
+  // --- Propagation to the AOF and replicas ---
+
+  /** Propagates this command instead of the original request. May be called repeatedly. */
+  public void propagate(byte[]... instead) {
+    rewritten = true;
+    engine.propagator().append(db.index(), instead);
+  }
+
+  /** Propagates the original request without selecting a database, as PUBLISH needs. */
+  public void propagateAlways() {
+    rewritten = true;
+    engine.propagator().append(PropagationSink.NO_DATABASE, args());
+  }
+
+  /** Suppresses propagation of the original request. */
+  public void doNotPropagate() {
+    rewritten = true;
+  }
+
+  boolean propagatesOriginal() {
+    return dirty > 0 && !rewritten;
+  }
+
+  long dirty() {
+    return dirty;
+  }
+
+  void updateMemoryUsage() {
+    if (!sized.isEmpty()) {
+      for (Sized each : sized) {
+        db.keys().resized(Items.memory(each.entry()) - each.before());
+      }
+      sized.clear();
+    }
+    db.keys().packOldest();
+  }
+
+  // --- Blocking ---
+
+  /** Whether this is the retry of a blocked command, one of whose keys has become ready. */
+  public boolean isRetry() {
+    return readyKey != null;
+  }
+
+  /** Whether the command may use this key. A retry may use only the key that woke it. */
+  public boolean mayUseKey(int key) {
+    return readyKey == null || Slice.of(readyKey).sameAs(args().slice(key));
+  }
+
+  /** Whether the command may block: not in a transaction, nor when it is being replayed. */
+  public boolean mayBlock() {
+    return !engine.isInTransaction() && !LinkRole.isReplaying(client());
+  }
+
+  /** Replaces the arguments with those to use when the blocked command is retried. */
+  public void retryWith(Args other) {
+    args(other);
+  }
+
+  /** Blocks the client without a reply. See {@code Blocking.block}. */
+  public void block(
+      List<Bytes> keys,
+      @Nullable ValueType type,
+      boolean gone,
+      long millis,
+      Consumer<ReplyBuffer> onTimeout) {
+    blocked = true;
+    engine.blocking().block(this, keys, type, gone, millis, onTimeout);
+  }
+
+  boolean isBlocked() {
+    return blocked;
+  }
+}

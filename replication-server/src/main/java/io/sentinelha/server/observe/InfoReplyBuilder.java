@@ -1,0 +1,77 @@
+package io.sentinelha.server.observe;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Assembles the INFO reply, in Redis's section order, from the registered providers. */
+public final class InfoReplyBuilder {
+
+  private static final Set<String> NOT_BY_DEFAULT = Set.of("Commandstats", "Latencystats");
+
+  private static final List<String> ALL =
+      List.of(
+          "Server",
+          "Clients",
+          "Memory",
+          "Persistence",
+          "Stats",
+          "Replication",
+          "CPU",
+          "Modules",
+          "Commandstats",
+          "Errorstats",
+          "Latencystats",
+          "Cluster",
+          "Keyspace");
+
+  private final Map<String, List<InfoFieldProvider>> sections = new LinkedHashMap<>();
+
+  public InfoReplyBuilder() {
+    ALL.forEach(name -> sections.put(name, new ArrayList<>()));
+  }
+
+  public void add(String section, InfoFieldProvider lines) {
+    List<InfoFieldProvider> all = sections.get(section);
+    if (all == null) {
+      throw new IllegalArgumentException("INFO has no section " + section);
+    }
+    all.add(lines);
+  }
+
+  /**
+   * Returns the INFO text.
+   *
+   * @param names section names in any case, or {@code default}, {@code all} or {@code everything};
+   *     an empty list means {@code default}
+   */
+  public String text(List<String> names) {
+    Set<String> wanted = new LinkedHashSet<>();
+    for (String name : names.isEmpty() ? List.of("default") : names) {
+      switch (name.toLowerCase(Locale.ROOT)) {
+        case "default" ->
+            ALL.stream().filter(s -> !NOT_BY_DEFAULT.contains(s)).forEach(wanted::add);
+        case "all" -> ALL.stream().filter(s -> !s.equals("Modules")).forEach(wanted::add);
+        case "everything" -> wanted.addAll(ALL);
+        default -> ALL.stream().filter(name::equalsIgnoreCase).forEach(wanted::add);
+      }
+    }
+    StringBuilder text = new StringBuilder();
+    ALL.stream().filter(wanted::contains).forEach(section -> write(section, text));
+    return text.toString();
+  }
+
+  private void write(String section, StringBuilder text) {
+    if (text.length() > 0) {
+      text.append("\r\n");
+    }
+    text.append("# ").append(section).append("\r\n");
+    for (InfoFieldProvider lines : sections.getOrDefault(section, List.of())) {
+      lines.write((field, value) -> text.append(field).append(':').append(value).append("\r\n"));
+    }
+  }
+}

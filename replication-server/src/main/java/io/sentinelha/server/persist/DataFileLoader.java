@@ -1,0 +1,348 @@
+package io.sentinelha.server.persist;
+
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.NullTransport;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.persist.file.AofManifest;
+import io.sentinelha.server.persist.file.AofPositionMarks;
+import io.sentinelha.server.persist.file.SavedReplicationPosition;
+import io.sentinelha.server.persist.file.StaleTempFiles;
+import io.sentinelha.server.persist.load.AofCommandLoader;
+import io.sentinelha.server.persist.load.IncrementalFileLoader;
+import io.sentinelha.server.persist.load.LoadListener;
+import io.sentinelha.server.persist.load.LoadProgress;
+import io.sentinelha.server.persist.load.LoadSequence;
+import io.sentinelha.server.persist.load.PreambleAofLoader;
+import io.sentinelha.server.persist.load.RdbFileLoader;
+import io.sentinelha.server.persist.load.RdbKeyInserter;
+import io.sentinelha.server.rdb.RdbInput;
+import io.sentinelha.server.rdb.RdbLimits;
+import io.sentinelha.server.rdb.RdbValueReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Loads the RDB file or the AOF, at start-up and for DEBUG RELOAD and DEBUG LOADAOF. */
+final class DataFileLoader {
+
+  private static final Logger log = LoggerFactory.getLogger(DataFileLoader.class);
+  private static final byte[] MAGIC = {'R', 'E', 'D', 'I', 'S'};
+
+  private final DataEngine engine;
+  private final PersistenceSettings settings;
+  private final Executor helper;
+  private final SnapshotEncoderFactory encoders;
+  private final AofFiles files;
+  private final AofRewriter rewrites;
+  private final RdbSaver saves;
+  private final LoadProgress progress = new LoadProgress();
+  private @Nullable ServerClient replayer;
+  private LoadListener listener = LoadListener.NONE;
+  private Consumer<Boolean> onLoading = yes -> {};
+
+  /** The loader of the RDB file during start-up. */
+  private @Nullable RdbKeyInserter starting;
+
+  /** The replication position marks of the most recently read AOF. */
+  private AofPositionMarks.Reader marks = new AofPositionMarks.Reader();
+
+  private boolean open;
+  private boolean beganWithAof;
+  private final CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
+
+  DataFileLoader(
+      DataEngine engine,
+      PersistenceSettings settings,
+      Executor helper,
+      SnapshotEncoderFactory encoders,
+      AofFiles files,
+      AofRewriter rewrites,
+      RdbSaver saves) {
+    this.engine = engine;
+    this.settings = settings;
+    this.helper = helper;
+    this.encoders = encoders;
+    this.files = files;
+    this.rewrites = rewrites;
+    this.saves = saves;
+  }
+
+  LoadProgress progress() {
+    return progress;
+  }
+
+  void onLoading(Consumer<Boolean> listener) {
+    onLoading = listener;
+  }
+
+  boolean beganWithAof() {
+    return beganWithAof;
+  }
+
+  void whenLoaded(Runnable task) {
+    var unused = loaded.thenRun(task);
+  }
+
+  boolean isLoading() {
+    return progress.isActive();
+  }
+
+  /** Whether start-up has progressed far enough for setting changes to apply immediately. */
+  boolean isOpen() {
+    return open;
+  }
+
+  /** See {@link Persistence#open}. */
+  boolean open() throws IOException {
+    StaleTempFiles.delete(settings.directory());
+    StaleTempFiles.delete(settings.appendDirectory());
+    boolean hasFiles;
+    long bytes = 0;
+    if (settings.appendOnly.value()) {
+      files.read();
+      hasFiles = !files.manifest().isEmpty();
+      bytes = files.size();
+      if (!hasFiles && Files.exists(settings.rdbFile())) {
+        log.warn(
+            "appendonly is on and there is no append-only file: {} is not loaded, as in Redis."
+                + " To keep its data, start with appendonly no, then CONFIG SET appendonly yes",
+            settings.rdbFile());
+      }
+    } else {
+      hasFiles = Files.isRegularFile(settings.rdbFile());
+      bytes = hasFiles ? Files.size(settings.rdbFile()) : 0;
+    }
+    open = true;
+    if (hasFiles) {
+      begin(bytes);
+    } else {
+      // Before creating the AOF, or a restart could mistake the new, empty files for intact data.
+      listener.foundNothing();
+      if (settings.appendOnly.value()) {
+        rewrites.open();
+      }
+      loaded.complete(null);
+    }
+    return hasFiles;
+  }
+
+  void listener(LoadListener other) {
+    listener = other;
+  }
+
+  private void begin(long bytes) {
+    beganWithAof = settings.appendOnly.value();
+    progress.begin(engine.now(), bytes);
+    engine.keys().loading(true);
+    onLoading.accept(true);
+  }
+
+  private void end() {
+    ServerClient client = replayer;
+    if (client != null) {
+      engine.clients().close(client);
+      replayer = null;
+    }
+    progress.end();
+    engine.keys().loading(false);
+    onLoading.accept(false);
+    engine.changesSaved(engine.changes());
+  }
+
+  /** See {@link Persistence#load}. */
+  void load() {
+    List<LoadSequence.Source> sources =
+        settings.appendOnly.value() ? openAof() : List.of(this::startingDump);
+    new LoadSequence(engine, sources.iterator(), this::started).slice();
+  }
+
+  private void started(@Nullable IOException failure) {
+    long millis = engine.clock().millis() - progress.startedMillis();
+    try {
+      if (failure != null) {
+        throw failure;
+      }
+      end();
+      if (settings.appendOnly.value()) {
+        long errors = engine.stats().unexpectedErrors;
+        engine.resetStats(); // Replayed commands are not client traffic.
+        engine.stats().unexpectedErrors = errors;
+        rewrites.open();
+        listener.loaded(marks.end());
+      } else if (starting != null) {
+        listener.loaded(SavedReplicationPosition.of(starting.auxFields()));
+        starting = null;
+      }
+      log.info(
+          "DB loaded from {}: {}.{} seconds, {} keys",
+          settings.appendOnly.value() ? "append only file" : "disk",
+          millis / 1000,
+          String.format("%03d", millis % 1000),
+          engine.databases().stream().mapToLong(db -> db.keys().size()).sum());
+      loaded.complete(null);
+    } catch (IOException e) {
+      log.error("Fatal error loading the DB: {}. Exiting.", e.getMessage());
+      engine.fail();
+    }
+  }
+
+  // --- Stages ---
+
+  private IncrementalFileLoader startingDump() throws IOException {
+    starting = loader(RdbKeyInserter.Mode.START, listener);
+    return dump(settings.rdbFile(), starting);
+  }
+
+  private IncrementalFileLoader dump(Path path, RdbKeyInserter loader) throws IOException {
+    InputStream in = Files.newInputStream(path);
+    return stage(in, RdbInput.of(in, Files.size(path), RdbLimits.FILE), loader);
+  }
+
+  private RdbKeyInserter loader(RdbKeyInserter.Mode mode, LoadListener loadListener) {
+    return new RdbKeyInserter(
+        engine,
+        engine.databases().all(),
+        progress,
+        mode,
+        engine::now,
+        encoders.functions,
+        loadListener);
+  }
+
+  private RdbFileLoader stage(InputStream in, RdbInput input, RdbKeyInserter loader) {
+    return new RdbFileLoader(
+        engine, helper, in, input, new RdbValueReader(engine.encodingLimits()), loader, progress);
+  }
+
+  private List<LoadSequence.Source> openAof() {
+    List<LoadSequence.Source> sources = new ArrayList<>();
+    ServerClient client = replayer();
+    marks = new AofPositionMarks.Reader();
+    AofManifest manifest = files.manifest();
+    List<AofManifest.Part> parts = new ArrayList<>(manifest.increments());
+    if (manifest.base() != null) {
+      parts.add(0, manifest.base());
+    }
+    for (int i = 0; i < parts.size(); i++) {
+      Path path = files.path(parts.get(i).name());
+      boolean isLast = i == parts.size() - 1;
+      sources.add(() -> openAof(path, client, isLast));
+    }
+    return sources;
+  }
+
+  private ServerClient replayer() {
+    ServerClient client = engine.clients().open(new NullTransport());
+    client.authenticate(true, "default");
+    client.replyMode(ServerClient.ReplyMode.OFF);
+    client.attach(LinkRole.class, LinkRole.FILE);
+    replayer = client;
+    return client;
+  }
+
+  private IncrementalFileLoader openAof(Path path, ServerClient client, boolean isLast)
+      throws IOException {
+    if (!Files.exists(path)) {
+      throw new IOException(path + ": the AOF manifest lists this file, but it does not exist");
+    }
+    boolean mayTruncate = isLast && settings.loadTruncated.value();
+    if (!isRdb(path)) {
+      return new AofCommandLoader(engine, client, path, 0, mayTruncate, progress, marks);
+    }
+    InputStream in = Files.newInputStream(path);
+    RdbInput input = RdbInput.of(in, Files.size(path), RdbLimits.FILE);
+    RdbKeyInserter loader = loader(RdbKeyInserter.Mode.AOF_BASE, LoadListener.NONE);
+    return new PreambleAofLoader(
+        stage(in, input, loader),
+        () -> {
+          marks.base(SavedReplicationPosition.of(loader.auxFields()));
+          return new AofCommandLoader(
+              engine, client, path, input.offset(), mayTruncate, progress, marks);
+        });
+  }
+
+  private static boolean isRdb(Path path) throws IOException {
+    try (InputStream in = Files.newInputStream(path)) {
+      return java.util.Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
+    }
+  }
+
+  // --- DEBUG ---
+
+  /** DEBUG RELOAD [MERGE] [NOFLUSH] [NOSAVE]. */
+  void reload(DataCall call) {
+    boolean merge = false;
+    boolean flush = true;
+    boolean save = true;
+    for (int i = 2; i < call.args().count(); i++) {
+      if (call.args().is(i, "MERGE")) {
+        merge = true;
+      } else if (call.args().is(i, "NOFLUSH")) {
+        flush = false;
+      } else if (call.args().is(i, "NOSAVE")) {
+        save = false;
+      } else {
+        throw CommandError.of(
+            "ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
+      }
+    }
+    saves.cancel();
+    if (save && !saves.saveNow()) {
+      throw CommandError.of("ERR");
+    }
+    if (flush) {
+      engine.keys().clear(engine.databases().all());
+      encoders.functions.clear();
+    }
+    RdbKeyInserter.Mode mode = merge ? RdbKeyInserter.Mode.MERGE : RdbKeyInserter.Mode.START;
+    loadNow(
+        List.of(() -> dump(settings.rdbFile(), loader(mode, LoadListener.NONE))),
+        "ERR Error trying to load the RDB dump, check server logs.");
+    call.reply().ok();
+  }
+
+  /** DEBUG LOADAOF. */
+  void loadAof(DataCall call) {
+    rewrites.flushForLoading();
+    engine.keys().clear(engine.databases().all());
+    encoders.functions.clear();
+    loadNow(openAof(), "ERR Error trying to load the AOF files, check server logs.");
+    call.reply().ok();
+  }
+
+  private void loadNow(List<LoadSequence.Source> sources, String errorReply) {
+    begin(0);
+    rewrites.pause(true);
+    CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
+    try {
+      new LoadSequence(engine, sources.iterator(), result::complete).runNow();
+    } finally {
+      rewrites.pause(false);
+      end();
+    }
+    IOException failure = result.join();
+    if (failure != null) {
+      log.error("loading failed: {}", failure.getMessage());
+      throw CommandError.of(errorReply);
+    }
+  }
+
+  void info(BiConsumer<String, Object> line) {
+    if (isLoading()) {
+      progress.info(line, engine.clock().millis());
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.sentinelha.server.persist;
+
+import io.sentinelha.resp.config.Setting;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.keyspace.AccessClock;
+import io.sentinelha.server.keyspace.FunctionSources;
+import io.sentinelha.server.persist.file.SavedReplicationPosition;
+import io.sentinelha.server.persist.snapshot.CommandSnapshotEncoder;
+import io.sentinelha.server.persist.snapshot.RdbSnapshotEncoder;
+import io.sentinelha.server.persist.snapshot.SnapshotDatabase;
+import io.sentinelha.server.persist.snapshot.SnapshotEncoder;
+import io.sentinelha.server.rdb.RdbOutput;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the encoders and RDB auxiliary fields for a snapshot of this server. */
+final class SnapshotEncoderFactory {
+
+  private final DataEngine engine;
+  private final PersistenceSettings settings;
+
+  final FunctionSources functions;
+
+  /** Supplies the current replication position. */
+  Supplier<@Nullable SavedReplicationPosition> position = () -> null;
+
+  SnapshotEncoderFactory(DataEngine engine, PersistenceSettings settings) {
+    this.engine = engine;
+    this.settings = settings;
+    this.functions = engine.databases().libraries();
+  }
+
+  /** The auxiliary fields for an RDB file that starts now. */
+  Map<String, String> auxFields(boolean isBase) {
+    Map<String, String> auxFields = new LinkedHashMap<>();
+    auxFields.put("redis-ver", DataEngine.REDIS_VERSION);
+    auxFields.put("redis-bits", "64");
+    auxFields.put("ctime", Long.toString(engine.now() / 1000));
+    auxFields.put("used-mem", Long.toString(engine.usedMemory()));
+    SavedReplicationPosition now = position.get();
+    if (now != null) {
+      auxFields.putAll(now.auxFields());
+    }
+    auxFields.put("aof-base", isBase ? "1" : "0");
+    return auxFields;
+  }
+
+  /** Returns a factory for an RDB encoder of the current data. */
+  Function<RdbOutput.Sink, SnapshotEncoder> rdbEncoder(Map<String, String> auxFields) {
+    List<SnapshotDatabase> databases = SnapshotDatabase.of(engine);
+    List<byte[]> sources = functions.sources();
+    boolean compresses = settings.compression.value();
+    boolean sums = settings.checksum.value();
+    AccessClock access = writesAccess() ? engine.accessClock() : null;
+    long now = engine.now();
+    return sink ->
+        new RdbSnapshotEncoder(
+            new RdbOutput(sink, compresses, sums), auxFields, sources, databases, access, now);
+  }
+
+  /** Returns a factory for an encoder that writes the data as commands. */
+  Function<RdbOutput.Sink, SnapshotEncoder> commandEncoder() {
+    List<byte[]> sources = functions.sources();
+    return sink -> new CommandSnapshotEncoder(sink, sources);
+  }
+
+  /** As in Redis, LRU/LFU data is saved only if the eviction policy uses it. */
+  private boolean writesAccess() {
+    Setting policy = engine.settings().find("maxmemory-policy");
+    return policy != null && policy.get().matches(".*(lru|lrm|lfu)");
+  }
+}

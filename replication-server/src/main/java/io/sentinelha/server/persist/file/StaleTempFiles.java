@@ -1,0 +1,40 @@
+package io.sentinelha.server.persist.file;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes temporary RDB and AOF files that a killed server left behind. */
+public final class StaleTempFiles {
+
+  private static final Logger log = LoggerFactory.getLogger(StaleTempFiles.class);
+  private static final Pattern NAME =
+      Pattern.compile("temp-(?:rewriteaof-|master-|repl-)?(\\d{1,10})-\\d+\\.(?:rdb|aof)");
+
+  private StaleTempFiles() {}
+
+  /** Deletes the files whose PID is no longer running, or has been reused by this process. */
+  public static void delete(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return;
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "temp-*")) {
+      for (Path file : files) {
+        Matcher matcher = NAME.matcher(String.valueOf(file.getFileName()));
+        if (matcher.matches() && isDead(Long.parseLong(matcher.group(1)))) {
+          log.info("Deleting incomplete temporary file {}", file);
+          Files.deleteIfExists(file);
+        }
+      }
+    }
+  }
+
+  private static boolean isDead(long pid) {
+    return pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty();
+  }
+}

@@ -1,0 +1,163 @@
+package io.sentinelha.server.persist.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.keyspace.Database;
+import io.sentinelha.server.keyspace.FunctionSources;
+import io.sentinelha.server.persist.snapshot.KeyDelay;
+import io.sentinelha.server.rdb.RdbVisitor;
+import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.PrefetchBatch;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Inserts the content of an RDB file into databases. Runs on the engine's thread, or on a thread
+ * that has exclusive access to those databases.
+ */
+public final class RdbKeyInserter implements RdbVisitor {
+
+  /** How expired and duplicate keys are treated. */
+  public enum Mode {
+    /** This server's RDB file: a master skips expired keys. */
+    START,
+    /** An AOF base: expired keys are kept, because later commands may depend on them. */
+    AOF_BASE,
+    /** Existing keys are replaced. */
+    MERGE,
+    /** A full sync: expired keys are kept until the master deletes them. */
+    FULL_SYNC
+  }
+
+  private static final Logger log = LoggerFactory.getLogger(RdbKeyInserter.class);
+
+  private static final int MAX_AUX_FIELDS = 100;
+
+  /** Limits the total pre-allocation that the file's untrusted size hints can cause. */
+  private static final long MAX_PREALLOCATED_KEYS = 1 << 20;
+
+  private final DataEngine engine;
+  private final LongSupplier now;
+  private final List<Database> databases;
+  private final LoadProgress progress;
+  private final Mode mode;
+  private final long delayMicros;
+  private final FunctionSources functions;
+  private final LoadListener listener;
+  private final Map<String, String> auxFields = new LinkedHashMap<>();
+  private long expected;
+  private final PrefetchBatch prefetch = new PrefetchBatch();
+  private Database database;
+
+  /**
+   * Creates a loader.
+   *
+   * @param now Unix time in milliseconds
+   * @param listener is notified only of expired keys
+   */
+  public RdbKeyInserter(
+      DataEngine engine,
+      List<Database> databases,
+      LoadProgress progress,
+      Mode mode,
+      LongSupplier now,
+      FunctionSources functions,
+      LoadListener listener) {
+    this.listener = listener;
+    this.engine = engine;
+    this.now = now;
+    this.databases = databases;
+    this.progress = progress;
+    this.mode = mode;
+    this.delayMicros = KeyDelay.LOAD.micros(engine.settings());
+    this.functions = functions;
+    this.database = databases.get(0);
+  }
+
+  @Override
+  public void aux(String name, byte[] value) {
+    if (auxFields.size() < MAX_AUX_FIELDS) {
+      auxFields.put(name, new String(value, UTF_8));
+    }
+  }
+
+  /** The file's auxiliary fields. */
+  public Map<String, String> auxFields() {
+    return auxFields;
+  }
+
+  @Override
+  public void database(long index) throws IOException {
+    if (index < 0 || index >= databases.size()) {
+      throw new IOException(
+          "the file uses database " + index + ", but 'databases' is only " + databases.size());
+    }
+    database = databases.get((int) index);
+  }
+
+  @Override
+  public void sizes(long keys) {
+    long accepted = Math.min(keys, MAX_PREALLOCATED_KEYS - expected);
+    if (accepted > 0) {
+      expected += accepted;
+      database.keys().presize(accepted);
+    }
+  }
+
+  @Override
+  public void function(byte[] source) {
+    functions.put(source);
+  }
+
+  @Override
+  public void item(Object item, long idleSeconds, int frequency) throws IOException {
+    long millis = now.getAsLong();
+    long expireAt = Items.expireAt(item);
+    if (mode != Mode.AOF_BASE
+        && mode != Mode.FULL_SYNC
+        && !engine.isReplica()
+        && expireAt != Items.NEVER
+        && expireAt < millis) {
+      progress.expired();
+      listener.expired(database.index(), Items.key(item));
+      return;
+    }
+    Slice key = Items.keySlice(item);
+    Object old = database.find(key.array(), key.start(), key.length());
+    if (old != null && mode != Mode.MERGE) {
+      throw new IOException("key '" + key + "' appears twice in database " + database.index());
+    }
+    Items.access(item, engine.accessClock().loaded(idleSeconds, frequency, millis));
+    database.keys().put(item);
+    database.keys().packAll();
+    progress.loaded();
+  }
+
+  /** Applies one batch from {@link RdbBatcher}. */
+  public void applyBatch(Object[] batch) throws IOException {
+    KeyDelay.sleep(delayMicros * batch.length, () -> !progress.isActive());
+    for (int i = 0; i < batch.length; i++) {
+      if (i % PrefetchBatch.CAPACITY == 0) {
+        prefetch.prefetch(
+            database.keys(), batch, i, Math.min(batch.length, i + PrefetchBatch.CAPACITY));
+      }
+      if (batch[i] instanceof RdbBatcher.RecordedCall call) {
+        call.to(this);
+      } else {
+        item(batch[i], UNKNOWN, UNKNOWN);
+      }
+    }
+  }
+
+  @Override
+  public void empty(byte[] key) {
+    log.warn("skipping empty key: {}", Slice.of(key));
+  }
+}

@@ -1,0 +1,118 @@
+package io.sentinelha.server.persist.load;
+
+import io.sentinelha.server.persist.file.AtomicFileOutput;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An input stream that copies a master's RDB to a file while it is being loaded. A disk error loses
+ * the file but does not fail the load. A helper thread does all I/O; the engine's thread only polls
+ * the state.
+ */
+public final class RdbSpoolStream extends FilterInputStream {
+
+  private static final Logger log = LoggerFactory.getLogger(RdbSpoolStream.class);
+
+  /** The state of the file. */
+  public enum State {
+    WRITING,
+    /** Complete and synced. */
+    SYNCED,
+    /** Deleted, or never written. */
+    DELETED
+  }
+
+  private final Path path;
+  private @Nullable AtomicFileOutput file;
+  private boolean begun;
+  private volatile State state = State.WRITING;
+
+  RdbSpoolStream(InputStream in, Path path) {
+    super(in);
+    this.path = path;
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+  }
+
+  @Override
+  public int read(byte[] into, int from, int length) throws IOException {
+    int count = in.read(into, from, length);
+    if (count > 0) {
+      copyToFile(into, from, count);
+    }
+    return count;
+  }
+
+  private void copyToFile(byte[] bytes, int from, int count) {
+    try {
+      if (!begun) {
+        begun = true;
+        file = AtomicFileOutput.open(path, path, false);
+      }
+      AtomicFileOutput open = file;
+      if (open != null) {
+        open.write(bytes, from, count);
+      }
+    } catch (IOException e) {
+      failed(e);
+    }
+  }
+
+  private void failed(IOException e) {
+    log.error(
+        "Cannot write the master's RDB to {}: {}. Loading continues, and the next save"
+            + " will write the data",
+        path,
+        e.toString());
+    delete();
+  }
+
+  /** Syncs the file once the whole RDB has been read. */
+  void sync() {
+    AtomicFileOutput whole = file;
+    if (whole == null) {
+      state = State.DELETED;
+      return;
+    }
+    try {
+      whole.prepare();
+      file = null;
+      state = State.SYNCED;
+    } catch (IOException e) {
+      failed(e);
+    }
+  }
+
+  void delete() {
+    AtomicFileOutput open = file;
+    file = null;
+    state = State.DELETED;
+    try {
+      if (open == null) {
+        Files.deleteIfExists(path);
+      } else {
+        open.abort();
+      }
+    } catch (IOException e) {
+      log.warn("{} cannot be removed: {}", path, e.toString());
+    }
+  }
+}

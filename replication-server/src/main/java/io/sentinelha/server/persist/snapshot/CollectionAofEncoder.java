@@ -1,0 +1,108 @@
+package io.sentinelha.server.persist.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.resp.RequestEncoder;
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.collection.ElementView;
+import io.sentinelha.server.store.collection.HashValue;
+import io.sentinelha.server.store.collection.ListValue;
+import io.sentinelha.server.store.collection.SetValue;
+import io.sentinelha.server.store.collection.ZsetValue;
+import io.sentinelha.server.store.stream.StreamValue;
+import java.io.IOException;
+
+/** Encodes a collection as the commands that recreate it, with up to 64 elements per command. */
+final class CollectionAofEncoder {
+
+  private static final long MAX_ELEMENTS = 64;
+  private static final byte[] RPUSH = ascii("RPUSH");
+  private static final byte[] SADD = ascii("SADD");
+  private static final byte[] ZADD = ascii("ZADD");
+  private static final byte[] HMSET = ascii("HMSET");
+
+  /** Flushes the encoded bytes to the output. */
+  interface Flusher {
+    void now() throws IOException;
+  }
+
+  private final RequestEncoder out;
+  private final Flusher flush;
+  private final Slice key;
+
+  CollectionAofEncoder(RequestEncoder out, Flusher flush, Slice key) {
+    this.out = out;
+    this.flush = flush;
+    this.key = key;
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(ISO_8859_1);
+  }
+
+  void write(Value value) throws IOException {
+    if (value instanceof HashValue hash) {
+      write(hash);
+    } else if (value instanceof ListValue list) {
+      write(list);
+    } else if (value instanceof SetValue set) {
+      write(set);
+    } else if (value instanceof ZsetValue zset) {
+      write(zset);
+    } else if (value instanceof StreamValue stream) {
+      new StreamAofEncoder(out, flush, key).write(stream);
+    } else {
+      throw new IllegalStateException("no AOF encoding for " + value.getClass());
+    }
+  }
+
+  /** Starts a new command at the first element, and whenever the current command is full. */
+  private void element(byte[] command, long index, long size, int argumentsPerElement)
+      throws IOException {
+    if (index % MAX_ELEMENTS == 0) {
+      flush.now();
+      out.array((int) (2 + argumentsPerElement * Math.min(MAX_ELEMENTS, size - index)));
+      out.bulk(command).bulk(key.array(), key.start(), key.length());
+    }
+  }
+
+  private void text(ElementView text) {
+    out.bulk(text.array(), text.start(), text.length());
+  }
+
+  private void write(HashValue hash) throws IOException {
+    long index = 0;
+    for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); index++) {
+      element(HMSET, index, hash.size(), 2);
+      text(cursor.name());
+      text(cursor.value());
+    }
+  }
+
+  private void write(ListValue list) throws IOException {
+    long index = 0;
+    for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); index++) {
+      element(RPUSH, index, list.size(), 1);
+      text(cursor.element());
+    }
+  }
+
+  private void write(SetValue set) throws IOException {
+    long index = 0;
+    for (SetValue.Cursor cursor = set.cursor(); cursor.next(); index++) {
+      element(SADD, index, set.size(), 1);
+      text(cursor.member());
+    }
+  }
+
+  private void write(ZsetValue zset) throws IOException {
+    long index = 0;
+    for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); index++) {
+      element(ZADD, index, zset.size(), 2);
+      out.bulk(ascii(DoubleFormat.format(cursor.score())));
+      text(cursor.member());
+    }
+  }
+}

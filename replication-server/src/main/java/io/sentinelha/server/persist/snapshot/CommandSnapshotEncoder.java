@@ -1,0 +1,72 @@
+package io.sentinelha.server.persist.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.RequestEncoder;
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.rdb.RdbOutput;
+import io.sentinelha.server.store.HeapEntry;
+import io.sentinelha.server.store.Items;
+import java.io.IOException;
+import java.util.List;
+
+/** Encodes a snapshot as commands that recreate the data, for {@code aof-use-rdb-preamble no}. */
+public final class CommandSnapshotEncoder implements SnapshotEncoder {
+
+  private static final byte[] FUNCTION = "FUNCTION".getBytes(ISO_8859_1);
+  private static final byte[] LOAD = "LOAD".getBytes(ISO_8859_1);
+  private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
+  private static final byte[] SET = "SET".getBytes(ISO_8859_1);
+  private static final byte[] EXPIRE = "PEXPIREAT".getBytes(ISO_8859_1);
+
+  private final RdbOutput.Sink sink;
+  private final List<byte[]> functions;
+  private final RequestEncoder out = new RequestEncoder();
+
+  public CommandSnapshotEncoder(RdbOutput.Sink sink, List<byte[]> functions) {
+    this.sink = sink;
+    this.functions = functions;
+  }
+
+  @Override
+  public void begin() throws IOException {
+    for (byte[] source : functions) {
+      out.array(3).bulk(FUNCTION).bulk(LOAD).bulk(source);
+      flush();
+    }
+  }
+
+  @Override
+  public void database(int index) throws IOException {
+    out.array(2).bulk(SELECT).bulk(Numbers.text(index));
+    flush();
+  }
+
+  @Override
+  public void item(Object item) throws IOException {
+    Slice key = Items.keySlice(item);
+    if (Items.isString(item)) {
+      Slice text = Items.text(item);
+      out.array(3).bulk(SET);
+      out.bulk(key.array(), key.start(), key.length());
+      out.bulk(text.array(), text.start(), text.length());
+    } else {
+      new CollectionAofEncoder(out, this::flush, key).write(((HeapEntry) item).value());
+    }
+    long expireAt = Items.expireAt(item);
+    if (expireAt != Items.NEVER) {
+      out.array(3).bulk(EXPIRE);
+      out.bulk(key.array(), key.start(), key.length()).bulk(Numbers.text(expireAt));
+    }
+    flush();
+  }
+
+  private void flush() throws IOException {
+    sink.write(out.array(), 0, out.length());
+    out.clear();
+  }
+
+  @Override
+  public void end() {}
+}

@@ -1,0 +1,127 @@
+package io.sentinelha.server.rdb;
+
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.Slice;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
+/**
+ * A validating cursor over the elements of a compact encoding: listpack, ziplist, intset or zipmap.
+ * It throws at the first corrupt element.
+ */
+abstract class CompactValueCursor {
+
+  private static final VarHandle SHORTS =
+      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle INTS =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  final byte[] bytes;
+  private final String kind;
+  private final long offset;
+  private final byte[] scratch = new byte[Numbers.MAX_LENGTH];
+  int at;
+
+  private boolean isNumber;
+  private long number;
+  private int start;
+  private int length;
+
+  CompactValueCursor(String kind, long offset, byte[] bytes) {
+    this.kind = kind;
+    this.bytes = bytes;
+    this.offset = offset;
+  }
+
+  /** Advances to the next element. Returns false after the last. */
+  abstract boolean next() throws RdbException;
+
+  /** Advances to the next element, and throws if there is none. */
+  final void require() throws RdbException {
+    if (!next()) {
+      throw corrupt("an element is missing");
+    }
+  }
+
+  final void setCurrent(long value) {
+    isNumber = true;
+    number = value;
+  }
+
+  final void setCurrent(int from, int count) {
+    isNumber = false;
+    start = from;
+    length = count;
+  }
+
+  /** The current element as text; valid until the cursor advances. */
+  final Slice text() {
+    return isNumber
+        ? new Slice(scratch, 0, Numbers.write(scratch, 0, number))
+        : new Slice(bytes, start, length);
+  }
+
+  final byte[] copy() {
+    return text().toArray();
+  }
+
+  /** The current element, which must be an integer. */
+  final long number() throws RdbException {
+    if (isNumber) {
+      return number;
+    }
+    if (!Numbers.isNumber(bytes, start, length)) {
+      throw corrupt("expected an integer");
+    }
+    return Numbers.parse(bytes, start, length, CommandError.NOT_AN_INTEGER);
+  }
+
+  /** The current element, which must be a sorted set score. */
+  final double score() throws RdbException {
+    return isNumber ? number : ScoreParser.parse(bytes, start, length, this::corrupt);
+  }
+
+  final RdbException corrupt(String what) {
+    return new RdbException(
+        "damaged " + kind + ", byte " + at + ": " + what + ", in the value", offset);
+  }
+
+  /** Throws unless {@code count} bytes remain before the terminator. */
+  final void requireBytes(long count) throws RdbException {
+    if (count > bytes.length - 1L - at) {
+      throw corrupt("an element extends past the end");
+    }
+  }
+
+  final int u8(int index) {
+    return bytes[index] & 0xff;
+  }
+
+  final short i16(int index) {
+    return (short) SHORTS.get(bytes, index);
+  }
+
+  final int u16(int index) {
+    return i16(index) & 0xffff;
+  }
+
+  final int i24(int index) {
+    return u8(index) | u8(index + 1) << 8 | bytes[index + 2] << 16;
+  }
+
+  final int i32(int index) {
+    return (int) INTS.get(bytes, index);
+  }
+
+  final long u32(int index) {
+    return Integer.toUnsignedLong(i32(index));
+  }
+
+  final long i64(int index) {
+    return (long) LONGS.get(bytes, index);
+  }
+}

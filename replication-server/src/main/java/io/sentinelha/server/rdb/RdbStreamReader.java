@@ -1,0 +1,161 @@
+package io.sentinelha.server.rdb;
+
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.stream.ConsumerGroup;
+import io.sentinelha.server.store.stream.PendingEntry;
+import io.sentinelha.server.store.stream.StreamId;
+import io.sentinelha.server.store.stream.StreamValue;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads a stream value from RDB data: nodes, counters, consumer groups and pending entries. */
+final class RdbStreamReader {
+
+  private static final int ID = 16;
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+  private final int type;
+  private final RdbInput in;
+  private final StreamValue stream = new StreamValue();
+
+  private record Delivery(long at, long count) {}
+
+  private RdbStreamReader(int type, RdbInput in) {
+    this.type = type;
+    this.in = in;
+  }
+
+  static StreamValue read(int type, RdbInput in) throws IOException {
+    RdbStreamReader reader = new RdbStreamReader(type, in);
+    reader.nodes();
+    reader.counters();
+    for (long left = in.count(1); left > 0; left--) {
+      reader.group();
+    }
+    if (type >= RdbTypes.STREAM_4) {
+      reader.producers();
+    }
+    return reader.stream;
+  }
+
+  /** Reads the idempotent producer section, which Redis 8.6 writes for every stream. */
+  private void producers() throws IOException {
+    in.length(); // Retention time.
+    in.length(); // Entries kept per producer.
+    if (in.length() != 0) {
+      throw in.corrupt(
+          "a stream with idempotent producers (XADD IDMP), which this server does not support");
+    }
+    in.length(); // Entries added.
+    in.length(); // Duplicates detected.
+  }
+
+  private void nodes() throws IOException {
+    for (long left = in.count(2); left > 0; left--) {
+      byte[] first = in.string();
+      if (first.length != ID) {
+        throw in.corrupt("a stream ID of " + first.length + " bytes instead of 16");
+      }
+      ListpackCursor elements = new ListpackCursor(in);
+      while (elements.next()) {
+        elements.text(); // Only validates the element.
+      }
+      if (!stream.addNode(id(first), elements.bytes)) {
+        throw elements.corrupt("invalid stream node");
+      }
+    }
+  }
+
+  private static StreamId id(byte[] bytes) {
+    return new StreamId((long) LONGS.get(bytes, 0), (long) LONGS.get(bytes, 8));
+  }
+
+  /** Reads an ID that is encoded as two lengths. */
+  private StreamId id() throws IOException {
+    return new StreamId(in.length(), in.length());
+  }
+
+  private void counters() throws IOException {
+    long size = in.length();
+    StreamId last = id();
+    StreamId maxDeleted = StreamId.MIN;
+    long added = size;
+    if (type != RdbTypes.STREAM) {
+      id(); // The first ID, which the nodes also give.
+      maxDeleted = id();
+      added = in.length();
+    }
+    if (size != stream.size() || stream.lastEntryId().isAfter(last)) {
+      throw in.corrupt("a stream's length or last ID does not match its entries");
+    }
+    stream.restore(last, maxDeleted, added);
+  }
+
+  private void group() throws IOException {
+    byte[] name = in.string();
+    StreamId last = id();
+    long read = type == RdbTypes.STREAM ? estimateEntriesRead(last) : in.length();
+    ConsumerGroup group = stream.addGroup(Slice.of(name), last, read);
+    if (group == null) {
+      throw in.corrupt("duplicate consumer group in a stream");
+    }
+    Map<StreamId, Delivery> deliveries = new HashMap<>();
+    for (long left = in.count(ID + 9); left > 0; left--) {
+      StreamId id = id(in.bytes(ID));
+      if (deliveries.put(id, new Delivery(in.i64(), in.length())) != null) {
+        throw in.corrupt("an entry is pending twice in a group");
+      }
+    }
+    for (long left = in.count(10); left > 0; left--) {
+      consumer(group, deliveries);
+    }
+    if (type >= RdbTypes.STREAM_5 && in.length() != 0) {
+      throw in.corrupt(
+          "a stream with released entries (XNACK), which this server does not support");
+    }
+    if (!deliveries.isEmpty()) {
+      throw in.corrupt("a pending entry has no consumer");
+    }
+  }
+
+  /** Derives entries-read, which the first stream encoding lacks. Possible only at either end. */
+  private long estimateEntriesRead(StreamId last) {
+    long added = stream.entriesAdded();
+    if (added == 0) {
+      return 0;
+    }
+    if (last.equals(stream.lastId()) || (stream.size() == 0 && last.isBefore(stream.lastId()))) {
+      return added;
+    }
+    if (last.isBefore(stream.firstId())) {
+      return added - stream.size();
+    }
+    return last.equals(stream.firstId()) ? added - stream.size() + 1 : ConsumerGroup.UNKNOWN;
+  }
+
+  private void consumer(ConsumerGroup group, Map<StreamId, Delivery> deliveries)
+      throws IOException {
+    Slice name = Slice.of(in.string());
+    long seen = in.i64();
+    if (type >= RdbTypes.STREAM_3) {
+      in.i64(); // The active time, which Redis 7.0 does not have.
+    }
+    if (group.consumer(name) != null) {
+      throw in.corrupt("duplicate consumer in a group");
+    }
+    group.addConsumer(name, seen);
+    for (long left = in.count(ID); left > 0; left--) {
+      StreamId id = id(in.bytes(ID));
+      Delivery delivery = deliveries.remove(id);
+      if (delivery == null) {
+        throw in.corrupt("a consumer's entry is not pending or belongs to another consumer");
+      }
+      group.putPending(new PendingEntry(id, name, delivery.at(), delivery.count()));
+    }
+  }
+}

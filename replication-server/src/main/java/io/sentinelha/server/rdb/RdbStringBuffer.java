@@ -1,0 +1,33 @@
+package io.sentinelha.server.rdb;
+
+/** A reusable buffer for a string read from an RDB file; valid until the next read into it. */
+final class RdbStringBuffer {
+
+  /** Large enough for keys and for values that are stored inline. */
+  private static final int REUSED_SIZE = 4 << 10;
+
+  private final byte[] reused = new byte[REUSED_SIZE];
+  private byte[] array = reused;
+  private int length;
+
+  byte[] array() {
+    return array;
+  }
+
+  int length() {
+    return length;
+  }
+
+  /** Sets the length and returns an array to fill with that many bytes. */
+  byte[] reserve(int size) {
+    array = size <= REUSED_SIZE ? reused : new byte[size];
+    length = size;
+    return array;
+  }
+
+  /** Adopts the array as the content, without copying. */
+  void set(byte[] whole) {
+    array = whole;
+    length = whole.length;
+  }
+}

@@ -1,0 +1,106 @@
+package io.sentinelha.server.rdb;
+
+import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.collection.ElementView;
+import io.sentinelha.server.store.collection.HashValue;
+import io.sentinelha.server.store.collection.ListValue;
+import io.sentinelha.server.store.collection.SetValue;
+import io.sentinelha.server.store.collection.ZsetValue;
+import io.sentinelha.server.store.stream.StreamValue;
+import java.io.IOException;
+
+/**
+ * Encodes collection values for RDB version 10. Compact encodings are written as they are stored.
+ */
+final class RdbValueWriter {
+
+  /** A value's RDB type, and the code that writes what follows the key. */
+  record Encoded(int type, Body body) {}
+
+  interface Body {
+    void write() throws IOException;
+  }
+
+  private final RdbOutput out;
+
+  RdbValueWriter(RdbOutput out) {
+    this.out = out;
+  }
+
+  Encoded encoding(Value value) {
+    if (value instanceof HashValue hash) {
+      return encoding(hash);
+    }
+    if (value instanceof ListValue list) {
+      return new Encoded(RdbTypes.LIST_QUICKLIST_2, () -> write(list));
+    }
+    if (value instanceof SetValue set) {
+      return encoding(set);
+    }
+    if (value instanceof ZsetValue zset) {
+      return encoding(zset);
+    }
+    if (value instanceof StreamValue stream) {
+      return new Encoded(RdbTypes.STREAM_2, () -> new RdbStreamWriter(out).write(stream));
+    }
+    throw new IllegalStateException("no RDB encoding for " + value.getClass());
+  }
+
+  private void text(ElementView text) throws IOException {
+    out.string(text.array(), text.start(), text.length());
+  }
+
+  private Encoded encoding(HashValue hash) {
+    byte[] packed = hash.listpack();
+    return packed != null
+        ? new Encoded(RdbTypes.HASH_LISTPACK, () -> out.string(packed))
+        : new Encoded(RdbTypes.HASH, () -> write(hash));
+  }
+
+  private void write(HashValue hash) throws IOException {
+    out.length(hash.size());
+    for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
+      text(cursor.name());
+      text(cursor.value());
+    }
+  }
+
+  private void write(ListValue list) throws IOException {
+    out.length(list.nodes());
+    for (int i = 0; i < list.nodes(); i++) {
+      out.length(RdbTypes.PACKED);
+      out.string(list.listpack(i));
+    }
+  }
+
+  private Encoded encoding(SetValue set) {
+    byte[] packed = set.intset();
+    return packed != null
+        ? new Encoded(RdbTypes.SET_INTSET, () -> out.string(packed))
+        : new Encoded(RdbTypes.SET, () -> write(set));
+  }
+
+  private void write(SetValue set) throws IOException {
+    out.length(set.size());
+    for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
+      text(cursor.member());
+    }
+  }
+
+  private Encoded encoding(ZsetValue zset) {
+    byte[] packed = zset.listpack(DoubleFormat::format);
+    return packed != null
+        ? new Encoded(RdbTypes.ZSET_LISTPACK, () -> out.string(packed))
+        : new Encoded(RdbTypes.ZSET_2, () -> write(zset));
+  }
+
+  /** Writes the highest score first, the order that Redis loads fastest. */
+  private void write(ZsetValue zset) throws IOException {
+    out.length(zset.size());
+    for (ZsetValue.Cursor cursor = zset.cursor(zset.size() - 1, true); cursor.next(); ) {
+      text(cursor.member());
+      out.f64(cursor.score());
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.sentinelha.server.replication;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.RequestEncoder;
+import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.SavedReplicationPosition;
+import io.sentinelha.server.persist.load.LoadListener;
+import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.master.SynchronousWrites;
+import io.sentinelha.server.replication.replica.EmptyMasterGuard;
+import io.sentinelha.server.replication.replica.RoleManager;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Preserves the replication ID and offset across a restart by storing them in the RDB file and the
+ * AOF, so that both masters and replicas can resume with a partial resync.
+ */
+final class ReplicationRestorer implements LoadListener {
+
+  private static final Logger log = LoggerFactory.getLogger(ReplicationRestorer.class);
+  private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
+
+  private final ReplicationContext parts;
+  private final RoleManager upstream;
+  private final SynchronousWrites synced;
+  private final MasterDataLossDetector claims;
+  private final RequestEncoder encoder = new RequestEncoder();
+
+  ReplicationRestorer(
+      ReplicationContext parts,
+      RoleManager upstream,
+      SynchronousWrites synced,
+      MasterDataLossDetector claims) {
+    this.synced = synced;
+    this.claims = claims;
+    this.parts = parts;
+    this.upstream = upstream;
+  }
+
+  void register(Persistence persistence) {
+    parts.participant().open();
+    persistence.position(this::position);
+    persistence.onLoad(this);
+  }
+
+  /** The current position, or null if there is no backlog or the data does not match it exactly. */
+  private @Nullable SavedReplicationPosition position() {
+    if (!parts.stream().exists() || !upstream.isExact()) {
+      return null;
+    }
+    boolean isReplica = parts.engine().isReplica();
+    int database = isReplica ? upstream.database() : parts.masterStream().database();
+    ReplicationHistory history = parts.history();
+    return new SavedReplicationPosition(
+        history.id(), history.offset(), Math.max(0, database), history.offset());
+  }
+
+  /** Propagates a DEL, because replicas that resume with a partial resync still have the key. */
+  @Override
+  public void expired(int database, byte[] key) {
+    if (parts.engine().isReplica()) {
+      return;
+    }
+    if (!parts.stream().exists()) {
+      parts.stream().create();
+    }
+    encoder.clear();
+    encoder.array(2).bulk(DEL).bulk(key);
+    parts.masterStream().write(database, database, encoder.array(), 0, encoder.length());
+  }
+
+  @Override
+  public void foundNothing() {
+    started(null);
+  }
+
+  @Override
+  public void loaded(@Nullable SavedReplicationPosition position) {
+    resumeFrom(position);
+    started(position);
+  }
+
+  private void started(@Nullable SavedReplicationPosition position) {
+    parts.ranking().start(position, EmptyMasterGuard.keyCount(parts.engine()) == 0);
+    parts.participant().restarted(position);
+    synced.started();
+    claims.start(upstream.fencing().epoch());
+  }
+
+  private void resumeFrom(@Nullable SavedReplicationPosition position) {
+    ReplicationHistory history = parts.history();
+    if (position == null) {
+      if (parts.settings().syncReplicas.value() == 0) {
+        parts.stream().free();
+        history.adopt(history.id(), 0);
+      }
+      return;
+    }
+    if (parts.engine().isReplica()) {
+      upstream.restored(position);
+      return;
+    }
+    if (!parts.stream().exists()) {
+      parts.stream().create();
+    }
+    if (position.isExact()) {
+      history.resumeFrom(position.id(), position.offset());
+    }
+    parts.stream().rebase(position.offset());
+    parts.replicas().restartBacklogTtl();
+    log.info(
+        "Loaded data of replication ID {} at offset {}: {}",
+        position.id(),
+        position.offset(),
+        position.isExact()
+            ? "replicas can resync partially; the new replication ID is " + history.id()
+            : "the offset is an estimate, so replicas need a full sync; the new replication ID is "
+                + history.id());
+  }
+}

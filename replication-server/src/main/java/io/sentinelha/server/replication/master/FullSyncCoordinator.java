@@ -1,0 +1,309 @@
+package io.sentinelha.server.replication.master;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.replication.stream.MasterStreamWriter;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
+import io.sentinelha.server.replication.stream.ReplicationSettings;
+import io.sentinelha.server.replication.stream.ReplicationStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs full synchronizations, with one snapshot for all replicas that are waiting when it starts. A
+ * replica that arrives later joins a disk-based snapshot, or waits for the next one.
+ */
+public final class FullSyncCoordinator {
+
+  private static final Logger log = LoggerFactory.getLogger(FullSyncCoordinator.class);
+  private static final byte[] NEWLINE = {'\n'};
+  private static final long PUMP_MILLIS = 1;
+
+  private final DataEngine engine;
+  private final ReplicationSettings settings;
+  private final Persistence persistence;
+  private final ReplicationHistory history;
+  private final ReplicationStream stream;
+  private final MasterStreamWriter own;
+  private final ConnectedReplicas replicas;
+
+  /** The running snapshot. At most one of these two fields is set. */
+  private @Nullable DisklessSyncSnapshot diskless;
+
+  private @Nullable DiskSyncSnapshot diskBased;
+
+  private long files;
+
+  public FullSyncCoordinator(
+      DataEngine engine,
+      ReplicationSettings settings,
+      Persistence persistence,
+      ReplicationHistory history,
+      ReplicationStream stream,
+      MasterStreamWriter own,
+      ConnectedReplicas replicas) {
+    this.engine = engine;
+    this.settings = settings;
+    this.persistence = persistence;
+    this.history = history;
+    this.stream = stream;
+    this.own = own;
+    this.replicas = replicas;
+    replicas.onChange(this::cancelIfUnused);
+  }
+
+  /** Whether a snapshot for replicas is running. */
+  boolean isActive() {
+    return diskless != null || diskBased != null;
+  }
+
+  /** Schedules a full sync for a replica. */
+  public void queue(ConnectedReplica replica) {
+    if (diskBased != null && join(replica)) {
+      return;
+    }
+    if (isActive()) {
+      log.info(
+          "Replica {} cannot join the running snapshot, and waits for the next one",
+          replica.name());
+    } else if (settings.diskless.value()
+        && replica.announced().supportsEofMark
+        && settings.disklessDelay.value() > 0
+        && !areWritesStalled()) {
+      log.info("Delay next BGSAVE for diskless SYNC");
+      beginIfDue();
+    } else {
+      beginIfDue();
+    }
+  }
+
+  /**
+   * Shares the running snapshot, if another replica's cursor retains the stream since its start.
+   */
+  private boolean join(ConnectedReplica late) {
+    for (ConnectedReplica other : replicas.all()) {
+      if (other.state() != ConnectedReplica.State.SNAPSHOT) {
+        continue;
+      }
+      ReplicationStream.Cursor from = other.cursorAtSnapshot(stream);
+      if (from != null) {
+        log.info("Waiting for end of BGSAVE for SYNC: replica {}", late.name());
+        accept(late, from, other.snapshotOffset(), null);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  // --- Starting ---
+
+  /** Starts a snapshot for the waiting replicas once the diskless sync delay allows it. */
+  public void beginIfDue() {
+    List<ConnectedReplica> waiting = waiting();
+    if (waiting.isEmpty() || isActive() || !persistence.maySnapshot()) {
+      return;
+    }
+    boolean streams = streams(waiting);
+    long maxReplicas = settings.disklessMaxReplicas.value();
+    long since = waiting.stream().mapToLong(ConnectedReplica::sinceMillis).min().orElse(0);
+    boolean due =
+        !streams
+            || areWritesStalled()
+            || waiting.stream().anyMatch(replica -> replica.announced().fencedIn != 0)
+            || (maxReplicas > 0 && waiting.size() >= maxReplicas)
+            || engine.now() - since >= 1000 * settings.disklessDelay.value();
+    if (due) {
+      begin(waiting, streams);
+    }
+  }
+
+  /** Whether writes are stalled for lack of replicas, in which case the delay is skipped. */
+  private boolean areWritesStalled() {
+    long wanted = settings.syncReplicas.value();
+    return wanted > 0 && replicas.offsetAcknowledgedBy(wanted) < 0;
+  }
+
+  private List<ConnectedReplica> waiting() {
+    return replicas.all().stream()
+        .filter(replica -> replica.state() == ConnectedReplica.State.WAITING)
+        .toList();
+  }
+
+  private boolean streams(List<ConnectedReplica> waiting) {
+    return settings.diskless.value()
+        && waiting.stream().allMatch(replica -> replica.announced().supportsEofMark);
+  }
+
+  private void begin(List<ConnectedReplica> waiting, boolean streams) {
+    log.info(
+        "Starting BGSAVE for SYNC with target: {}, {} replicas wait",
+        streams ? "replicas sockets" : "disk",
+        waiting.size());
+    own.selectAgain();
+    try {
+      if (streams) {
+        DisklessSyncSnapshot sockets = new DisklessSyncSnapshot(engine.newId());
+        persistence.snapshot(sockets, this::ended);
+        diskless = sockets;
+        waiting.forEach(replica -> acceptNow(replica, sockets.share()));
+        pump(sockets);
+      } else {
+        DiskSyncSnapshot file = new DiskSyncSnapshot(temporary());
+        persistence.snapshot(file, this::ended);
+        diskBased = file;
+        waiting.forEach(replica -> acceptNow(replica, null));
+      }
+    } catch (IOException e) {
+      refuse(waiting, e);
+    }
+  }
+
+  /** Attaches a replica to the snapshot that starts at the current offset. */
+  private void acceptNow(ConnectedReplica replica, @Nullable SnapshotTransfer payload) {
+    accept(replica, stream.cursorAtEnd(), history.offset(), payload);
+  }
+
+  private Path temporary() {
+    String name = "temp-repl-" + ProcessHandle.current().pid() + "-" + ++files + ".rdb";
+    return persistence.directory().resolve(name);
+  }
+
+  private void refuse(List<ConnectedReplica> waiting, Exception reason) {
+    log.error(
+        "BGSAVE for replication failed: {}. The waiting replicas are disconnected and will retry",
+        reason.toString());
+    for (ConnectedReplica replica : waiting) {
+      replica.sendRaw("-BGSAVE failed, replication can't continue\r\n".getBytes(ISO_8859_1));
+      replica.client().closeAfterReply();
+    }
+  }
+
+  private void accept(
+      ConnectedReplica replica,
+      ReplicationStream.Cursor from,
+      long offset,
+      @Nullable SnapshotTransfer payload) {
+    if (!replica.isLegacySync()) {
+      String line = "+FULLRESYNC " + history.id() + " " + offset + "\r\n";
+      replica.sendRaw(line.getBytes(ISO_8859_1));
+    }
+    replica.beginSnapshot(from, offset, payload);
+  }
+
+  // --- Transfer ---
+
+  private void pump(DisklessSyncSnapshot sockets) {
+    if (diskless != sockets) {
+      return;
+    }
+    sockets.distribute();
+    replicas.pumpNow();
+    engine.scheduler().after(PUMP_MILLIS, () -> pump(sockets));
+  }
+
+  private void cancelIfUnused() {
+    boolean wanted =
+        replicas.all().stream()
+            .anyMatch(replica -> replica.state() == ConnectedReplica.State.SNAPSHOT);
+    if (wanted || !isActive()) {
+      return;
+    }
+    if (diskless != null && diskless.receivers() == 0 && diskless.isDistributed()) {
+      return; // Every replica has the whole snapshot; only the completion callback is pending.
+    }
+    log.warn("Diskless rdb transfer, last replica dropped: the snapshot is given up");
+    persistence.cancelSnapshot();
+    discardSnapshot();
+  }
+
+  private void discardSnapshot() {
+    if (diskless != null) {
+      diskless.close();
+      diskless = null;
+    }
+    if (diskBased != null) {
+      diskBased.remove();
+      diskBased = null;
+    }
+  }
+
+  private void ended(@Nullable Throwable failure) {
+    DiskSyncSnapshot file = diskBased;
+    DisklessSyncSnapshot sockets = diskless;
+    if (failure != null) {
+      log.error(
+          "The snapshot for replicas failed: {}. They are disconnected and will retry",
+          failure.toString());
+      discardSnapshot();
+      for (ConnectedReplica replica : List.copyOf(replicas.all())) {
+        if (replica.state() == ConnectedReplica.State.SNAPSHOT) {
+          replica.close();
+        }
+      }
+      return;
+    }
+    if (file != null) {
+      diskBased = null;
+      for (ConnectedReplica replica : List.copyOf(replicas.all())) {
+        if (replica.state() == ConnectedReplica.State.SNAPSHOT) {
+          send(file, replica);
+        }
+      }
+      file.remove();
+      beginIfDue();
+      return;
+    }
+    if (sockets != null) {
+      log.info(
+          "Diskless rdb transfer, done reading from pipe, {} replicas still up",
+          sockets.receivers());
+      drain(sockets);
+    }
+  }
+
+  /** Waits until the completed snapshot has been sent to all replicas. */
+  private void drain(DisklessSyncSnapshot sockets) {
+    if (diskless != sockets) {
+      return;
+    }
+    if (sockets.receivers() == 0) {
+      diskless = null;
+      beginIfDue();
+    } else {
+      engine.scheduler().after(PUMP_MILLIS, () -> drain(sockets));
+    }
+  }
+
+  private static void send(DiskSyncSnapshot file, ConnectedReplica replica) {
+    try {
+      replica.beginTransfer(file.transfer());
+    } catch (IOException e) {
+      log.error("the snapshot for replica {} cannot be read: {}", replica.name(), e.toString());
+      replica.close();
+    }
+  }
+
+  /** Sends a keep-alive newline to the replicas that wait for a snapshot. Runs once a second. */
+  public void sendKeepAlives() {
+    for (ConnectedReplica replica : List.copyOf(replicas.all())) {
+      if (replica.state() == ConnectedReplica.State.WAITING
+          || (replica.state() == ConnectedReplica.State.SNAPSHOT && diskBased != null)) {
+        replica.sendRaw(NEWLINE);
+      }
+    }
+  }
+
+  /** Cancels the running snapshot, because the data is being replaced or the server stops. */
+  public void close() {
+    if (isActive()) {
+      persistence.cancelSnapshot();
+      discardSnapshot();
+    }
+  }
+}

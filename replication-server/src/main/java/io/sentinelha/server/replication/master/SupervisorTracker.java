@@ -1,0 +1,82 @@
+package io.sentinelha.server.replication.master;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.server.PubSub;
+import io.sentinelha.server.engine.DataEngine;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tracks the supervisors that publish hello messages on this server, and sends them handover
+ * requests. A hello has eight fields: IP, port, run ID, epoch, group name, master IP, master port
+ * and configuration epoch.
+ */
+public final class SupervisorTracker {
+
+  private static final Bytes CHANNEL = Bytes.utf8("__sentinel__:hello");
+  private static final int FIELDS = 8;
+  private static final int MAX_HELLO_BYTES = 1_000;
+  private static final int MAX_SUPERVISORS = 64;
+
+  /** Supervisors send a hello every 2 s, or every 4 s when they monitor hundreds of servers. */
+  private static final long REMEMBERED_MILLIS = 15_000;
+
+  /** A supervisor's run ID, its name for this server's group, and the time of its last hello. */
+  record Supervisor(String id, String group, long heardAt) {}
+
+  private final DataEngine engine;
+
+  /** By ID, ordered from the oldest hello to the newest. */
+  private final Map<String, Supervisor> all = new LinkedHashMap<>();
+
+  public SupervisorTracker(DataEngine engine) {
+    this.engine = engine;
+    engine.pubSub().listenInternally(CHANNEL, this::onHello);
+  }
+
+  private void onHello(byte[] message) {
+    if (message.length > MAX_HELLO_BYTES) {
+      return;
+    }
+    String[] fields = new String(message, UTF_8).split(",", -1);
+    if (fields.length != FIELDS) {
+      return;
+    }
+    Supervisor sender = new Supervisor(fields[2], fields[4], engine.now());
+    all.remove(sender.id());
+    all.put(sender.id(), sender);
+    if (all.size() > MAX_SUPERVISORS) {
+      all.remove(all.keySet().iterator().next());
+    }
+  }
+
+  /** The supervisors with a recent hello, newest first. */
+  List<Supervisor> recent() {
+    all.values().removeIf(s -> s.heardAt() + REMEMBERED_MILLIS < engine.now());
+    List<Supervisor> found = new ArrayList<>(all.values());
+    Collections.reverse(found);
+    return found;
+  }
+
+  /** Whether a supervisor has sent a hello after the given time. */
+  boolean hasHelloSince(String id, long millis) {
+    Supervisor known = all.get(id);
+    return known != null && known.heardAt() > millis;
+  }
+
+  /** Whether the hello channel has subscribers. */
+  boolean areListening() {
+    return engine.pubSub().subscribers(PubSub.Kind.CHANNEL, CHANNEL) > 0;
+  }
+
+  /** Asks a supervisor to promote a replica. Redis Sentinel ignores the message as malformed. */
+  void requestHandover(Supervisor asked) {
+    String text = "handover,1," + asked.id() + "," + asked.group();
+    engine.pubSub().publish(CHANNEL, text.getBytes(UTF_8));
+  }
+}

@@ -1,0 +1,307 @@
+package io.sentinelha.server.replication.master;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.engine.RequestInterceptor;
+import io.sentinelha.server.replication.rank.RankTracker;
+import io.sentinelha.server.replication.stream.ReplicationHistory;
+import io.sentinelha.server.replication.stream.ReplicationSettings;
+import io.sentinelha.server.replication.stream.ReplicationStream;
+import io.sentinelha.server.replication.view.LosslessParticipant;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Implements {@code sync-replicas}: holds the reply to a write until enough replicas have
+ * acknowledged it. A write that changed nothing waits for the earlier write that its reply depends
+ * on. After a timeout the write stays applied, and the client gets UNCONFIRMED.
+ *
+ * <p>Other requests wait only if {@link LinearizableReads} requires it, even if they are
+ * propagated, so that a supervisor's PUBLISH and PING are never delayed.
+ */
+public final class SynchronousWrites implements RequestInterceptor {
+
+  /**
+   * An unmanaged master confirms nothing for this long after it starts. Replicas reconnect once a
+   * second, and one that has newer data must get the chance to report it first.
+   */
+  private static final long SETTLING_MILLIS = 2500;
+
+  /** A replica with newer data repeats its report at least this often. */
+  private static final long OUTDATED_MILLIS = 5000;
+
+  /** After a stall this long, an unmanaged master may have been replaced and awaits REPLICAOF. */
+  private static final long STALL_MILLIS = 900;
+
+  private static final long AFTER_STALL_MILLIS = 1500;
+
+  /** After confirming writes for this long, the master ignores a late replica's newer data. */
+  private static final long ESTABLISHED_MILLIS = 60_000;
+
+  private final DataEngine engine;
+  private final ReplicationSettings settings;
+  private final ConnectedReplicas replicas;
+  private final AckRequester acks;
+  private final ReplicationStream stream;
+  private final ReplicationHistory history;
+  private final RankTracker ranking;
+  private final LosslessParticipant participant;
+  private final ReplicaSetKeeper keeper;
+  private final KeyWriteOffsets unconfirmed = new KeyWriteOffsets();
+  private final LinearizableReads reads;
+
+  /** Whether {@link #unconfirmed} has been initialized since this server became master. */
+  private boolean tracksWrites;
+
+  /** The highest offset that enough replicas have acknowledged. */
+  private long confirmed;
+
+  /** Whether this server started as a master with sync-replicas, and has been one ever since. */
+  private boolean isMasterSinceStart;
+
+  /** When this master first confirmed a write to a client. */
+  private long firstConfirmedMillis = Long.MAX_VALUE;
+
+  /** An unmanaged master confirms nothing before this time. */
+  private long confirmsFromMillis;
+
+  /** The time of the last {@link #check}, which runs at least every 100 ms. */
+  private long checkedMillis = Long.MAX_VALUE;
+
+  /** Whether the current request may write. The next field is the offset its reply depends on. */
+  private boolean mayWrite;
+
+  private long dependsOnOffset;
+
+  /** The held replies of all clients, in execution order. */
+  private final ArrayDeque<HeldReplies.Held> waiting = new ArrayDeque<>();
+
+  private final Set<HeldReplies> settled = new LinkedHashSet<>();
+  private boolean timeoutScheduled;
+
+  public SynchronousWrites(ReplicationContext parts, AckRequester acks, ReplicaSetKeeper keeper) {
+    this.engine = parts.engine();
+    this.settings = parts.settings();
+    this.stream = parts.stream();
+    this.history = parts.history();
+    this.replicas = parts.replicas();
+    this.ranking = parts.ranking();
+    this.acks = acks;
+    this.participant = parts.participant();
+    this.keeper = keeper;
+    this.reads = new LinearizableReads(engine, settings);
+  }
+
+  /** Called when the data is loaded, which may be long after the process started. */
+  public void started() {
+    engine.updateTime();
+    isMasterSinceStart = isOn() && !engine.isReplica();
+    confirmsFromMillis = isMasterSinceStart ? engine.now() + SETTLING_MILLIS : 0;
+  }
+
+  /** Applies a change of {@code sync-replicas}, also to the replies that are already held. */
+  public void applySetting() {
+    boolean on = settings.syncReplicas.value() > 0;
+    if (on && !engine.isReplica() && !stream.exists()) {
+      stream.create(); // Offsets advance only while there is a backlog.
+    }
+    engine.executor().gate(on ? this : null);
+    tracksWrites &= on;
+    isMasterSinceStart &= on;
+    confirmed = 0; // It was computed for the previous value.
+    check();
+    if (!on) {
+      for (ServerClient client : engine.clients().all()) {
+        HeldReplies held = client.attachment(HeldReplies.class);
+        if (held != null) {
+          client.reply().drain();
+          held.end();
+          client.outputGate(null);
+          client.detach(HeldReplies.class);
+        }
+      }
+    }
+  }
+
+  /** The highest offset that enough replicas have acknowledged; 0 without sync-replicas. */
+  public long confirmed() {
+    return confirmed;
+  }
+
+  public boolean isOn() {
+    return settings.syncReplicas.value() > 0;
+  }
+
+  /** Whether this master has been confirming writes for at least a minute. */
+  public boolean isEstablished() {
+    return engine.now() - firstConfirmedMillis >= ESTABLISHED_MILLIS;
+  }
+
+  /** Whether this unmanaged master has confirmed no write since it started. */
+  public boolean isUnproven() {
+    return isMasterSinceStart && !participant.isManaged() && firstConfirmedMillis == Long.MAX_VALUE;
+  }
+
+  /** Whether this is a master that no replica is known or suspected to be ahead of. */
+  boolean mayConfirm() {
+    return !engine.isReplica() && engine.now() >= confirmsFromMillis && ranking.awaited().isEmpty();
+  }
+
+  /** Suspends confirmations, because a replica has writes that this master lacks. */
+  public void markOutdated() {
+    confirmsFromMillis = engine.now() + OUTDATED_MILLIS;
+  }
+
+  /** Resets the state after a role change, because it belongs to the previous history. */
+  public void changedRole() {
+    firstConfirmedMillis = Long.MAX_VALUE;
+    isMasterSinceStart = false;
+    tracksWrites = false;
+    confirmed = 0;
+    if (engine.isReplica()) {
+      check(); // Fails held replies now: acknowledgements in a later term must not release them.
+    }
+  }
+
+  @Override
+  public void begins(ServerClient client, Command command) {
+    HeldReplies held = client.attachment(HeldReplies.class);
+    if (held == null) {
+      if (client.attachment(LinkRole.class) != null || engine.isReplica()) {
+        return;
+      }
+      held = HeldReplies.of(client);
+    }
+    held.begin();
+    mayWrite = false;
+    dependsOnOffset = 0;
+    unconfirmed.begin();
+    reads.begins(client, command);
+    if (!tracksWrites) {
+      tracksWrites = true;
+      unconfirmed.startAt(history.offset());
+    }
+  }
+
+  @Override
+  public void runs(Command command, Args args) {
+    reads.runs(command);
+    // The reply of a script that finds nothing to do also depends on earlier writes.
+    boolean isWritingScript = command.isScript() && !command.has(CommandFlag.READONLY);
+    if ((command.has(CommandFlag.WRITE) || isWritingScript) && tracksWrites) {
+      mayWrite = true;
+      dependsOnOffset = Math.max(dependsOnOffset, unconfirmed.runs(command, args));
+    } else if (mayWrite && command.has(CommandFlag.READONLY)) {
+      // Scripts need not declare their keys.
+      dependsOnOffset = Math.max(dependsOnOffset, unconfirmed.reads(command, args));
+    }
+  }
+
+  @Override
+  public void ended(ServerClient client) {
+    HeldReplies held = client.attachment(HeldReplies.class);
+    if (held == null) {
+      return;
+    }
+    long upTo = dependsOnOffset;
+    // Without a term, even "nothing to delete" may be wrong about the group's data.
+    boolean lacksTerm = participant.isManaged() && !participant.state().leading();
+    if (mayWrite && held.hasWritten(client.writeOffset())) {
+      upTo = client.writeOffset();
+      unconfirmed.wrote(upTo);
+    } else if ((reads.revealsData() || (mayWrite && lacksTerm)) && held.hasReply()) {
+      hold(held, acks.requestBeyond(history.offset()), !mayWrite);
+      return;
+    }
+    if (!mayWrite || upTo <= confirmed) {
+      held.end();
+      return;
+    }
+    hold(held, upTo, false);
+  }
+
+  @Override
+  public void timedOut(ServerClient client, Runnable writeReply) {
+    if (!reads.isOn()) {
+      writeReply.run();
+      return;
+    }
+    HeldReplies held = HeldReplies.of(client);
+    held.begin();
+    writeReply.run();
+    hold(held, acks.requestBeyond(history.offset()), true);
+  }
+
+  private void hold(HeldReplies held, long upTo, boolean isRead) {
+    waiting.add(held.hold(upTo, engine.now() + settings.syncTimeout.value(), isRead));
+    acks.request();
+    if (!timeoutScheduled) {
+      scheduleTimeout(settings.syncTimeout.value());
+    }
+  }
+
+  private void scheduleTimeout(long millis) {
+    timeoutScheduled = true;
+    engine.scheduler().after(millis, this::timeOut);
+  }
+
+  private void timeOut() {
+    timeoutScheduled = false;
+    engine.updateTime();
+    check();
+    HeldReplies.Held next = waiting.peek();
+    if (next != null) {
+      scheduleTimeout(Math.max(1, next.deadlineMillis - engine.now()));
+    }
+  }
+
+  /** Releases replies that are confirmed or have timed out. Runs on each ACK and periodically. */
+  public void check() {
+    if (engine.now() - checkedMillis > STALL_MILLIS) {
+      confirmsFromMillis = Math.max(confirmsFromMillis, engine.now() + AFTER_STALL_MILLIS);
+    }
+    checkedMillis = engine.now();
+    long wanted = settings.syncReplicas.value();
+    boolean lost = engine.isReplica();
+    if (participant.isManaged()) {
+      confirmed = Math.max(confirmed, keeper.confirmedOffset());
+    } else if (wanted > 0 && mayConfirm()) {
+      confirmed = Math.max(confirmed, replicas.offsetAcknowledgedBy(wanted));
+    }
+    if (waiting.isEmpty()) {
+      return;
+    }
+    long upTo = wanted == 0 ? Long.MAX_VALUE : confirmed;
+    for (HeldReplies.Held next = waiting.peek(); next != null; next = waiting.peek()) {
+      if (next.offset <= upTo && !lost) {
+        firstConfirmedMillis = Math.min(firstConfirmedMillis, engine.now());
+        settle(next, HeldReplies.CONFIRMED);
+      } else if (lost || next.deadlineMillis <= engine.now()) {
+        settle(next, next.isRead ? LinearizableReads.UNCONFIRMED : unconfirmed(wanted));
+      } else {
+        break;
+      }
+    }
+    settled.forEach(HeldReplies::release);
+    settled.clear();
+  }
+
+  private void settle(HeldReplies.Held which, byte[] replacement) {
+    waiting.poll();
+    which.settle(replacement);
+    settled.add(which.owner());
+  }
+
+  private static byte[] unconfirmed(long wanted) {
+    String text =
+        "-UNCONFIRMED Applied here, but not acknowledged by " + wanted + " replicas in time\r\n";
+    return text.getBytes(ISO_8859_1);
+  }
+}

@@ -1,0 +1,59 @@
+package io.sentinelha.server.replication.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.server.engine.DataEngine;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers a replicated command that this replica could not execute. The data lacks its effect
+ * until the next full sync, and INFO reports that so that supervisors can take it into account.
+ */
+public final class MissedCommandTracker {
+
+  private static final Logger log = LoggerFactory.getLogger(MissedCommandTracker.class);
+  private static final Bytes EVENT = Bytes.of("+refused-master-command".getBytes(UTF_8));
+
+  private final DataEngine engine;
+  private @Nullable FailedMasterCommand missed;
+
+  MissedCommandTracker(DataEngine engine) {
+    this.engine = engine;
+  }
+
+  /** The name of the command, or null if none is missing. */
+  @Nullable String name() {
+    FailedMasterCommand now = missed;
+    return now == null ? null : now.command();
+  }
+
+  /**
+   * Whether the command may be partly applied. The data then does not match the offset, so no
+   * partial resync may start from it.
+   */
+  public boolean isPartlyApplied() {
+    FailedMasterCommand now = missed;
+    return now != null && now.isPartlyApplied();
+  }
+
+  /** Records, logs and publishes the command that stopped the stream. */
+  void onFailure(FailedMasterCommand refusal, String master) {
+    missed = refusal;
+    engine.stats().unexpectedErrors++;
+    log.error(
+        "+refused-master-command {} {}: {}. Replication has stopped at this command,"
+            + " and resumes with a full sync",
+        master,
+        refusal.command(),
+        refusal.reason());
+    engine.pubSub().publish(EVENT, (master + " " + refusal.command()).getBytes(UTF_8));
+  }
+
+  /** Clears the record after a full sync or a promotion. */
+  void clear() {
+    missed = null;
+  }
+}

@@ -1,0 +1,77 @@
+package io.sentinelha.server.replication.replica;
+
+import io.sentinelha.resp.QuotedTokens;
+import io.sentinelha.resp.config.Setting;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code replicaof} directive, which holds the master's address. At run time only the REPLICAOF
+ * command changes it.
+ */
+public final class ReplicaOfSetting extends Setting {
+
+  /** The address of a master. */
+  public record Master(String host, int port) {
+
+    boolean sameAs(@Nullable Master other) {
+      return other != null && host.equalsIgnoreCase(other.host) && port == other.port;
+    }
+  }
+
+  private @Nullable Master master;
+
+  public ReplicaOfSetting() {
+    super("replicaof");
+    alias("slaveof");
+    fixed();
+  }
+
+  /** Null if this server is a master. */
+  public @Nullable Master master() {
+    return master;
+  }
+
+  public void master(@Nullable Master other) {
+    master = other;
+  }
+
+  /** Also accepts host and port as one quoted argument, as scripts pass them. */
+  @Override
+  public boolean takes(int words) {
+    return words == 1 || words == 2;
+  }
+
+  @Override
+  public String get() {
+    Master now = master;
+    return now == null ? "" : now.host() + " " + now.port();
+  }
+
+  @Override
+  public List<String> lines() {
+    Master now = master;
+    return now == null
+        ? List.of()
+        : List.of(name() + " " + QuotedTokens.quoted(now.host()) + " " + now.port());
+  }
+
+  @Override
+  protected void parse(String text) {
+    String[] words = text.strip().split(" +", -1);
+    if (text.equalsIgnoreCase("no one")) {
+      master = null;
+    } else if (words.length == 2 && words[1].matches("\\d{1,5}")) {
+      master = checked(words[0], Integer.parseInt(words[1]));
+    } else {
+      throw new IllegalArgumentException("replicaof needs a host and a port, or no one");
+    }
+  }
+
+  private static Master checked(String host, int port) {
+    if (port > 65_535) {
+      throw new IllegalArgumentException("Invalid master port");
+    }
+    return new Master(host, port);
+  }
+}

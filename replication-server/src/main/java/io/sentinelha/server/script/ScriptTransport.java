@@ -1,0 +1,102 @@
+package io.sentinelha.server.script;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
+
+import io.sentinelha.resp.server.loop.NullTransport;
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.server.lua.NumberText;
+import io.sentinelha.server.lua.ScriptHeapGuard;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The transport behind {@code redis.call}: buffers a RESP reply and converts it to a Lua value. */
+final class ScriptTransport extends NullTransport {
+
+  private final List<String> parts = new ArrayList<>();
+  private @Nullable LuaError overflow;
+  private String reply = "";
+  private int at;
+
+  @Override
+  public void write(byte[] bytes, int from, int length) {
+    try {
+      if (overflow == null) {
+        ScriptHeapGuard.reserve(length);
+        parts.add(new String(bytes, from, length, ISO_8859_1));
+      }
+    } catch (LuaError e) {
+      overflow = e; // Thrown later, because the command must finish first.
+    }
+  }
+
+  /** As MONITOR shows it. */
+  @Override
+  public String remote() {
+    return "lua";
+  }
+
+  Object take() {
+    try {
+      if (overflow != null) {
+        throw overflow;
+      }
+      ScriptHeapGuard.reserve(parts.stream().mapToLong(part -> 2L * part.length()).sum());
+      reply = String.join("", parts);
+      return reply.isEmpty() ? false : value();
+    } finally {
+      parts.clear();
+      overflow = null;
+      reply = "";
+      at = 0;
+    }
+  }
+
+  private Object value() {
+    char type = reply.charAt(at++);
+    String line = text(reply.indexOf('\r', at) - at);
+    return switch (type) {
+      case '+' -> LuaTable.of("ok", line);
+      case '-' -> LuaTable.of("err", line);
+      case ':' -> (double) Long.parseLong(line);
+      case ',' -> LuaTable.of("double", requireNonNull(NumberText.parse(line)));
+      case '(' -> LuaTable.of("big_number", line);
+      case '#' -> line.equals("t");
+      case '_' -> LuaValues.NIL;
+      default -> line.equals("-1") ? false : sized(type, Integer.parseInt(line));
+    };
+  }
+
+  private Object sized(char type, int size) {
+    if (type == '$') {
+      return text(size);
+    }
+    if (type == '=') {
+      String text = text(size);
+      return LuaTable.of(
+          "verbatim_string",
+          LuaTable.of("string", text.substring(4)).set("format", text.substring(0, 3)));
+    }
+    ScriptHeapGuard.reserve(64L * size);
+    if (type == '*') {
+      Object[] items = new Object[size];
+      Arrays.setAll(items, unused -> value());
+      return new LuaTable(items);
+    }
+    LuaTable members = new LuaTable();
+    for (int i = 0; i < size; i++) {
+      members.set(value(), type == '%' ? value() : true);
+    }
+    return LuaTable.of(type == '%' ? "map" : "set", members);
+  }
+
+  private String text(int length) {
+    String text = reply.substring(at, at + length);
+    at += length + 2;
+    return text;
+  }
+}

@@ -1,0 +1,33 @@
+package io.sentinelha.server.store;
+
+/**
+ * A key with its {@link Value} and expiry time, on the Java heap. Short strings are stored as
+ * single arrays instead; see {@link Items}.
+ */
+public final class HeapEntry {
+
+  final byte[] key;
+  private final Value value;
+  private final long expireAt;
+  int access;
+
+  /** Does not copy the key. {@code expireAt} is in Unix milliseconds, or {@link Items#NEVER}. */
+  public HeapEntry(byte[] key, Value value, long expireAt) {
+    this.key = key;
+    this.value = value;
+    this.expireAt = expireAt;
+  }
+
+  /** Not a copy; do not modify. */
+  public byte[] key() {
+    return key;
+  }
+
+  public Value value() {
+    return value;
+  }
+
+  public long expireAt() {
+    return expireAt;
+  }
+}

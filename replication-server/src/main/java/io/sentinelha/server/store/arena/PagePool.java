@@ -1,0 +1,90 @@
+package io.sentinelha.server.store.arena;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pool of off-heap pages for all arenas of a server. Returned pages are reused or released
+ * gradually. Thread-safe, because a background thread fills arenas during a full sync.
+ */
+public final class PagePool {
+  /** Slightly under 512 KiB, to leave space for malloc's header. */
+  static final int BYTES = (512 << 10) - 64;
+
+  private static final Consumer<ByteBuffer> FREE = freeing();
+
+  private final ArrayDeque<ByteBuffer> spare = new ArrayDeque<>();
+  private long allocatedBytes;
+
+  /** Bytes taken from the system, spare pages included. */
+  public synchronized long allocatedBytes() {
+    return allocatedBytes;
+  }
+
+  /** The page may hold old data. Throws {@link OutOfMemoryError} at the direct memory limit. */
+  ByteBuffer take(int bytes) {
+    ByteBuffer page = bytes == BYTES ? nextSpare() : null;
+    if (page == null) {
+      page = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
+      count(bytes);
+    }
+    return page;
+  }
+
+  /** The caller must drop its reference: reading a freed page crashes the JVM. */
+  synchronized void release(ByteBuffer page) {
+    if (page.capacity() == BYTES) {
+      spare.push(page);
+    } else {
+      free(page);
+    }
+  }
+
+  /** Returns a spare page to the system; false if there is none. */
+  public boolean freeOne() {
+    ByteBuffer page = nextSpare();
+    if (page != null) {
+      free(page);
+    }
+    return page != null;
+  }
+
+  private void free(ByteBuffer page) {
+    count(-page.capacity());
+    FREE.accept(page);
+  }
+
+  private synchronized void count(int bytes) {
+    allocatedBytes += bytes;
+  }
+
+  private synchronized @Nullable ByteBuffer nextSpare() {
+    return spare.poll();
+  }
+
+  /** Java 17 has no supported API to free a buffer at once. The fallback is garbage collection. */
+  private static Consumer<ByteBuffer> freeing() {
+    try {
+      Class<?> type = Class.forName("sun.misc.Unsafe");
+      Field instance = type.getDeclaredField("theUnsafe");
+      instance.setAccessible(true);
+      Object unsafe = instance.get(null);
+      Method clean = type.getMethod("invokeCleaner", ByteBuffer.class);
+      clean.invoke(unsafe, ByteBuffer.allocateDirect(1));
+      return page -> {
+        try {
+          clean.invoke(unsafe, page);
+        } catch (ReflectiveOperationException e) {
+          throw new IllegalStateException("cannot free a page of memory", e);
+        }
+      };
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      return page -> {};
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.sentinelha.server.store.collection;
+
+/**
+ * An order-statistic B+ tree that sorts the members of a large sorted set by score, then by bytes.
+ * It shares its {@link ItemLayout#SCORED} items with a {@link CollectionTable}. Copies are
+ * copy-on-write.
+ */
+final class RankTree {
+
+  private RankNode root = new RankLeaf(0);
+  private int epoch;
+
+  RankTree() {}
+
+  private RankTree(RankTree other) {
+    root = other.root;
+    epoch = other.epoch;
+  }
+
+  RankTree copy() {
+    epoch++;
+    return new RankTree(this);
+  }
+
+  /** Approximate bytes of the nodes. */
+  long memory() {
+    // Leaves are two thirds full, inner nodes are few.
+    return 64 + root.count * 26L;
+  }
+
+  /** Adds a new item. */
+  void add(byte[] item) {
+    RankNode writableRoot = root.writable(epoch);
+    root = writableRoot;
+    RankNode right = writableRoot.add(ItemLayout.score(item), item, true, epoch);
+    if (right != null) {
+      root = RankInner.of(writableRoot, right, epoch);
+    }
+  }
+
+  /** Removes an item, which must be the same array instance that was added. */
+  void remove(byte[] item) {
+    RankNode writableRoot = root.writable(epoch);
+    root = writableRoot;
+    writableRoot.remove(ItemLayout.score(item), item, epoch);
+    while (root instanceof RankInner inner && inner.size == 1) {
+      root = inner.children[0];
+    }
+  }
+
+  long rank(byte[] item) {
+    return root.rank(ItemLayout.score(item), item);
+  }
+
+  /** Counts items with a lower score, or with {@code orEqual} a lower or equal one. */
+  long below(double score, boolean orEqual) {
+    return root.below(score, orEqual);
+  }
+
+  /** Counts items that sort before, or equal, the given bytes. All scores must be equal. */
+  long belowText(byte[] text, int from, int length, boolean orEqual) {
+    return root.belowText(text, from, length, orEqual);
+  }
+
+  /** Iterates over the items. Invalid once the tree changes. */
+  final class Cursor {
+    private final boolean backwards;
+    private long next;
+    private RankLeaf leaf;
+    private int at;
+
+    Cursor(long from, boolean backwards) {
+      this.backwards = backwards;
+      this.next = from;
+      this.leaf = new RankLeaf(0);
+      this.at = backwards ? -1 : 0;
+    }
+
+    /** Returns the next item, which must exist. */
+    byte[] next() {
+      if (backwards ? at < 0 : at >= leaf.size) {
+        at = seek();
+      }
+      next += backwards ? -1 : 1;
+      return leaf.item(backwards ? at-- : at++);
+    }
+
+    private int seek() {
+      RankNode node = root;
+      long left = next;
+      while (node instanceof RankInner inner) {
+        int child = 0;
+        while (left >= inner.children[child].count) {
+          left -= inner.children[child].count;
+          child++;
+        }
+        node = inner.children[child];
+      }
+      leaf = (RankLeaf) node;
+      return (int) left;
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.sentinelha.resp.acl;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.server.CommandTable;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Parses the rules of ACL SETUSER and applies them to a user. An invalid rule throws {@link
+ * IllegalArgumentException} with Redis's message.
+ *
+ * @see "redis: src/acl.c, ACLSetUser"
+ */
+final class UserRuleParser {
+
+  private static final int HASH_DIGITS = 64;
+
+  private final SelectorRuleParser selectors;
+
+  /** Whether a new selector has all channels: acl-pubsub-default. */
+  private final BooleanSupplier allChannels;
+
+  UserRuleParser(CommandTable table, BooleanSupplier allChannels) {
+    this(new SelectorRuleParser(table), allChannels);
+  }
+
+  private UserRuleParser(SelectorRuleParser selectors, BooleanSupplier allChannels) {
+    this.selectors = selectors;
+    this.allChannels = allChannels;
+  }
+
+  /** A parser that keeps the current value of {@code acl-pubsub-default}. */
+  UserRuleParser snapshot() {
+    boolean all = allChannels.getAsBoolean();
+    return new UserRuleParser(selectors, () -> all);
+  }
+
+  SelectorRuleParser selectors() {
+    return selectors;
+  }
+
+  ServerUser newUser(String name) {
+    return new ServerUser(name, allChannels.getAsBoolean());
+  }
+
+  /**
+   * Joins the arguments of each parenthesized selector into one rule.
+   *
+   * @throws IllegalArgumentException if a parenthesis is not closed
+   */
+  static List<String> merge(List<String> words) {
+    List<String> merged = new ArrayList<>();
+    StringBuilder open = new StringBuilder();
+    for (String word : words) {
+      if (open.length() > 0) {
+        open.append(' ').append(word);
+      } else if (word.startsWith("(") && !word.endsWith(")")) {
+        open.append(word);
+        continue;
+      } else {
+        merged.add(word);
+        continue;
+      }
+      if (word.endsWith(")")) {
+        merged.add(open.toString());
+        open.setLength(0);
+      }
+    }
+    if (open.length() > 0) {
+      String start = open.toString();
+      throw new IllegalArgumentException(
+          "Unmatched parenthesis in acl selector starting at '" + firstWord(start) + "'.");
+    }
+    return merged;
+  }
+
+  private static String firstWord(String text) {
+    int blank = text.indexOf(' ');
+    return blank < 0 ? text : text.substring(0, blank);
+  }
+
+  ServerUser user(String name, List<String> words) {
+    ServerUser user = newUser(name);
+    merge(words).forEach(rule -> apply(user, rule));
+    return user;
+  }
+
+  void apply(ServerUser user, String rule) {
+    switch (rule.toLowerCase(Locale.ROOT)) {
+      case "" -> {} // Redis ignores an empty rule.
+      case "on" -> user.enabled = true;
+      case "off" -> user.enabled = false;
+      case "nopass" -> {
+        user.noPassword = true;
+        user.hashes.clear();
+      }
+      case "resetpass" -> {
+        user.noPassword = false;
+        user.hashes.clear();
+      }
+      case "skip-sanitize-payload" -> user.sanitize = ServerUser.Sanitize.SKIP;
+      case "sanitize-payload" -> user.sanitize = ServerUser.Sanitize.YES;
+      case "clearselectors" -> user.selectors.subList(1, user.selectors.size()).clear();
+      case "reset" -> reset(user);
+      default -> other(user, rule);
+    }
+  }
+
+  private void reset(ServerUser user) {
+    for (String rule :
+        List.of(
+            "resetpass",
+            "resetkeys",
+            allChannels.getAsBoolean() ? "allchannels" : "resetchannels",
+            "off",
+            "sanitize-payload",
+            "clearselectors",
+            "-@all")) {
+      apply(user, rule);
+    }
+  }
+
+  private void other(ServerUser user, String rule) {
+    char first = rule.isEmpty() ? ' ' : rule.charAt(0);
+    switch (first) {
+      case '(' -> addSelector(user, rule);
+      case '>' -> addHash(user, hash(rule.substring(1).getBytes(ISO_8859_1)));
+      case '#' -> addHash(user, checked(rule.substring(1)));
+      case '<' -> removeHash(user, hash(rule.substring(1).getBytes(ISO_8859_1)));
+      case '!' -> removeHash(user, checked(rule.substring(1)));
+      default -> selectors.apply(user.root(), rule);
+    }
+  }
+
+  private void addSelector(ServerUser user, String rule) {
+    List<String> words = SelectorRuleParser.inner(rule);
+    if (words == null) {
+      throw new IllegalArgumentException("Syntax error");
+    }
+    AclSelector selector = new AclSelector(allChannels.getAsBoolean());
+    words.forEach(word -> selectors.apply(selector, word));
+    user.selectors.add(selector);
+  }
+
+  private static void addHash(ServerUser user, String hash) {
+    user.hashes.add(hash);
+    user.noPassword = false;
+  }
+
+  private static void removeHash(ServerUser user, String hash) {
+    if (!user.hashes.remove(hash)) {
+      throw new IllegalArgumentException(
+          "The password you are trying to remove from the user does not exist");
+    }
+  }
+
+  private static String checked(String hash) {
+    if (!isHash(hash, 0, hash.length())) {
+      throw new IllegalArgumentException(
+          "The password hash must be exactly 64 characters and contain only lowercase hexadecimal"
+              + " characters");
+    }
+    return hash;
+  }
+
+  /** Whether the range is a SHA-256 hash in lowercase hexadecimal. */
+  static boolean isHash(String text, int from, int to) {
+    for (int at = from; at < to; at++) {
+      char digit = text.charAt(at);
+      if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+        return false;
+      }
+    }
+    return to - from == HASH_DIGITS;
+  }
+
+  /** The hash that is kept instead of a password. */
+  static String hash(byte[] password) {
+    return HexFormat.of().formatHex(sha256().digest(password));
+  }
+
+  static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this JVM does not provide SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,498 @@
+package io.sentinelha.resp.net;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DecoderException;
+import io.sentinelha.resp.BufferPool;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ProtocolException;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.RequestReader;
+import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.resp.server.loop.ReplicaFeed;
+import io.sentinelha.resp.server.loop.Transport;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The Netty handler of one client connection: it parses and executes requests, applies backpressure
+ * and enforces buffer limits. Requests run in a buffer that the whole event loop shares, and
+ * unprocessed bytes are prepended to the next read. Replies are flushed at the end of the loop
+ * iteration.
+ */
+final class ClientConnection extends ChannelInboundHandlerAdapter implements Transport {
+
+  private static final Logger log = LoggerFactory.getLogger(ClientConnection.class);
+
+  /** A pipelining client yields to other clients after this long. */
+  private static final long TIME_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /** Producers that can wait, such as replication, pause while this much output is pending. */
+  private static final int HIGH_WATER_BYTES = 1 << 20;
+
+  /** A larger reply buffer is returned to the pool after each flush. */
+  private static final int MAX_RETAINED_REPLY_BYTES = 4 << 10;
+
+  /** One read of this size per iteration, so that a pipelining client does not delay others. */
+  private static final int READ_BYTES = 16 << 10;
+
+  private static final int READS_OF_LARGE_REQUEST = 16;
+
+  private final AdaptiveRecvByteBufAllocator reads =
+      new AdaptiveRecvByteBufAllocator(1024, READ_BYTES, READ_BYTES);
+  private final NetServer server;
+  private final Channel channel;
+  private final RequestReader reader = new RequestReader();
+  private final ArrayDeque<ByteBuf> pending = new ArrayDeque<>();
+  private @Nullable ServerClient client;
+  private long pendingBytes;
+  private boolean flushScheduled;
+  private boolean resuming;
+  private boolean congested;
+  private boolean inputEnded;
+
+  /** Whether requests are running in an event loop task rather than in the I/O handler. */
+  private boolean isInTask;
+
+  /** Whether it has yielded to other clients and is scheduled to resume. */
+  private boolean yielded;
+
+  /** Whether it has exceeded its output buffer limit and is being closed. */
+  private boolean overLimit;
+
+  private final QueryBuffer queryBuffer = new QueryBuffer();
+  private long softSinceMillis;
+
+  ClientConnection(NetServer server, Channel channel) {
+    this.server = server;
+    this.channel = channel;
+    channel.config().setRecvByteBufAllocator(reads);
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
+  public void channelActive(ChannelHandlerContext ctx) {
+    server.server().updateTime();
+    String refusal = server.rejection(channel);
+    if (refusal != null) {
+      ByteBuf text = channel.alloc().buffer().writeBytes(refusal.getBytes(UTF_8));
+      channel.writeAndFlush(text).addListener(ChannelFutureListener.CLOSE);
+      return;
+    }
+    client = server.server().clients().open(this);
+    server.opened(client, this);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    ServerClient gone = client;
+    client = null;
+    if (gone != null) {
+      server.server().clients().close(gone);
+      server.closed(gone);
+    }
+    dropPending();
+    queryBuffer.clear(buffers());
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (isInTask && server.busyScriptPump().isPolling()) {
+      server.busyScriptPump().postpone(channel, () -> channelRead(ctx, message));
+      return;
+    }
+    ByteBuf in = (ByteBuf) message;
+    try {
+      if (client != null) {
+        receive(client, in);
+        reads.maxMessagesPerRead(reader.expectedBytes() > READ_BYTES ? READS_OF_LARGE_REQUEST : 1);
+      }
+    } finally {
+      in.release();
+    }
+  }
+
+  private void receive(ServerClient from, ByteBuf in) {
+    int length = in.readableBytes();
+    server.server().stats().bytesIn += length;
+    server.server().stats().reads++;
+    server.server().updateTime();
+    from.inputReceived(server.server().now());
+    int before = queryBuffer.length();
+    // Queued requests run one at a time, so they need memory only for doubling their buffer.
+    int atOnce = from.isSuspended() || congested || yielded ? before / 2 : before;
+    if (before > 0
+        && !HeapHeadroom.OF_PROCESS.fitsWrite(Math.max(atOnce, reader.expectedBytes()))) {
+      rejectForMemory(from);
+      return;
+    }
+    // Append, because copying a large remainder on every small read is quadratic.
+    if (before > length) {
+      queryBuffer.append(in, length, reader.expectedBytes(), buffers());
+      if (queryBuffer.length()
+          > Math.min(
+              server.settings().queryBuffer.value(),
+              Integer.MAX_VALUE - 2 * NetServer.READ_BUFFER_BYTES)) {
+        channel.config().setAutoRead(false); // The close is deferred.
+        log.warn("closing client {}: client-query-buffer-limit exceeded", remote());
+        server.closeLater(this);
+        return;
+      }
+      server.server().clients().mayHaveGrown(from);
+      runBuffered(from);
+      return;
+    }
+    int end = before + length;
+    byte[] shared = server.readBuffer(end);
+    queryBuffer.moveTo(shared, buffers());
+    in.readBytes(shared, before, length);
+    int rest = run(from, shared, 0, end);
+    if (rest < end) {
+      queryBuffer.copyFrom(
+          shared,
+          rest,
+          end,
+          Math.min(reader.expectedBytes(), NetServer.READ_BUFFER_BYTES),
+          buffers());
+    }
+  }
+
+  private void rejectForMemory(ServerClient from) {
+    queryBuffer.clear(buffers());
+    if (from.isClosing()) {
+      return;
+    }
+    log.warn("closing client {}: {}", remote(), CommandError.HEAP_EXHAUSTED.text());
+    if (from.isSuspended()) { // The client would mistake an error for the reply it is waiting for.
+      channel.config().setAutoRead(false);
+      server.closeLater(this);
+    } else {
+      from.reply().error(CommandError.HEAP_EXHAUSTED.bytes());
+      scheduleFlush();
+    }
+    from.closeAfterReply();
+  }
+
+  private void runBuffered(ServerClient from) {
+    int ranTo = run(from, queryBuffer.bytes(), queryBuffer.from(), queryBuffer.to());
+    queryBuffer.consumeTo(ranTo, buffers());
+  }
+
+  private BufferPool buffers() {
+    return server.server().clients().buffers();
+  }
+
+  /** Executes requests and returns the offset of the first one not executed. */
+  private int run(ServerClient from, byte[] bytes, int start, int end) {
+    int at = start;
+    int lookedUpTo = start;
+    long maxBulkBytes = Math.min(server.settings().maxBulk.value(), RequestReader.MAX_BULK_BYTES);
+    yielded = false;
+    long sliceEnds = server.server().nanos() + TIME_SLICE_NANOS;
+    if (!channel.isWritable() && from.replicaFeed() == null && from.subscriptions() == 0) {
+      applyBackpressure();
+    }
+    try {
+      while (!from.isSuspended() && !congested) {
+        int next = reader.read(bytes, at, end, maxBulkBytes, from.isAuthenticated());
+        if (next < 0) {
+          break;
+        }
+        if (reader.args().count() == 0) {
+          heartbeat(from);
+        } else if (!server.server().dispatcher().execute(from, reader.args())) {
+          break;
+        }
+        at = next;
+        if (at < end && at >= lookedUpTo) {
+          lookedUpTo = server.prefetcher().prefetch(from, bytes, at, end);
+        }
+        if (pendingBytes > server.settings().maxUnreadBytes()) {
+          applyBackpressure();
+        }
+        if (server.server().nanos() > sliceEnds && at < end) {
+          yielded = true;
+          server.resumeLater(this);
+          break;
+        }
+      }
+    } catch (ProtocolException e) {
+      from.reply().error("ERR " + e.getMessage());
+      from.closeAfterReply();
+      at = end;
+    }
+    if (from.reply().pending() > 0) {
+      scheduleFlush();
+    }
+    server.scheduleEndOfIteration(); // A command without a reply may still have written data.
+    return from.isClosing() ? end : at;
+  }
+
+  /** Stops executing requests until the client has read its replies. */
+  private void applyBackpressure() {
+    congested = true;
+    if (!server.settings().readsAhead) {
+      channel.config().setAutoRead(false);
+    }
+  }
+
+  private static void heartbeat(ServerClient from) {
+    if (from.replicaFeed() != null) {
+      from.replicaFeed().heartbeat();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      inputEnded = true; // The client may still wait for replies.
+      closeIfDone();
+    }
+    ctx.fireUserEventTriggered(event);
+  }
+
+  private void closeIfDone() {
+    ServerClient from = client;
+    if (from == null || from.isClosing()) {
+      return;
+    }
+    boolean waits = from.isBlocked() || from.isPaused();
+    boolean hasMore =
+        queryBuffer.length() > 0
+            && (from.isSuspended() || congested || yielded || resuming || isInTask);
+    // Requests queued behind a blocked one do not keep the connection open: it may block forever.
+    boolean stays = waits ? server.server().answersHalfClosed() : hasMore;
+    if (!stays) {
+      from.closeAfterReply();
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+    if (server.busyScriptPump().isPolling()) {
+      server.busyScriptPump().postpone(channel, () -> channelWritabilityChanged(ctx));
+      return;
+    }
+    if (channel.isWritable() && client != null && client.replicaFeed() != null) {
+      client.replicaFeed().onWritable();
+    }
+    if (congested && channel.isWritable()) {
+      congested = false;
+      channel.config().setAutoRead(true);
+      resume();
+    }
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    if (cause instanceof DecoderException && cause.getCause() != null) {
+      log.info("connection from {} failed: {}", remote(), cause.getCause().toString());
+    } else if (!(cause instanceof IOException)) {
+      log.warn("connection from {} failed", remote(), cause);
+    }
+    channel.close();
+  }
+
+  // --- Transport ---
+
+  @Override
+  public void write(byte[] bytes, int from, int length) {
+    if (!channel.isOpen() || overLimit) {
+      return; // A single reply may exceed the limit; do not buffer the rest.
+    }
+    pending.add(channel.alloc().directBuffer(length).writeBytes(bytes, from, length));
+    pendingBytes += length;
+    scheduleFlush();
+    checkLimit();
+  }
+
+  @Override
+  public void scheduleFlush() {
+    if (!flushScheduled) {
+      flushScheduled = true;
+      server.scheduleFlush(this);
+    }
+  }
+
+  @Override
+  public void resume() {
+    if (!resuming) {
+      resuming = true;
+      server.resume(this);
+    }
+  }
+
+  /** Executes the requests that arrived while the client was suspended. */
+  void resumed() {
+    resuming = false;
+    ServerClient from = client;
+    if (from != null && queryBuffer.length() > 0) {
+      server.server().updateTime();
+      isInTask = true;
+      try {
+        runBuffered(from);
+      } finally {
+        isInTask = false;
+      }
+      server.busyScriptPump().runPostponed();
+    }
+    if (inputEnded) {
+      closeIfDone();
+    }
+  }
+
+  @Override
+  public boolean postponesLongCommand() {
+    if (!isInTask) {
+      resume();
+    }
+    return !isInTask;
+  }
+
+  @Override
+  public boolean serveOthers() {
+    return server.serveOthersThan(this);
+  }
+
+  @Override
+  public boolean isWritable() {
+    return channel.isWritable() && pendingBytes < HIGH_WATER_BYTES;
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
+  public void flush() {
+    flushScheduled = false;
+    ServerClient to = client;
+    if (to == null) {
+      dropPending();
+      return;
+    }
+    ReplyBuffer reply = to.reply();
+    reply.drain();
+    flushScheduled = false;
+    if (reply.capacity() > MAX_RETAINED_REPLY_BYTES) {
+      reply.release();
+    }
+    if (!pending.isEmpty()) {
+      server.server().stats().writes++;
+      server.server().stats().bytesOut += pendingBytes;
+      pendingBytes = 0;
+      for (ByteBuf next = pending.poll(); next != null; next = pending.poll()) {
+        channel.write(next, channel.voidPromise());
+      }
+      channel.flush();
+      checkLimit();
+      server.server().clients().mayHaveGrown(to);
+    }
+    if (to.isClosing() && to.heldBytes() == 0 && !to.isReplyPending()) {
+      channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+    }
+  }
+
+  private void dropPending() {
+    pending.forEach(ByteBuf::release);
+    pending.clear();
+    pendingBytes = 0;
+  }
+
+  /** Disconnects the client if it exceeds {@code client-output-buffer-limit}. */
+  void checkLimit() {
+    ServerClient to = client;
+    if (to == null || overLimit) {
+      return;
+    }
+    OutputLimits.Limit limit = server.settings().outputLimits.of(OutputLimits.Kind.of(to));
+    if (limit.hard() == 0 && limit.soft() == 0) {
+      return;
+    }
+    ReplicaFeed feed = to.replicaFeed();
+    long bytes = feed == null ? outputBytes() : feed.pending();
+    if (feed != null && bytes <= feed.allowance()) {
+      softSinceMillis = 0;
+      return;
+    }
+    boolean soft = limit.soft() > 0 && bytes > limit.soft();
+    if (!soft) {
+      softSinceMillis = 0;
+    } else if (softSinceMillis == 0) {
+      softSinceMillis = server.server().now();
+    }
+    boolean tooLong = soft && server.server().now() - softSinceMillis > 1000 * limit.softSeconds();
+    if (tooLong || (limit.hard() > 0 && bytes > limit.hard())) {
+      log.warn(
+          "closing client {}: {} unread bytes exceed client-output-buffer-limit", remote(), bytes);
+      overLimit = true;
+      to.closeAfterReply(); // Tells the running command to stop.
+      dropPending();
+      server.closeLater(this);
+    }
+  }
+
+  @Override
+  public void closeAfterReply() {
+    scheduleFlush();
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
+  public void close() {
+    if (client != null) {
+      client.markClosing();
+    }
+    channel.close();
+  }
+
+  @Override
+  public String remote() {
+    return SocketAddresses.of(channel.remoteAddress(), channel.localAddress());
+  }
+
+  @Override
+  public String local() {
+    return SocketAddresses.of(channel.localAddress(), channel.localAddress());
+  }
+
+  @Override
+  public boolean isUnix() {
+    return SocketAddresses.isUnix(channel.localAddress());
+  }
+
+  @Override
+  public int descriptor() {
+    return SocketAddresses.descriptor(channel);
+  }
+
+  @Override
+  public int queryBytes() {
+    return queryBuffer.length();
+  }
+
+  @Override
+  public int queryFree() {
+    return queryBuffer.free();
+  }
+
+  @Override
+  public long outputBytes() {
+    ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
+    ServerClient to = client;
+    return pendingBytes
+        + (to == null ? 0 : to.reply().pending() + to.heldBytes())
+        + (queued == null ? 0 : queued.totalPendingWriteBytes());
+  }
+}

@@ -1,0 +1,56 @@
+package io.sentinelha.resp.net;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.netty.handler.ssl.SslContext;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.BadPaddingException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads PEM keys and certificates. It extends {@link SslContext} only to reach Netty's protected
+ * readers and is never instantiated.
+ */
+abstract class PemReader extends SslContext {
+
+  private PemReader() {}
+
+  static PrivateKey key(File file, PublicKey certified, @Nullable String password)
+      throws IOException, GeneralSecurityException {
+    String text = Files.readString(file.toPath(), ISO_8859_1);
+    try {
+      Optional<PrivateKey> key = OpenSslKey.read(text, certified, password);
+      if (key.isPresent()) {
+        return key.get();
+      }
+    } catch (InvalidKeySpecException | BadPaddingException e) {
+      throw new InvalidKeyException(
+          "the key in "
+              + file
+              + " does not belong to the certificate, is damaged, or needs a different passphrase");
+    }
+    // As in OpenSSL, the passphrase is ignored if the key is not encrypted.
+    return toPrivateKey(file, text.contains("ENCRYPTED") ? password : null);
+  }
+
+  /** All certificates in the file, at least one. */
+  static List<X509Certificate> certificates(File file) throws GeneralSecurityException {
+    return List.of(toX509Certificates(file));
+  }
+
+  /** As {@link #certificates(File)}. */
+  static List<X509Certificate> certificates(InputStream content) throws GeneralSecurityException {
+    return List.of(toX509Certificates(content));
+  }
+}

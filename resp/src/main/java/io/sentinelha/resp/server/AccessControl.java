@@ -1,0 +1,74 @@
+package io.sentinelha.resp.server;
+
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import org.jspecify.annotations.Nullable;
+
+/** Authenticates clients and authorizes their commands. */
+public interface AccessControl {
+
+  /** Allows everything. */
+  AccessControl OPEN =
+      new AccessControl() {
+        @Override
+        public boolean isOpen() {
+          return true;
+        }
+
+        @Override
+        public boolean exists(String user) {
+          return user.equals("default");
+        }
+
+        @Override
+        public boolean needsPassword() {
+          return false;
+        }
+
+        @Override
+        public @Nullable CommandError authenticate(CommandCall call, String user, byte[] password) {
+          call.client().authenticate(true, user);
+          return null;
+        }
+
+        @Override
+        public @Nullable CommandError check(
+            ServerClient client, Command command, Args args, boolean inExec) {
+          return null;
+        }
+      };
+
+  /** Whether new clients are authenticated without AUTH. */
+  boolean isOpen();
+
+  /** Whether there is a user of this name. */
+  boolean exists(String user);
+
+  /** Whether the default user has a password. */
+  boolean needsPassword();
+
+  /**
+   * Authenticates the client as a user.
+   *
+   * @return null on success, otherwise the error
+   */
+  @Nullable CommandError authenticate(CommandCall call, String user, byte[] password);
+
+  /**
+   * Checks whether the client's user may run a request.
+   *
+   * @param inExec whether EXEC is rechecking a queued command
+   * @return null if it is allowed, otherwise the error
+   */
+  @Nullable CommandError check(ServerClient client, Command command, Args args, boolean inExec);
+
+  /**
+   * As {@link #check}, for a command called by a script.
+   *
+   * @param isAttempt false if the script only queries the permission, which is not logged
+   */
+  default @Nullable CommandError checkForScript(
+      ServerClient client, Command command, Args args, boolean isAttempt) {
+    return check(client, command, args, false);
+  }
+}

@@ -1,0 +1,112 @@
+package io.sentinelha.resp.server;
+
+import io.sentinelha.resp.BufferPool;
+import io.sentinelha.resp.server.loop.Transport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The connected clients, in order of connection. */
+public final class ClientRegistry {
+
+  private final CommandServer server;
+  private final Map<Long, ServerClient> all = new LinkedHashMap<>();
+  private final List<Consumer<ServerClient>> onClose = new ArrayList<>();
+  private final BufferPool buffers = new BufferPool();
+  private @Nullable Consumer<ServerClient> onGrowth;
+  private long lastId;
+
+  ClientRegistry(CommandServer server) {
+    this.server = server;
+  }
+
+  /** Registers a newly connected client. */
+  public ServerClient open(Transport transport) {
+    ServerClient client = new ServerClient(++lastId, transport, server.now(), buffers);
+    client.session(server.newSession());
+    client.authenticate(server.access().isOpen(), "default");
+    all.put(client.id(), client);
+    server.stats().connections++;
+    return client;
+  }
+
+  /** Creates an internal client that runs commands as a user and is not in CLIENT LIST. */
+  public ServerClient createInternal(Transport transport, String user) {
+    ServerClient client = new ServerClient(0, transport, server.now(), buffers);
+    client.session(server.newSession());
+    client.authenticate(true, user);
+    return client;
+  }
+
+  /** The buffer pool for requests and replies. */
+  public BufferPool buffers() {
+    return buffers;
+  }
+
+  /** Unregisters a client and releases its resources. */
+  public void close(ServerClient client) {
+    if (all.remove(client.id()) == null) {
+      return;
+    }
+    client.closed();
+    client.reply().release();
+    server.pubSub().removeSubscription(client);
+    onClose.forEach(listener -> listener.accept(client));
+  }
+
+  /** Adds a listener for closed clients. */
+  public void onClose(Consumer<ServerClient> listener) {
+    onClose.add(listener);
+  }
+
+  /** Sets the listener that runs when a client's memory use may have grown; null removes it. */
+  public void onGrowth(@Nullable Consumer<ServerClient> listener) {
+    onGrowth = listener;
+  }
+
+  /** Calls the {@link #onGrowth} listener, which may disconnect the client. */
+  public void mayHaveGrown(ServerClient client) {
+    if (onGrowth != null) {
+      onGrowth.accept(client);
+    }
+  }
+
+  public Collection<ServerClient> all() {
+    return Collections.unmodifiableCollection(new ArrayList<>(all.values()));
+  }
+
+  /** The size of all query and output buffers, except those of replicas. */
+  public long pendingBytes() {
+    long bytes = 0;
+    for (ServerClient client : all.values()) {
+      if (client.replicaFeed() != null) {
+        continue; // Counting replica buffers would make eviction trigger more eviction.
+      }
+      Transport transport = client.transport();
+      bytes += transport.outputBytes() + transport.queryBytes() + transport.queryFree();
+    }
+    return bytes;
+  }
+
+  /** The bytes not yet sent to replicas. */
+  public long replicaBytes() {
+    long bytes = 0;
+    for (ServerClient client : all.values()) {
+      bytes += client.replicaFeed() == null ? 0 : client.replicaFeed().pending();
+    }
+    return bytes;
+  }
+
+  public int count() {
+    return all.size();
+  }
+
+  public @Nullable ServerClient find(long id) {
+    return all.get(id);
+  }
+}

@@ -1,0 +1,107 @@
+package io.sentinelha.resp.server.loop;
+
+/**
+ * Checks whether a large allocation fits in the Java heap, because running out would end the
+ * process.
+ */
+public final class HeapHeadroom {
+
+  /** Shared by all servers of a process, because they share the heap and its GC pauses. */
+  public static final HeapHeadroom OF_PROCESS = new HeapHeadroom(new JavaHeap());
+
+  /** The JVM's heap, which tests can replace. */
+  interface Heap {
+    long usedBytes();
+
+    long maxBytes();
+
+    void collect();
+
+    long nanoTime();
+  }
+
+  /** Smaller writes are not checked. */
+  private static final long LARGE_BYTES = 256 << 10;
+
+  /** A write must fit in one array. */
+  private static final long MAX_WRITE_BYTES = 3L << 29;
+
+  /** A write is copied into the data set and into the doubling AOF and replication buffers. */
+  private static final int COPIES_OF_A_WRITE = 5;
+
+  /** The two thresholds differ so that one GC is not immediately followed by another. */
+  private static final double GC_THRESHOLD = 0.9;
+
+  private static final double REJECT_THRESHOLD = 0.85;
+
+  private static final int GC_BACKOFF_FACTOR = 4;
+
+  private final Heap heap;
+
+  /**
+   * GC stops all clients, so after one that freed too little, equally large requests are rejected
+   * without a GC until this time.
+   */
+  private volatile long gcBackoffUntilNanos;
+
+  private volatile long rejectedBytes;
+
+  HeapHeadroom(Heap heap) {
+    this.heap = heap;
+    gcBackoffUntilNanos = heap.nanoTime();
+  }
+
+  /** Whether a write of this size can be executed and propagated. */
+  public boolean fitsWrite(long bytes) {
+    return bytes < LARGE_BYTES || (bytes <= MAX_WRITE_BYTES && fits(COPIES_OF_A_WRITE * bytes));
+  }
+
+  /** Whether this many more bytes can be allocated. Runs a GC if the heap is nearly full. */
+  public boolean fits(long bytes) {
+    if (usageWith(bytes) <= GC_THRESHOLD) {
+      return true;
+    }
+    long began = heap.nanoTime();
+    if (bytes > heap.maxBytes() * REJECT_THRESHOLD
+        || (bytes >= rejectedBytes && began - gcBackoffUntilNanos < 0)) {
+      return false;
+    }
+    heap.collect();
+    long ended = heap.nanoTime();
+    boolean isAvailable = usageWith(bytes) <= REJECT_THRESHOLD;
+    if (!isAvailable) {
+      rejectedBytes = Math.max(bytes, LARGE_BYTES);
+      gcBackoffUntilNanos = ended + GC_BACKOFF_FACTOR * (ended - began);
+    }
+    return isAvailable;
+  }
+
+  private double usageWith(long bytes) {
+    return (double) (heap.usedBytes() + bytes) / heap.maxBytes();
+  }
+
+  private static final class JavaHeap implements Heap {
+
+    private final Runtime runtime = Runtime.getRuntime();
+
+    @Override
+    public long usedBytes() {
+      return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    @Override
+    public long maxBytes() {
+      return runtime.maxMemory();
+    }
+
+    @Override
+    public void collect() {
+      runtime.gc();
+    }
+
+    @Override
+    public long nanoTime() {
+      return System.nanoTime();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.sentinelha.cli;
+
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns SIGTERM and SIGINT into a clean shutdown with the daemon's own exit status. By default the
+ * JVM exits with 143 or 130, which service managers treat as a failure.
+ */
+final class GracefulShutdown {
+
+  static final GracefulShutdown PROCESS = new GracefulShutdown();
+
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private volatile int status;
+  private @Nullable Runnable request;
+  private long timeoutMillis;
+
+  private GracefulShutdown() {}
+
+  /** Call this first: until then, signals get the JVM's default handling. */
+  void install() {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::runHook, "end"));
+  }
+
+  /** Registers a non-blocking shutdown request, and how many milliseconds shutdown may take. */
+  synchronized void register(Runnable shutdown, long timeout) {
+    request = shutdown;
+    timeoutMillis = timeout;
+  }
+
+  /**
+   * Registers a shutdown request that may take any time or be refused, as for the data server.
+   * Prefers signal handlers, because a shutdown hook runs only for the first signal.
+   */
+  void registerSignalHandlers(Runnable shutdown) {
+    register(shutdown, Long.MAX_VALUE);
+    try { // Reflection avoids a compiler warning that cannot be suppressed.
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      Object proxy =
+          Proxy.newProxyInstance(
+              handler.getClassLoader(),
+              new Class<?>[] {handler},
+              (self, method, arguments) -> {
+                shutdown.run();
+                return null;
+              });
+      for (String name : List.of("TERM", "INT")) {
+        signal
+            .getMethod("handle", signal, handler)
+            .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
+      }
+    } catch (ReflectiveOperationException e) {
+      LoggerFactory.getLogger("sentinel")
+          .debug("cannot install signal handlers, using a shutdown hook: {}", e.toString());
+    }
+  }
+
+  /** Records that the program has finished, with or without a signal. */
+  void ended(int withStatus) {
+    status = withStatus;
+    ended.countDown();
+  }
+
+  private void runHook() {
+    try {
+      if (ended.getCount() == 0 || requestAndAwait()) {
+        Runtime.getRuntime().halt(status);
+      }
+      LoggerFactory.getLogger("shutdown timed out; exiting anyway")
+          .warn("not everything ended in time");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // The process ends anyway.
+    }
+  }
+
+  private boolean requestAndAwait() throws InterruptedException {
+    synchronized (this) {
+      if (request == null) {
+        Runtime.getRuntime().halt(0); // Nothing has started, so there is nothing to stop.
+        return true;
+      }
+      request.run();
+    }
+    return ended.await(timeoutMillis, TimeUnit.MILLISECONDS);
+  }
+}

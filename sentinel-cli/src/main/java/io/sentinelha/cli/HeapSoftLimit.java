@@ -1,0 +1,47 @@
+package io.sentinelha.cli;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.Timer;
+import java.util.TimerTask;
+
+/**
+ * Keeps the data server's heap close to its live size by adjusting ZGC's {@code SoftMaxHeapSize}.
+ * Otherwise ZGC lets garbage grow up to the maximum heap size.
+ */
+final class HeapSoftLimit {
+  /** System property that the launcher sets when it selects ZGC. */
+  private static final String ENABLED_PROPERTY = "sentinel.heap-goal";
+
+  private static final long HEADROOM_BYTES = 64 << 20;
+  private static final long PERIOD_MILLIS = 250;
+
+  private HeapSoftLimit() {}
+
+  static void start() {
+    if (Boolean.getBoolean(ENABLED_PROPERTY)) {
+      new Timer("heap-goal", true)
+          .schedule(
+              new TimerTask() {
+                @Override
+                public void run() {
+                  adjust();
+                }
+              },
+              4 * PERIOD_MILLIS,
+              PERIOD_MILLIS);
+    }
+  }
+
+  private static void adjust() {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getName().equals("ZGC Old Generation")) {
+        long live = pool.getCollectionUsage().getUsed();
+        long goal = Math.min(live + live / 4 + HEADROOM_BYTES, Runtime.getRuntime().maxMemory());
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+            .setVMOption("SoftMaxHeapSize", Long.toString(goal));
+      }
+    }
+  }
+}

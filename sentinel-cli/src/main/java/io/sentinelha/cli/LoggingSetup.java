@@ -1,0 +1,118 @@
+package io.sentinelha.cli;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.Layout;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.config.ServerSettings.LogLevel;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/** Configures Logback from the Redis directives loglevel, logfile and syslog-*. */
+final class LoggingSetup {
+
+  private LoggingSetup() {}
+
+  static void configure(ServerSettings settings) {
+    configure(settings, SyslogAppender.SOCKET);
+  }
+
+  /** Starts logging; {@code syslog} is the path of the syslog socket. */
+  static void configure(ServerSettings settings, String syslog) {
+    configure(settings.logging(), settings.daemon().directory(), syslog);
+  }
+
+  /** Starts logging, and resolves a relative log file against the directory. */
+  static void configure(ServerSettings.Logging logging, Path directory) {
+    configure(logging, directory, SyslogAppender.SOCKET);
+  }
+
+  private static void configure(ServerSettings.Logging logging, Path directory, String syslog) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+    root.detachAndStopAllAppenders();
+    add(root, context, appender(logging, directory, context));
+    level(logging.level());
+    if (logging.syslog()) {
+      Optional<SyslogAppender> appender = SyslogAppender.of(syslog, logging);
+      appender.ifPresent(found -> add(root, context, found));
+      if (appender.isEmpty() || !Files.exists(Path.of(syslog))) {
+        context
+            .getLogger("sentinel")
+            .warn(
+                "syslog-enabled: {}; alternatively, let a service manager forward standard output",
+                appender.isEmpty()
+                    ? "has no effect without a native transport for this machine"
+                    : "nothing listens at " + syslog + ", messages are lost until something does");
+      }
+    }
+  }
+
+  private static void add(Logger root, LoggerContext context, Appender<ILoggingEvent> appender) {
+    appender.setContext(context);
+    appender.start();
+    root.addAppender(appender);
+  }
+
+  private static Appender<ILoggingEvent> appender(
+      ServerSettings.Logging logging, Path directory, LoggerContext context) {
+    RedisLogLayout layout = new RedisLogLayout();
+    layout.setContext(context);
+    layout.start();
+    String name = logging.file();
+    return name.isEmpty() ? console(layout, context) : file(directory.resolve(name), layout);
+  }
+
+  private static Appender<ILoggingEvent> console(
+      Layout<ILoggingEvent> layout, LoggerContext context) {
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setContext(context);
+    encoder.setCharset(StandardCharsets.UTF_8);
+    encoder.setLayout(layout);
+    encoder.start();
+    ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+    appender.setEncoder(encoder);
+    return appender;
+  }
+
+  private static Appender<ILoggingEvent> file(Path path, Layout<ILoggingEvent> layout) {
+    LogFileAppender appender = new LogFileAppender(path, layout);
+    try {
+      appender.write("");
+      return appender;
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, "*** Cannot start *** logfile cannot be opened: " + e);
+    }
+  }
+
+  /** Sets the level of this product's loggers. Libraries log only warnings and errors. */
+  static void level(LogLevel level) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Level own =
+        switch (level) {
+          case DEBUG -> Level.TRACE;
+          case VERBOSE -> Level.DEBUG;
+          case NOTICE -> Level.INFO;
+          case WARNING -> Level.WARN;
+          case NOTHING -> Level.OFF;
+        };
+    for (String name : List.of("sentinel", "script", "discovery", "io.sentinelha")) {
+      context.getLogger(name).setLevel(own);
+    }
+    context
+        .getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
+        .setLevel(level == LogLevel.NOTHING ? Level.OFF : Level.WARN);
+  }
+}

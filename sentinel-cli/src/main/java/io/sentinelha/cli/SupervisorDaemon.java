@@ -1,0 +1,130 @@
+package io.sentinelha.cli;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.SentinelConfig;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.recorder.Recorder;
+import io.sentinelha.core.runtime.Supervisor;
+import io.sentinelha.core.runtime.SupervisorObserver;
+import io.sentinelha.metrics.HttpApi;
+import io.sentinelha.metrics.HttpAuthorizer;
+import io.sentinelha.metrics.HttpEndpoint;
+import io.sentinelha.metrics.SupervisorMetrics;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/** A running supervisor with its HTTP endpoint, metrics, pid file and systemd notifications. */
+final class SupervisorDaemon implements AutoCloseable {
+
+  private final Supervisor supervisor;
+  private final Optional<SupervisorMetrics> metrics;
+  private final Optional<HttpEndpoint> http;
+  private final PidFile pidFile;
+  private final SystemdNotifier systemd;
+
+  private SupervisorDaemon(
+      Supervisor supervisor,
+      Optional<SupervisorMetrics> metrics,
+      Optional<HttpEndpoint> http,
+      PidFile pidFile,
+      SystemdNotifier systemd) {
+    this.supervisor = supervisor;
+    this.metrics = metrics;
+    this.http = http;
+    this.pidFile = pidFile;
+    this.systemd = systemd;
+  }
+
+  /** Starts the supervisor; {@code end} runs when a client sends SHUTDOWN. */
+  static SupervisorDaemon start(
+      ConfigFile file, Optional<Recorder.Settings> recording, Runnable end) {
+    SentinelConfig config = file.config();
+    ServerSettings.Metrics http = config.server().metrics();
+    // Without an HTTP port the metrics cannot be scraped, so do not collect them.
+    Optional<SupervisorMetrics> metrics =
+        http.port() == 0 ? Optional.empty() : Optional.of(new SupervisorMetrics());
+    SupervisorObserver observer = metrics.isPresent() ? metrics.get() : SupervisorObserver.NONE;
+    try {
+      Supervisor supervisor = Supervisor.start(file, observer, new ThisProcess(end), recording);
+      return new SupervisorDaemon(
+          supervisor,
+          metrics,
+          metrics.isPresent()
+              ? Optional.of(endpoint(http, supervisor, metrics.get()))
+              : Optional.empty(),
+          PidFile.write(config.server().daemon()),
+          SystemdNotifier.of(config.server().daemon().supervised()));
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, "*** Cannot start *** " + e.getMessage());
+    }
+  }
+
+  private static HttpEndpoint endpoint(
+      ServerSettings.Metrics settings, Supervisor supervisor, SupervisorMetrics metrics)
+      throws IOException {
+    metrics.watch(supervisor::view, supervisor::now, Version.text());
+    try {
+      HttpAuthorizer access = HttpAuthorizer.of(settings.tokenFile(), supervisor::isOpenToAll);
+      return HttpEndpoint.open(
+          new HttpEndpoint.Address(
+              settings.bind(),
+              settings.port(),
+              settings.tls() ? Optional.of(supervisor::tlsContext) : Optional.empty()),
+          metrics,
+          () -> health(supervisor),
+          new HttpApi(supervisor.overview(), supervisor.controls(), access));
+    } catch (IOException e) {
+      supervisor.close();
+      throw e;
+    }
+  }
+
+  private static HttpEndpoint.Health health(Supervisor supervisor) {
+    return supervisor.isAlive()
+        ? new HttpEndpoint.Health(true, "ok\n")
+        : new HttpEndpoint.Health(false, "the supervisor's event loop is not responding\n");
+  }
+
+  private record ThisProcess(Runnable end) implements Supervisor.Owner {
+    @Override
+    public String version() {
+      return Version.text();
+    }
+
+    @Override
+    public void shutDown() {
+      end.run();
+    }
+
+    @Override
+    public IntConsumer exit() {
+      // Not System.exit, which waits for shutdown hooks that may be blocked.
+      return Runtime.getRuntime()::halt;
+    }
+
+    @Override
+    public Consumer<ServerSettings.LogLevel> logLevel() {
+      return LoggingSetup::level;
+    }
+  }
+
+  void notifyReady() {
+    systemd.ready("watching " + supervisor.view().primaries().size() + " masters");
+  }
+
+  void notifyStopping() {
+    systemd.stopping();
+  }
+
+  @Override
+  public void close() {
+    pidFile.close();
+    http.ifPresent(HttpEndpoint::close);
+    supervisor.close();
+    metrics.ifPresent(SupervisorMetrics::close);
+  }
+}

@@ -1,0 +1,66 @@
+package io.sentinelha.cli;
+
+import io.sentinelha.core.config.ServerSettings.Supervision;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends sd_notify messages to systemd. Does nothing unless NOTIFY_SOCKET is set. */
+final class SystemdNotifier {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+  private static final String VARIABLE = "NOTIFY_SOCKET";
+
+  private final Optional<String> socket;
+
+  private SystemdNotifier(Optional<String> socket) {
+    this.socket = socket;
+  }
+
+  static SystemdNotifier of(Supervision supervised) {
+    return of(supervised, System.getenv(VARIABLE));
+  }
+
+  /** Takes the socket path, null or empty for none. A leading @ means the abstract namespace. */
+  static SystemdNotifier of(Supervision supervised, @Nullable String path) {
+    boolean wanted = supervised == Supervision.SYSTEMD || supervised == Supervision.AUTO;
+    if (path == null || path.isEmpty()) {
+      return new SystemdNotifier(Optional.empty());
+    }
+    if (!wanted) {
+      log.warn(
+          "{} is set, but systemd notifications are off. Add \"supervised auto\" to the"
+              + " configuration, or systemd will stop a unit of Type=notify",
+          VARIABLE);
+      return new SystemdNotifier(Optional.empty());
+    }
+    return new SystemdNotifier(Optional.of(path.startsWith("@") ? "\0" + path.substring(1) : path));
+  }
+
+  void ready(String status) {
+    notifySystemd("READY=1\nSTATUS=" + status);
+  }
+
+  void stopping() {
+    notifySystemd("STOPPING=1");
+  }
+
+  private void notifySystemd(String message) {
+    socket.ifPresent(to -> send(to, message));
+  }
+
+  private static void send(String to, String message) {
+    Optional<UnixDatagramSender> datagrams = UnixDatagramSender.open();
+    if (datagrams.isEmpty()) {
+      log.warn("Cannot notify systemd: no native transport on this machine");
+      return;
+    }
+    try (UnixDatagramSender open = datagrams.get()) {
+      open.send(to, message);
+    } catch (IOException e) {
+      log.warn("Cannot notify systemd: {}", e.toString());
+    }
+  }
+}

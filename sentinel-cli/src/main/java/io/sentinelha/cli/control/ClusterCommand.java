@@ -1,0 +1,63 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.ResultPrinter;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The {@code cluster} command: parent of the supervisor membership subcommands. */
+@Command(
+    name = "cluster",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Shows and changes the members of a supervisor cluster (see the 'cluster.' directives)."
+    },
+    commandListHeading = "%nCommands:%n",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  sentinel cluster status -p 26379",
+      "  sentinel cluster join sup1@10.0.0.1            join the cluster of sup1",
+      "  sentinel cluster force-leave sup3@10.0.0.3     remove a dead member"
+    },
+    subcommands = {
+      ClusterStatusCommand.class,
+      MembershipCommands.Join.class,
+      MembershipCommands.Leave.class,
+      MembershipCommands.ForceLeave.class,
+      MembershipCommands.Heal.class,
+      MembershipCommands.Forget.class,
+      CommandLine.HelpCommand.class
+    })
+public final class ClusterCommand implements Runnable {
+
+  /** Longer than the supervisor's own timeout for a membership change. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
+  }
+
+  /** Sends a SENTINEL CLUSTER subcommand and prints the result. */
+  static int send(ConnectionOptions target, PrintWriter out, String done, String... arguments) {
+    String reply =
+        target
+            .request(TIMEOUT, Stream.concat(Stream.of("CLUSTER"), Stream.of(arguments)).toList())
+            .text();
+    String end = reply.contains("IGNORED") ? "Ignored: that is the supervisor itself." : done;
+    if (target.wantsJson()) {
+      ResultPrinter.json(out, "Done", Map.of("message", end));
+    } else {
+      out.println(end);
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,85 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.EscapingWriter;
+import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.cli.base.SupervisorReply;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** The {@code cluster status} command: lists the cluster's members and their reachability. */
+@Command(
+    name = "status",
+    description = {
+      "Shows the cluster's members as seen by the contacted supervisor.",
+      "",
+      "'quorum lost' means that it reaches too few members for a majority, so it cannot"
+          + " take part in an automatic failover."
+    },
+    exitCodeList = "0:success, also if the quorum is lost")
+final class ClusterStatusCommand extends ClientCommand {
+
+  @Override
+  public Integer call() {
+    Map<String, Object> status = SupervisorReply.pairs(target.request("CLUSTER", "STATUS").items());
+    PrintWriter out = out();
+    if (target.wantsJson()) {
+      Map<String, Object> document = new LinkedHashMap<>();
+      document.put("apiVersion", "v1");
+      document.put("kind", "ClusterStatus");
+      document.putAll(status);
+      document.computeIfPresent(
+          "stopped_for", (field, unused) -> SupervisorReply.pairs(list(status, field)));
+      ResultPrinter.json(out, document);
+      return 0;
+    }
+    PrintWriter visible = new EscapingWriter(out);
+    ResultPrinter.line(
+        visible,
+        "%s: %s, list %s, quorum %s",
+        Stream.of("name", "state", "version", "quorum").map(status::get).toArray());
+    if ("left".equals(status.get("state"))) {
+      visible.println("To rejoin, run 'sentinel discovery enable' or 'sentinel cluster join'.");
+    }
+    visible.println("running_nodes: " + list(status, "running_nodes"));
+    visible.println("stopped_nodes: " + stopped(status));
+    if (!list(status, "behind").isEmpty()) {
+      visible.println(
+          "outdated member list: "
+              + list(status, "behind")
+              + "; they catch up automatically, or run 'sentinel cluster heal'");
+    }
+    if (!list(status, "plain_voters").isEmpty()) {
+      visible.println("voters that are not members, by ID: " + list(status, "plain_voters"));
+    }
+    Object unsafe = status.getOrDefault("unsafe", "");
+    if (!unsafe.equals("")) {
+      visible.println(
+          "If the stopped members are permanently lost, remove them with: sentinel cluster"
+              + " force-leave NODE --unsafe "
+              + unsafe);
+    }
+    return 0;
+  }
+
+  private static List<String> stopped(Map<String, Object> status) {
+    List<String> all = new ArrayList<>();
+    SupervisorReply.pairs(list(status, "stopped_for"))
+        .forEach(
+            (name, millis) ->
+                all.add(
+                    String.format(
+                        Locale.ROOT, "%s (%.0f s)", name, ((Number) millis).doubleValue() / 1e3)));
+    return all;
+  }
+
+  private static List<Object> list(Map<String, Object> status, String field) {
+    return status.get(field) instanceof List<?> list ? new ArrayList<>(list) : List.of();
+  }
+}

@@ -1,0 +1,48 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.ClientCommand;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The {@code discovery} command: turns a supervisor's automatic cluster discovery on or off. */
+@Command(
+    name = "discovery",
+    mixinStandardHelpOptions = true,
+    description = {"Turns automatic cluster discovery on or off. Leaving a cluster turns it off."},
+    commandListHeading = "%nCommands:%n",
+    subcommands = {
+      DiscoveryCommand.Enable.class,
+      DiscoveryCommand.Disable.class,
+      CommandLine.HelpCommand.class
+    })
+public final class DiscoveryCommand implements Runnable {
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
+  }
+
+  @Command(name = "enable", description = "Lets the supervisor discover and join a cluster.")
+  static final class Enable extends ClientCommand {
+
+    @Override
+    public Integer call() {
+      return ClusterCommand.send(target, out(), "Discovery is enabled.", "DISCOVERY", "ENABLE");
+    }
+  }
+
+  @Command(
+      name = "disable",
+      description = "Stops the supervisor from joining a cluster automatically.")
+  static final class Disable extends ClientCommand {
+
+    @Override
+    public Integer call() {
+      return ClusterCommand.send(target, out(), "Discovery is disabled.", "DISCOVERY", "DISABLE");
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.resp.client.RespClient;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code failover} command: forces a failover on one supervisor, without an election. */
+@Command(
+    name = "failover",
+    description = {
+      "Promotes a replica now, without the agreement of the other supervisors.",
+      "",
+      "Use this when the master is down and automatic failover does not happen. Writes"
+          + " that no replica received are lost; for a healthy master use 'sentinel"
+          + " switchover'. Asks for confirmation on a terminal.",
+      "",
+      "Exits with status 6 if the old master is running but rejects the supervisors,"
+          + " and so remains a master."
+    },
+    footer = "  sentinel failover mymaster --yes")
+public final class FailoverCommand extends ClientCommand {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  /** A replica may first catch up for five seconds, during which no flag shows the failover. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(6);
+
+  @Parameters(paramLabel = "NAME", description = "The master's name.")
+  private String name = "";
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    ManualMasterChange change = new ManualMasterChange(target, name, out());
+    change.confirmPlan("The best replica takes over, even if it lacks writes", yes);
+    change.execute(
+        "Failover",
+        () -> {
+          target.request("FAILOVER", name);
+          awaitEnd(change);
+        });
+    if (change.oldMasterRejectsSupervisors()) {
+      change.verify();
+    }
+    return 0;
+  }
+
+  /** Needs no timeout: the supervisor aborts after its failover-timeout. */
+  private void awaitEnd(ManualMasterChange change) {
+    long begunBy = System.nanoTime() + CATCH_UP.toNanos();
+    do {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    } while (!change.hasMoved() && (System.nanoTime() - begunBy < 0 || isInProgress()));
+    if (!change.hasMoved()) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
+          "the failover was aborted; run 'sentinel explain' to see why");
+    }
+  }
+
+  private boolean isInProgress() {
+    return RespClient.toMap(target.request("MASTER", name).value())
+        .getOrDefault("flags", "")
+        .contains("failover_in_progress");
+  }
+}

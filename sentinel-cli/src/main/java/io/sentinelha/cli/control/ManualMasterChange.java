@@ -1,0 +1,157 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.cli.base.SupervisorConnection;
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+/** Guides an operator through a manual failover or switchover: plan, confirmation, progress. */
+final class ManualMasterChange {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  private final ConnectionOptions target;
+  private final String name;
+  private final PrintWriter out;
+  private final String before;
+  private final Map<String, String> former;
+
+  ManualMasterChange(ConnectionOptions target, String name, PrintWriter out) {
+    this.target = target;
+    this.name = name;
+    this.out = out;
+    this.before = currentAddress();
+    this.former = RespClient.toMap(target.request("MASTER", name).value());
+  }
+
+  private String currentAddress() {
+    return String.join(":", target.addressOf(name));
+  }
+
+  boolean hasMoved() {
+    return !currentAddress().equals(before);
+  }
+
+  void confirmPlan(String plan, boolean isConfirmed) {
+    if (!target.wantsJson()) {
+      print(name + " is at " + before + ". " + plan + ":");
+      for (Map<String, String> replica : target.request("REPLICAS", name).maps()) {
+        print(
+            String.format(
+                "  %s priority %s, offset %s, link %s",
+                replica.get("name"),
+                replica.get("slave-priority"),
+                replica.get("slave-repl-offset"),
+                replica.get("master-link-status")));
+      }
+      print("  what-if: " + forecast());
+      if (oldMasterRejectsSupervisors()) {
+        print(
+            "  "
+                + before
+                + " is running but refuses the supervisors, so it cannot be made a replica");
+      }
+    }
+    // Without a terminal there is no operator to ask, so scripts proceed.
+    if (!isConfirmed && !Prompt.confirm("").orElse(true)) {
+      throw new CommandFailedException(CommandFailedException.FAILED, "nothing was done");
+    }
+  }
+
+  /** Returns true if the old master is marked as down but replies, for example with NOAUTH. */
+  boolean oldMasterRejectsSupervisors() {
+    long silence = Long.parseLong(former.getOrDefault("last-ping-reply", "0"));
+    long unserved = Long.parseLong(former.getOrDefault("last-ok-ping-reply", "0"));
+    return former.getOrDefault("flags", "").contains("s_down")
+        && silence < Math.min(unserved, LinkView.LATELY_MILLIS);
+  }
+
+  private String forecast() {
+    try {
+      return RespClient.toMap(target.request("WHATIF", name).value()).getOrDefault("headline", "");
+    } catch (CommandFailedException e) {
+      return e.text(); // The command itself may still succeed.
+    }
+  }
+
+  /** Runs a request that returns once the master has changed, and prints events meanwhile. */
+  void execute(String kind, Runnable request) {
+    if (target.wantsJson()) {
+      request.run();
+      ResultPrinter.json(out, kind, Map.of("name", name, "from", before, "to", currentAddress()));
+      return;
+    }
+    CompletableFuture<Void> steps;
+    try (SupervisorConnection events = target.open()) {
+      events.subscribe();
+      steps =
+          CompletableFuture.runAsync(
+              () -> showSteps(events), work -> new Thread(work, "steps").start());
+      request.run();
+    }
+    steps.exceptionally(closed -> null).join();
+    print(name + " is at " + currentAddress() + " now.");
+  }
+
+  /**
+   * Fails unless the old master reports the replica role before its write pause expires. A master
+   * that hangs beyond the pause acknowledges the blocked writes before it reads REPLICAOF.
+   */
+  void verify() {
+    long downAfter = Long.parseLong(former.getOrDefault("down-after-milliseconds", "0"));
+    long pause = PrimarySettings.writePauseMillis(downAfter);
+    long deadline = System.nanoTime() + Duration.ofMillis(pause * 3 / 4).toNanos();
+    while (!reportsReplicaRole(target.request("INFO-CACHE", name).value())) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new CommandFailedException(
+            CommandFailedException.IN_DOUBT,
+            before
+                + " has not confirmed that it replicates from the new master. If it hangs, is"
+                + " partitioned or rejects the supervisors, it may acknowledge writes that will be"
+                + " lost. Stop it; when it is back, 'sentinel explain' shows the loss");
+      }
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  /** Searches the nested INFO-CACHE reply for the old master's last INFO. */
+  private boolean reportsReplicaRole(RespValue cached) {
+    Map<String, String> info = RespClient.info(cached);
+    return ("slave".equals(info.get("role"))
+            && Objects.equals(former.get("runid"), info.get("run_id")))
+        || RespClient.elements(cached).stream().anyMatch(this::reportsReplicaRole);
+  }
+
+  private void showSteps(SupervisorConnection events) {
+    long begin = System.nanoTime();
+    while (true) {
+      SupervisorConnection.Event event = events.nextEvent();
+      if (event.concerns(name)) {
+        print(
+            String.format(
+                Locale.ROOT,
+                "  %6.3f s  %s %s",
+                (System.nanoTime() - begin) / 1e9,
+                event.name(),
+                event.details()));
+      }
+    }
+  }
+
+  private void print(String line) {
+    out.println(TextValidator.visible(line));
+    out.flush();
+  }
+}

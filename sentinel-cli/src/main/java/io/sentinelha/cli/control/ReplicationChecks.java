@@ -1,0 +1,194 @@
+package io.sentinelha.cli.control;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.JsonReplies;
+import io.sentinelha.cli.base.PrecheckItem;
+import io.sentinelha.cli.base.SupervisorConnection;
+import io.sentinelha.cli.base.SupervisorReply;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.client.RespClient;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Checks before a switchover that all nodes can replicate from the new master, and then that they
+ * do.
+ */
+final class ReplicationChecks {
+
+  /** Which findings the operator has accepted. */
+  enum Waiver {
+    NONE,
+    /** The old master cannot load the new master's dump, and is upgraded next. */
+    UPGRADE,
+    ALL
+  }
+
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  /** A replica retries its connection once a second. */
+  private static final long MIN_WAIT_MILLIS = 3_000;
+
+  private final ConnectionOptions target;
+  private final String name;
+  private final Waiver waiver;
+  private final JsonNode before;
+  private final String oldMaster;
+  private final List<PrecheckItem> items;
+
+  ReplicationChecks(ConnectionOptions target, String name, Waiver waiver) {
+    this.target = target;
+    this.name = name;
+    this.waiver = waiver;
+    this.before = status();
+    this.oldMaster = before.path("address").asText();
+    try (SupervisorConnection session = target.open()) {
+      this.items = PrecheckItem.fetch(session, name);
+    }
+  }
+
+  /**
+   * Returns the replica to request, or empty if any will do. Fails the command if a node could not
+   * replicate from that replica.
+   */
+  Optional<Endpoint> approve(Optional<Endpoint> wanted, PrintWriter warnings) {
+    List<String> replicas =
+        linked(before).stream().filter(node -> !node.equals(oldMaster)).toList();
+    boolean mustChoose =
+        items.stream().anyMatch(item -> blocks(item) && !item.master().equals(oldMaster));
+    Optional<Endpoint> to = wanted.or(() -> mustChoose ? forecastChoice() : Optional.empty());
+    // An address that the supervisor spells differently could mean any replica.
+    Optional<String> known = to.map(Endpoint::toString).flatMap(this::knownAddress);
+    List<PrecheckItem> relevant =
+        items.stream()
+            .filter(item -> !item.master().equals(oldMaster))
+            .filter(i -> i.master().isEmpty() || known.map(i.master()::equals).orElse(true))
+            .toList();
+    List<PrecheckItem> blocking = relevant.stream().filter(this::blocks).toList();
+    if (!blocking.isEmpty()) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, rejectionText(blocking, replicas));
+    }
+    relevant.forEach(item -> warnings.println(TextValidator.visible("warning: " + item.text())));
+    warnings.flush();
+    return to;
+  }
+
+  private boolean blocks(PrecheckItem item) {
+    return item.blocks()
+        && waiver != Waiver.ALL
+        && !(waiver == Waiver.UPGRADE && isOldMastersFormat(item));
+  }
+
+  private boolean isOldMastersFormat(PrecheckItem item) {
+    return item.code().equals("dump-format") && item.node().equals(oldMaster);
+  }
+
+  private Optional<String> knownAddress(String address) {
+    return before
+        .path("nodes")
+        .valueStream()
+        .map(node -> node.path("address").asText())
+        .filter(address::equalsIgnoreCase)
+        .findFirst();
+  }
+
+  private Optional<Endpoint> forecastChoice() {
+    return Endpoint.parse(
+        RespClient.toMap(target.request("WHATIF", name).value()).getOrDefault("promoted", ""));
+  }
+
+  private String rejectionText(List<PrecheckItem> blocking, List<String> replicas) {
+    String command = "sentinel switchover " + name;
+    StringBuilder text =
+        new StringBuilder("switchover refused; " + oldMaster + " stays the master:");
+    for (PrecheckItem item : blocking) {
+      text.append("\n  ").append(TextValidator.visible(item.text()));
+      text.append("\n    to do: ").append(TextValidator.visible(item.remedy()));
+    }
+    replicas.stream()
+        .filter(replica -> items.stream().noneMatch(i -> i.blocks() && i.master().equals(replica)))
+        .filter(this::isPromotable)
+        .findFirst()
+        .ifPresent(
+            replica -> text.append("\nAnother replica passes: " + command + " --to " + replica));
+    if (blocking.stream().allMatch(this::isOldMastersFormat)) {
+      text.append("\nIf you upgrade " + oldMaster + " next, add --upgrade.");
+    }
+    return text + "\nTo switch regardless, add --force.";
+  }
+
+  private boolean isPromotable(String replica) {
+    return before
+        .path("nodes")
+        .valueStream()
+        .anyMatch(
+            n -> n.path("address").asText().equals(replica) && n.path("priority").asInt() != 0);
+  }
+
+  /**
+   * Waits until the old master, and each replica that replicated from it, replicates from the new
+   * master. A full sync extends the wait, up to failover-timeout.
+   */
+  void verify(long timeoutMillis) {
+    long timeout = Duration.ofMillis(Math.max(MIN_WAIT_MILLIS, timeoutMillis)).toNanos();
+    long longest = Duration.ofMillis(before.at("/settings/failover-timeout").asLong()).toNanos();
+    long begin = System.nanoTime();
+    long progress = begin;
+    while (true) {
+      JsonNode now = status();
+      List<String> linked = linked(now);
+      String master = now.path("address").asText();
+      List<String> missing =
+          linked(before).stream()
+              .filter(n -> !linked.contains(n) && !isExcused(n, master))
+              .toList();
+      if (missing.isEmpty()) {
+        return;
+      }
+      if (System.nanoTime() - begin < longest && isSyncing(target.request("INFO-CACHE", name))) {
+        progress = System.nanoTime();
+      }
+      if (System.nanoTime() - progress > timeout) {
+        throw new CommandFailedException(
+            CommandFailedException.NOT_REPLICATING,
+            "%s is the master now, but replication from it has not started on %s. See the log there, and run: sentinel doctor %s"
+                .formatted(master, String.join(" and ", missing), name));
+      }
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+  }
+
+  private boolean isExcused(String node, String master) {
+    return waiver == Waiver.UPGRADE
+        && node.equals(oldMaster)
+        && items.stream().anyMatch(i -> isOldMastersFormat(i) && i.master().equals(master));
+  }
+
+  private static boolean isSyncing(SupervisorReply infoCache) {
+    String all = infoCache.items().toString();
+    return all.contains("master_sync_in_progress:1") || all.contains("state=wait_bgsave");
+  }
+
+  private JsonNode status() {
+    return JsonReplies.tree(target.request("STATUS", name).text(), target.address())
+        .path("masters")
+        .path(0);
+  }
+
+  /** The master, and the replicas that replicate from it. */
+  private static List<String> linked(JsonNode group) {
+    return group
+        .path("nodes")
+        .valueStream()
+        .filter(node -> node.path("state").asText().equals("ok"))
+        .map(node -> node.path("address").asText())
+        .toList();
+  }
+}

@@ -1,0 +1,124 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.control.ReplicationChecks.Waiver;
+import io.sentinelha.core.engine.Endpoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** The {@code switchover} command: a planned change of master that loses no write. */
+@Command(
+    name = "switchover",
+    description = {
+      "Makes a replica the master without losing a write, for example before a restart.",
+      "",
+      "A majority of the supervisors must agree. Writes are paused until the replica"
+          + " has caught up; if a step fails before the promotion, they resume on the old"
+          + " master. Asks for confirmation on a terminal.",
+      "",
+      "It refuses if a node could not replicate from the new master (masterauth, masteruser,"
+          + " tls-replication, RDB version), or if ACL users differ so that clients could be locked out.",
+      "",
+      "If the master hangs for longer than the pause, it then acknowledges the blocked"
+          + " writes, and they are lost. This does not apply to the bundled server with"
+          + " write-safety lossless."
+    },
+    exitCodeList = {
+      "0:the new master accepts writes, and all other nodes replicate from it",
+      "1:rejected or aborted; see standard error. The master is unchanged, unless it has failed",
+      ClientCommand.NO_SUCH_MASTER,
+      "4:the supervisor cannot be reached or disconnected; ask another for the master's address",
+      "6:the new master accepts writes, but the old one does not reply; it may hang or"
+          + " be partitioned",
+      "8:the new master accepts writes, but a node does not replicate from it"
+    },
+    footer = {
+      "  sentinel switchover mymaster",
+      "  sentinel switchover mymaster --to 10.0.0.6:6379 --timeout 5000 --yes"
+    })
+public final class SwitchoverCommand extends ClientCommand {
+
+  private static final long MARGIN_MILLIS = 30_000;
+
+  @Parameters(paramLabel = "NAME", description = "The master's name.")
+  private String name = "";
+
+  @Option(
+      names = "--to",
+      paramLabel = "HOST:PORT",
+      description = "Replica to promote (default: the best one).")
+  private Optional<String> to = Optional.empty();
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "Promote a replica in this zone, instead of --to.")
+  private Optional<String> zone = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "MILLIS",
+      description =
+          "Timeout for the switch, and again for replication to resume (default:"
+              + " ${DEFAULT-VALUE}). Regardless of this, the replica must catch up within half of"
+              + " down-after-milliseconds (0.5 to 5 s).")
+  private long timeout = 10_000;
+
+  @Option(
+      names = "--upgrade",
+      description =
+          "Accept that the old master cannot load the new master's dump, because you upgrade it"
+              + " next. All other checks apply.")
+  private boolean upgrade;
+
+  @Option(names = "--force", description = "Switch over even if a check fails.")
+  private boolean force;
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    if (to.isPresent() && zone.isPresent()) {
+      throw new ParameterException(spec.commandLine(), "give either --to or --zone, not both");
+    }
+    Optional<Endpoint> wanted =
+        to.map(this::address).or(() -> zone.map(z -> ZoneTarget.find(target, name, z)));
+    ManualMasterChange change = new ManualMasterChange(target, name, out());
+    ReplicationChecks checks =
+        new ReplicationChecks(
+            target, name, force ? Waiver.ALL : upgrade ? Waiver.UPGRADE : Waiver.NONE);
+    Optional<Endpoint> replica = checks.approve(wanted, spec.commandLine().getErr());
+    List<String> request = new ArrayList<>(List.of("SWITCHOVER", name));
+    replica.ifPresent(r -> request.addAll(List.of("TO", r.host(), Integer.toString(r.port()))));
+    change.confirmPlan(
+        replica.map(Endpoint::toString).orElse("The best replica") + " takes over", yes);
+    change.execute("Switchover", () -> send(target, request, timeout));
+    change.verify();
+    checks.verify(timeout);
+    return 0;
+  }
+
+  private Endpoint address(String text) {
+    return Endpoint.parse(text)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(), "--to must be HOST:PORT: got '" + text + "'"));
+  }
+
+  /** Sends the switchover request and waits for its reply. */
+  static void send(ConnectionOptions target, List<String> request, long timeoutMillis) {
+    List<String> arguments = new ArrayList<>(request);
+    arguments.addAll(List.of("TIMEOUT", Long.toString(timeoutMillis)));
+    target.request(
+        Duration.ofMillis(Math.max(0, timeoutMillis)).plusMillis(MARGIN_MILLIS), arguments);
+  }
+}

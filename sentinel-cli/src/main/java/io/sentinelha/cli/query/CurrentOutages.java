@@ -1,0 +1,69 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.ResultPrinter;
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The status entries of the masters that are down now. Queries print these first. */
+record CurrentOutages(List<JsonNode> masters) {
+
+  /** Returns none if the status request fails, so that the calling command still works. */
+  static CurrentOutages at(ConnectionOptions target, Optional<String> name) {
+    try {
+      boolean isAnyDown =
+          target.request("MASTERS").maps().stream()
+              .anyMatch(m -> m.getOrDefault("flags", "").contains("s_down"));
+      return new CurrentOutages(
+          isAnyDown
+              ? SupervisorStatusReply.of(target, name).masters().stream()
+                  .filter(m -> !m.path("state").asText().equals("ok"))
+                  .toList()
+              : List.of());
+    } catch (CommandFailedException e) {
+      return new CurrentOutages(List.of());
+    }
+  }
+
+  List<DiagnosticFinding> problems() {
+    return masters.stream()
+        .map(m -> DiagnosticFinding.of(m.path("name").asText(), m.path("findings").path(0)))
+        .sorted(DiagnosticFinding.WORST_FIRST)
+        .toList();
+  }
+
+  boolean isAnyStuck() {
+    return problems().stream().anyMatch(problem -> problem.code().equals("outage"));
+  }
+
+  void print(PrintWriter out, boolean hasColours) {
+    if (!masters.isEmpty()) {
+      new StatusFormatter(out, hasColours).problems(problems(), "");
+      out.println();
+    }
+  }
+
+  /** Prints what the supervisor has observed since it marked each master as down. */
+  void printTimelines(PrintWriter out) {
+    for (JsonNode master : masters) {
+      Map<String, String> names = new HashMap<>();
+      master
+          .path("supervisors")
+          .forEach(peer -> names.put(peer.path("id").asText(), peer.path("address").asText()));
+      out.println(
+          "TIMELINE SO FAR of "
+              + master.path("name").asText()
+              + ", as seen by the contacted supervisor");
+      for (JsonNode moment : master.path("outage")) {
+        String ago = DiagnosticFinding.duration(moment.path("agoMillis").asLong());
+        ResultPrinter.line(out, "  %7s ago  %s", ago, TimelineEntryFormatter.of(moment, names));
+      }
+      out.println();
+    }
+  }
+}

@@ -1,0 +1,335 @@
+package io.sentinelha.cli.query;
+
+import static io.sentinelha.cli.query.MergedFailoverRecords.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
+import io.sentinelha.cli.query.MergedFailoverRecords.TimelineLine;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Formats a failover explanation for the terminal, with the outcome first. */
+final class ExplanationFormatter {
+
+  private static final Map<String, String> PHASES = phases();
+  private static final String STAYED = "stayed";
+
+  private final PrintWriter out;
+  private final MergedFailoverRecords all;
+  private final Map<String, String> names;
+  private final SupervisorRecord main;
+  private final Instant start;
+  private final LossFormatter loss;
+
+  private ExplanationFormatter(PrintWriter out, MergedFailoverRecords all) {
+    this.out = out;
+    this.all = all;
+    this.names = all.names();
+    this.main = all.main();
+    this.start = all.start();
+    this.loss = new LossFormatter(all);
+  }
+
+  private static Map<String, String> phases() {
+    Map<String, String> phases = new LinkedHashMap<>();
+    phases.put("detection", "from the last valid reply until the leader marked it as down");
+    phases.put("agreement", "until enough supervisors agreed");
+    phases.put("candidacy", "until the leader started the election");
+    phases.put("election", "until it was elected, including saving its own vote");
+    phases.put("selection", "until a replica was chosen, including fresh INFO replies");
+    phases.put("promotion", "until that replica reported that it is the master");
+    phases.put("saving", "until the new configuration was saved and announced");
+    phases.put("reconfiguration", "until the other replicas were reconfigured");
+    return phases;
+  }
+
+  /** Without details, the output fits on one screen. */
+  static void print(PrintWriter out, MergedFailoverRecords explanation, boolean hasDetails) {
+    ExplanationFormatter text = new ExplanationFormatter(out, explanation);
+    text.headline();
+    text.timeline(hasDetails ? explanation.timeline() : explanation.milestones());
+    if (hasDetails || !text.hasLoss()) {
+      text.votes();
+    }
+    text.candidates();
+    if (hasDetails) {
+      text.durations();
+      text.losses();
+      text.sources();
+    } else {
+      out.println();
+      explanation
+          .silent()
+          .forEach((address, why) -> out.println(address + " gave no record: " + why));
+      out.println("--details adds every supervisor's steps, the votes, durations and losses.");
+    }
+    out.flush();
+  }
+
+  private void headline() {
+    SupervisorRecord end = all.end();
+    String name = main.text("primary");
+    String reason = end.text("reason");
+    switch (end.text("outcome")) {
+      case "switched" ->
+          ResultPrinter.line(
+              out,
+              "%s was failed over from %s to %s%s",
+              name,
+              end.text("from"),
+              end.text("to"),
+              took());
+      case "aborted" -> {
+        String result =
+            all.promotedDespiteAbort()
+                .map(
+                    replica ->
+                        ": " + replica + " was promoted, but the failover was not finished: ")
+                .orElse(" was NOT failed over: ");
+        out.println(name + result + named(reason));
+      }
+      case "kept" ->
+          out.println(name + " keeps its master " + end.text("from") + ", in a new term");
+      case "interrupted" ->
+          out.println(name + ": the end of the failover was not observed: " + reason);
+      case STAYED ->
+          out.println(name + " was restarted at " + end.text("from") + " and was not failed over");
+      default -> out.println(name + ": a failover is in progress");
+    }
+    out.println("  when    " + start + " (" + all.id() + ")");
+    out.println("  cause   " + cause());
+    String leader = leader();
+    if (!end.text("outcome").equals(STAYED)) {
+      out.println("  leader  " + (leader.isEmpty() ? "not known" : leader));
+    }
+    chosen().ifPresent(c -> out.println("  chosen  " + c));
+    boolean isAssessed =
+        List.of("switched", "kept").contains(end.text("outcome")) && !reason.isEmpty();
+    if (isAssessed) {
+      out.println("  writes  " + reason);
+    } else if (hasLoss()) {
+      out.println("  lost    " + loss.summary());
+    }
+  }
+
+  private String took() {
+    String millis = main.text("outageMillis");
+    String from =
+        main.text("cause").equals("ordered") ? "after the request" : "after its last valid reply";
+    if (millis.isEmpty()) {
+      return "";
+    }
+    double seconds = Long.parseLong(millis) / 1000.0;
+    return String.format(Locale.ROOT, ", %.3f s %s, as %s saw it", seconds, from, main.address());
+  }
+
+  private String cause() {
+    String details =
+        all.timeline().stream()
+            .filter(l -> isMain(l) && l.what().equals("down"))
+            .map(l -> text(l.moment().path("details")))
+            .findFirst()
+            .orElse("");
+    return switch (main.text("cause")) {
+      case "ordered" -> "an operator requested it";
+      case "no-term" -> "a lossless master needs a new term at setup and after a restart";
+      case "unseen" -> "unknown to the supervisors that replied";
+      case "went-back" -> "it restarted with missing data, or its data could not be verified";
+      default -> details.isEmpty() ? main.text("cause") : details;
+    };
+  }
+
+  private String leader() {
+    Optional<String> id = all.leader();
+    if (id.isEmpty()) {
+      return "";
+    }
+    if (isWithoutElection()) {
+      return named(id.get()) + ", forced, without an election";
+    }
+    long count =
+        all.votes().values().stream()
+            .filter(v -> text(v.path("candidate")).equals(id.get()))
+            .count();
+    return "%s, with %s of %s votes (%s needed)"
+        .formatted(named(id.get()), count, main.text("voters"), main.text("votesNeeded"));
+  }
+
+  /** A switchover is also manual, but it has an election. */
+  private boolean isWithoutElection() {
+    return main.text("cause").equals("ordered")
+        && all.votes().values().stream().allMatch(vote -> !vote.path("askedAt").isTextual());
+  }
+
+  private Optional<String> chosen() {
+    for (JsonNode candidate : main.account().path("candidates")) {
+      if (text(candidate.path("judgement")).equals("chosen")) {
+        return Optional.of(text(candidate.path("replica")) + ": " + text(candidate.path("reason")));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void timeline(List<TimelineLine> lines) {
+    out.println();
+    out.println(
+        "TIMELINE, from "
+            + (all.startsAtLastReply()
+                ? "the last valid reply that " + main.address() + " received"
+                : "the first event that " + main.address() + " recorded"));
+    boolean several = !lines.stream().allMatch(this::isMain);
+    int width = all.records().stream().mapToInt(w -> w.address().length()).max().orElse(0);
+    for (TimelineLine line : lines) {
+      String mark = isMain(line) ? " " : "~";
+      out.printf(
+          Locale.ROOT,
+          "  %s%+10.3f s  %s  ",
+          mark,
+          relative(line.at()) / 1000.0,
+          pad(line.source().address(), width));
+      out.println(TimelineEntryFormatter.of(line.moment(), names));
+    }
+    if (several) {
+      out.println(
+          "  ~ timed by a different clock than "
+              + main.address()
+              + "'s, so the order may be wrong by");
+      out.println("    as much as the clocks differ");
+    }
+    int omitted = all.records().stream().mapToInt(w -> w.account().path("omitted").asInt()).sum();
+    if (omitted > 0) {
+      out.println("  " + omitted + " more events were not recorded");
+    }
+  }
+
+  private void votes() {
+    if (all.votes().isEmpty() || isWithoutElection()) {
+      return;
+    }
+    out.println();
+    ResultPrinter.line(
+        out,
+        "VOTES in epoch %s: %s of %s needed",
+        main.text("epoch"),
+        main.text("votesNeeded"),
+        main.text("voters"));
+    all.votes()
+        .forEach((voter, vote) -> out.println("  " + named(voter) + "  " + vote(voter, vote)));
+  }
+
+  private String vote(String voter, JsonNode vote) {
+    String candidate = text(vote.path("candidate"));
+    String whom = candidate.equals(voter) ? "itself" : named(candidate);
+    String asked =
+        MergedFailoverRecords.time(vote.path("askedAt"))
+            .map(t -> "asked at " + moment(t))
+            .orElse("");
+    String answered =
+        MergedFailoverRecords.time(vote.path("answeredAt"))
+            .map(t -> "known at " + moment(t))
+            .orElse("");
+    String times =
+        asked.isEmpty() || answered.isEmpty() ? asked + answered : asked + ", " + answered;
+    String suffix = times.isEmpty() ? "" : " (" + times + ")";
+    Optional<String> unsaved = all.whyUnsaved(voter);
+    if (unsaved.isPresent()) {
+      return "no vote: could not save (" + unsaved.get() + ")";
+    }
+    return switch (text(vote.path("state"))) {
+      case "given" -> "for " + whom + suffix;
+      case "refused" -> "no vote: it replied without voting in this epoch" + suffix;
+      case "no-answer" -> "no answer" + suffix;
+      case "not-reached" -> "not asked: no connection to it";
+      default -> text(vote.path("state"));
+    };
+  }
+
+  private void candidates() {
+    JsonNode candidates = main.account().path("candidates");
+    if (candidates.isEmpty()) {
+      return;
+    }
+    out.println();
+    out.println("REPLICAS, as " + main.address() + " evaluated them");
+    for (JsonNode candidate : candidates) {
+      String judgement =
+          switch (text(candidate.path("judgement"))) {
+            case "chosen" -> "CHOSEN      ";
+            case "passed-over" -> "passed over ";
+            default -> "EXCLUDED    ";
+          };
+      ResultPrinter.line(
+          out,
+          "  %s  %s %s",
+          text(candidate.path("replica")),
+          judgement,
+          text(candidate.path("reason")));
+    }
+  }
+
+  private void durations() {
+    JsonNode phases = main.account().path("phaseMillis");
+    if (phases.isEmpty()) {
+      return;
+    }
+    out.println();
+    out.println("DURATIONS, by the clock of " + main.address());
+    PHASES.forEach(
+        (phase, meaning) -> {
+          if (phases.has(phase)) {
+            double seconds = phases.get(phase).asLong() / 1000.0;
+            ResultPrinter.line(out, "  %-16s%8.3f s  %s", phase, seconds, meaning);
+          }
+        });
+  }
+
+  private void losses() {
+    if (hasLoss()) {
+      out.println();
+      out.println("LOSSES");
+      out.println("  " + loss.summary());
+      loss.details().forEach(line -> out.println("  " + line));
+    }
+  }
+
+  private boolean hasLoss() {
+    return List.of("switched", STAYED).contains(all.end().text("outcome"));
+  }
+
+  private void sources() {
+    out.println();
+    out.println("SOURCES");
+    for (SupervisorRecord witness : all.records()) {
+      out.println("  " + witness.address() + "  " + witness.text("standing"));
+    }
+    all.silent()
+        .forEach((address, why) -> out.println("  " + address + "  gave no record: " + why));
+  }
+
+  private boolean isMain(TimelineLine line) {
+    return line.source().address().equals(main.address());
+  }
+
+  private String named(String text) {
+    return TimelineEntryFormatter.named(text, names);
+  }
+
+  private long relative(Instant at) {
+    return Duration.between(start, at).toMillis();
+  }
+
+  private String moment(Instant at) {
+    return String.format(Locale.ROOT, "%+.3f s", relative(at) / 1000.0);
+  }
+
+  private static String pad(String text, int width) {
+    return text + " ".repeat(Math.max(0, width - text.length()));
+  }
+}

@@ -1,0 +1,83 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/**
+ * The status replies of all supervisors of a group.
+ *
+ * @param reports the contacted supervisor's comes first
+ * @param silent the error for each supervisor that gave no status, by address
+ */
+record GroupStatusReplies(
+    List<SupervisorStatusReply> reports, Map<String, CommandFailedException> silent) {
+
+  /** One master as one supervisor sees it. */
+  record SupervisorMasterView(String supervisor, String zone, JsonNode master) {}
+
+  /** Queries one supervisor, and then all its peers in parallel. */
+  static GroupStatusReplies of(ConnectionOptions first, Optional<String> master) {
+    SupervisorStatusReply own = SupervisorStatusReply.of(first, master);
+    Map<String, CommandFailedException> silent = new ConcurrentSkipListMap<>();
+    List<CompletableFuture<Optional<SupervisorStatusReply>>> asked =
+        own.masters().stream()
+            .flatMap(m -> m.path("supervisors").valueStream())
+            .map(peer -> peer.path("address").asText())
+            .distinct()
+            .sorted()
+            .map(
+                address ->
+                    CompletableFuture.supplyAsync(
+                        () -> fetch(first, address, master, silent),
+                        work -> new Thread(work, "ask").start()))
+            .toList();
+    return new GroupStatusReplies(
+        Stream.concat(Stream.of(own), asked.stream().flatMap(answer -> answer.join().stream()))
+            .toList(),
+        silent);
+  }
+
+  private static Optional<SupervisorStatusReply> fetch(
+      ConnectionOptions first,
+      String address,
+      Optional<String> master,
+      Map<String, CommandFailedException> silent) {
+    int colon = address.lastIndexOf(':');
+    String host = address.substring(0, colon).replace("[", "").replace("]", "");
+    try {
+      return Optional.of(
+          SupervisorStatusReply.of(
+              first.at(host, Integer.parseInt(address.substring(colon + 1))), master));
+    } catch (CommandFailedException e) {
+      silent.put(address, e);
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the views of each master, the one with the highest epoch first. */
+  Map<String, List<SupervisorMasterView>> views() {
+    Map<String, List<SupervisorMasterView>> all = new LinkedHashMap<>();
+    for (SupervisorStatusReply report : reports) {
+      for (JsonNode master : report.masters()) {
+        all.computeIfAbsent(master.path("name").asText(), name -> new ArrayList<>())
+            .add(
+                new SupervisorMasterView(
+                    report.address(), report.status().path("zone").asText(""), master));
+      }
+    }
+    all.values()
+        .forEach(
+            views -> views.sort(Comparator.comparingLong(s -> -s.master.path("epoch").asLong())));
+    return all;
+  }
+}

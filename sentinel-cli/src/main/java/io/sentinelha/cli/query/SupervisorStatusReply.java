@@ -1,0 +1,36 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.JsonReplies;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One supervisor's reply to SENTINEL STATUS.
+ *
+ * @param clockAheadMillis lower bound of its clock's lead over the local one; negative if behind
+ */
+record SupervisorStatusReply(String address, JsonNode status, long clockAheadMillis) {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  static SupervisorStatusReply of(ConnectionOptions target, Optional<String> master) {
+    long asked = System.currentTimeMillis();
+    String text =
+        target
+            .request(TIMEOUT, Stream.concat(Stream.of("STATUS"), master.stream()).toList())
+            .text();
+    long answered = System.currentTimeMillis();
+    JsonNode status = JsonReplies.tree(text, target.address());
+    long reported = status.path("timeMillis").asLong();
+    return new SupervisorStatusReply(
+        target.address(), status, reported - Math.max(asked, Math.min(answered, reported)));
+  }
+
+  List<JsonNode> masters() {
+    return status.path("masters").valueStream().toList();
+  }
+}

@@ -1,0 +1,263 @@
+package io.sentinelha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.NeedsRedis;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the daemons as real processes: startup, signals and daemonizing. */
+@NeedsLinux
+final class SupervisorDaemonTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir private Path folder;
+
+  /** Returns a client's CLIENT LIST line from a supervisor on this socket, then stops it. */
+  private static String conversation(DaemonProcess daemon, Path socket) throws Exception {
+    try (daemon) {
+      await()
+          .atMost(PATIENCE)
+          .until(() -> DaemonProcess.cli("-s", socket.toString(), "ping").equals("PONG"));
+      assertThat(Files.getPosixFilePermissions(socket))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+      assertThat(DaemonProcess.cli("-s", socket.toString(), "role")).startsWith("sentinel");
+      String line = DaemonProcess.cli("-s", socket.toString(), "client", "list");
+      assertThat(daemon.terminate()).as(daemon.output()).isZero();
+      assertThat(socket).doesNotExist();
+      return line;
+    }
+  }
+
+  @Test
+  @NeedsRedis
+  void aUnixSocketIsServedAsRedisServesIt() throws Exception {
+    Path socket = folder.resolve("s.sock");
+    Path config = folder.resolve("sentinel.conf");
+    String lines = "port 0\nunixsocket " + socket + "\nunixsocketperm 700\n";
+    Files.writeString(config, lines);
+    String theirs =
+        conversation(
+            DaemonProcess.start(folder, List.of("redis-server", config.toString(), "--sentinel")),
+            socket);
+
+    Files.writeString(config, lines);
+    leaveBehind(socket);
+    String ours = conversation(DaemonProcess.ours(folder, config.toString()), socket);
+    assertThat(fields(ours)).isEqualTo(fields(theirs));
+    assertThat(fields(ours)).contains("addr=" + socket + ":0");
+  }
+
+  private static List<String> fields(String line) {
+    return List.of(line.split(" ")).stream().filter(f -> f.matches("(l?addr|flags)=.*")).toList();
+  }
+
+  private static void leaveBehind(Path socket) throws Exception {
+    try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      dead.bind(UnixDomainSocketAddress.of(socket));
+    }
+  }
+
+  @Test
+  void thePlainFormServesUntilItIsTerminated() throws Exception {
+    String port = "" + FreePorts.next();
+    Path config = Files.writeString(folder.resolve("s.conf"), "port 1\nbind 127.0.0.1\n");
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString(), "--port", port)) {
+      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+      assertThat(daemon.terminate()).isZero();
+      assertThat(daemon.output())
+          .contains(daemon.pid() + ":X ", " * Sentinel ID is ", "ready to exit");
+    }
+  }
+
+  @Test
+  void anAddressThatIsAnnouncedByCommandIsTriedToo() throws Exception {
+    String port = "" + FreePorts.next();
+    Path config =
+        Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\nport " + port + "\n");
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+      for (String name : List.of("announce-ip 127.0.0.1", "announce-port " + FreePorts.next())) {
+        String[] words = ("-p " + port + " sentinel config set " + name).split(" ");
+        assertThat(DaemonProcess.cli(words)).isEqualTo("OK");
+      }
+      await().atMost(PATIENCE).until(() -> daemon.output().contains("peers cannot reach it"));
+    }
+  }
+
+  /** A Redis 7.0 ACL cannot grant CLIENT SETINFO, but libraries send it to newer servers. */
+  @Test
+  void clientSetinfoNeedsNoPermission() throws Exception {
+    String port = "" + FreePorts.next();
+    Path config =
+        Files.writeString(
+            folder.resolve("s.conf"),
+            "bind 127.0.0.1\nport %s\nuser app on >secret &* +client|setname\n".formatted(port));
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+      String login = "--no-auth-warning --user app --pass secret -p " + port;
+      assertThat(DaemonProcess.cli((login + " client setinfo lib-name x").split(" ")))
+          .isEqualTo("OK");
+      assertThat(DaemonProcess.cli((login + " client getname").split(" "))).startsWith("NOPERM");
+      assertThat(daemon.pid()).isPositive();
+    }
+  }
+
+  @Test
+  @NeedsRedis
+  void aSupervisorOnIpv6RecognizesItself() throws Exception {
+    String port = "" + FreePorts.next();
+    String master = "" + FreePorts.next();
+    Path config =
+        Files.writeString(
+            folder.resolve("s.conf"),
+            "bind ::1\nport %s\nsentinel monitor m ::1 %s 1\n".formatted(port, master));
+    List<String> server = List.of("redis-server", "--port", master, "--bind", "::1", "--save", "");
+    try (DaemonProcess data = DaemonProcess.start(folder, server);
+        DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> hellos(master) > 2);
+      assertThat(daemon.output()).doesNotContain("cannot reach it", "+sentinel-same-id");
+      assertThat(data.pid()).isPositive();
+    }
+  }
+
+  /** Counts the supervisor's hello messages through this server. */
+  private static int hellos(String port) throws Exception {
+    String counts = DaemonProcess.cli("-h", "::1", "-p", port, "info", "commandstats");
+    Matcher calls = Pattern.compile("cmdstat_publish:calls=(\\d+)").matcher(counts);
+    return calls.find() ? Integer.parseInt(calls.group(1)) : 0;
+  }
+
+  /** A service manager that stops a starting daemon must not see a failure. */
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "server"})
+  void sigtermWhileReadingTheConfigurationExitsWithZero(String kind) throws Exception {
+    Path pipe = folder.resolve("pipe.conf");
+    new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, kind, pipe.toString());
+        OutputStream unfinished = Files.newOutputStream(pipe)) { // Opens when it is being read.
+      unfinished.write('#');
+      assertThat(daemon.terminate()).as(daemon.output()).isZero();
+    }
+  }
+
+  /**
+   * Starts a daemon with {@code daemonize yes}, waits until it answers, and returns its process.
+   */
+  private ProcessHandle inTheBackground(String... kind) throws Exception {
+    String port = "" + FreePorts.next();
+    Path pidFile = folder.resolve("s.pid");
+    Path config =
+        Files.writeString(
+            folder.resolve("s.conf"),
+            "bind 127.0.0.1\ndaemonize yes\nlogfile s.log\npidfile %s\nport %s\n"
+                .formatted(pidFile, port));
+    List<String> arguments = new ArrayList<>(List.of(kind));
+    arguments.add(config.toString());
+    try (DaemonProcess starter = DaemonProcess.ours(folder, arguments.toArray(String[]::new))) {
+      assertThat(starter.await()).as(starter.output()).isZero();
+    }
+    await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+    // The pid file is written after the daemon starts serving.
+    await()
+        .atMost(PATIENCE)
+        .until(() -> Files.exists(pidFile) && Files.readString(pidFile).endsWith("\n"));
+    return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip())).orElseThrow();
+  }
+
+  @Test
+  void inTheBackgroundItOutlivesItsStarterAndRemovesItsPidFile() throws Exception {
+    ProcessHandle daemon = inTheBackground();
+    try {
+      daemon.destroy();
+      await().atMost(PATIENCE).until(() -> !daemon.isAlive());
+      assertThat(folder.resolve("s.pid")).doesNotExist();
+      assertThat(folder.resolve("s.log")).content().contains("Sentinel ID is", "ready to exit");
+    } finally {
+      daemon.destroyForcibly();
+    }
+  }
+
+  @Test
+  void aDataServerInTheBackgroundHoldsNothingOfItsStarter() throws Exception {
+    ProcessHandle daemon = inTheBackground("server");
+    try {
+      for (String stream : List.of("0", "1", "2")) {
+        assertThat(
+                Files.readSymbolicLink(Path.of("/proc", "" + daemon.pid(), "fd", stream))
+                    .toString())
+            .as("somebody may wait for the end of what the starter says")
+            .doesNotStartWith(folder.toRealPath().toString());
+      }
+      daemon.destroy();
+      await().atMost(PATIENCE).until(() -> !daemon.isAlive());
+      assertThat(folder.resolve("s.pid")).doesNotExist();
+    } finally {
+      daemon.destroyForcibly();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "server"})
+  void aDaemonizedProcessKeepsDirectivesFromStandardInput(String kind) throws Exception {
+    String port = "" + FreePorts.next();
+    Path config = Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\ndaemonize yes\n");
+    Path input = Files.writeString(folder.resolve("input"), "requirepass word\n");
+    try (DaemonProcess starter =
+        DaemonProcess.fed(input, folder, kind, "" + config, "--port", port, "-")) {
+      assertThat(starter.await()).as(starter.output()).isZero();
+      await()
+          .atMost(PATIENCE)
+          .until(() -> !DaemonProcess.cli("-p", port, "ping").contains("refused"));
+
+      assertThat(DaemonProcess.cli("-p", port, "ping")).startsWith("NOAUTH");
+    } finally {
+      DaemonProcess.cli("-p", port, "-a", "word", "shutdown", "nosave");
+    }
+  }
+
+  @Test
+  void aFailedStartReportsTheReasonAndLeavesNoFiles() throws Exception {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Path config =
+          Files.writeString(
+              folder.resolve("s.conf"),
+              "bind 127.0.0.1\nunixsocket s.sock\nport " + taken.getLocalPort() + "\n");
+      assertThat(refusal(config))
+          .contains(
+              "*** Cannot start *** cannot listen on 127.0.0.1 port "
+                  + taken.getLocalPort()
+                  + ": Address already in use");
+    }
+    assertThat(folder.resolve("s.sock")).doesNotExist();
+    Path nowhere = Files.writeString(folder.resolve("n.conf"), "port 0\n");
+    assertThat(refusal(nowhere)).contains("*** Cannot start *** configured to listen nowhere");
+  }
+
+  private String refusal(Path config) throws Exception {
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      assertThat(daemon.await()).isEqualTo(1);
+      return daemon.output();
+    }
+  }
+}

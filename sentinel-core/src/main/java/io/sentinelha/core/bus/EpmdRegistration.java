@@ -1,0 +1,162 @@
+package io.sentinelha.core.bus;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node's name registered with the local port mapper. If the mapper ends, it registers
+ * again, starting a new mapper if necessary. Established bus connections are not affected.
+ */
+final class EpmdRegistration implements AutoCloseable {
+
+  /** Starts a port mapper on this host. */
+  interface MapperStarter {
+    void start() throws IOException;
+  }
+
+  private static final Logger log = LoggerFactory.getLogger(EpmdRegistration.class);
+
+  private static final long RETRY_MILLIS = 500;
+
+  private final InetSocketAddress mapper;
+  private final String name;
+  private final int port;
+  private final Duration limit;
+  private final MapperStarter starter;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> first = new CompletableFuture<>();
+  private volatile @Nullable Socket socket;
+  private String lastError = "";
+
+  private EpmdRegistration(
+      int mapper, String name, int port, Duration limit, MapperStarter starter) {
+    this.mapper = new InetSocketAddress(InetAddress.getLoopbackAddress(), mapper);
+    this.name = name;
+    this.port = port;
+    this.limit = limit;
+    this.starter = starter;
+  }
+
+  /**
+   * Registers a name, and waits until that has succeeded.
+   *
+   * @param mapper the mapper's port
+   * @param port this node's bus port
+   * @param limit the timeout of one reply
+   * @throws IOException if the name is taken or no mapper can be reached or started
+   */
+  static EpmdRegistration open(
+      int mapper, String name, int port, Duration limit, MapperStarter starter) throws IOException {
+    EpmdRegistration registration = new EpmdRegistration(mapper, name, port, limit, starter);
+    Thread thread = new Thread(registration::run, "bus-port-mapper");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      registration.first.get(2 * limit.toMillis(), TimeUnit.MILLISECONDS);
+      return registration;
+    } catch (ExecutionException e) {
+      registration.close();
+      throw new IOException(e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
+    } catch (TimeoutException e) {
+      registration.close();
+      throw new IOException("the port mapper at port " + mapper + " does not answer", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      registration.close();
+      throw new IOException("interrupted while registering with the port mapper", e);
+    }
+  }
+
+  private void run() {
+    try {
+      do {
+        keep();
+      } while (!closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Registers the name, and returns when the registration ends. */
+  private void keep() {
+    try (Socket connection = connect()) {
+      socket = connection;
+      if (closed.getCount() == 0) {
+        return;
+      }
+      if (!EpmdClient.register(connection, name, port)) {
+        throw new IOException(
+            "the port mapper of this host already knows the name "
+                + name
+                + ": stop the other program that has it, or give this node another one");
+      }
+      first.complete(true);
+      if (!lastError.isEmpty()) {
+        log.atInfo().addKeyValue("name", name).log("registered with the port mapper again");
+        lastError = "";
+      }
+      connection.setSoTimeout(0);
+      if (connection.getInputStream().read() < 0) {
+        throw new IOException("the port mapper has ended");
+      }
+    } catch (IOException e) {
+      report(e);
+    }
+  }
+
+  /** Connects to the mapper, starting one if none is listening. */
+  private Socket connect() throws IOException {
+    try {
+      return EpmdClient.connect(mapper, limit);
+    } catch (ConnectException refused) {
+      IOException failure = refused;
+      try {
+        starter.start();
+      } catch (IOException e) {
+        failure = e; // Another supervisor on this host may have started one first.
+      }
+      try {
+        return EpmdClient.connect(mapper, limit);
+      } catch (ConnectException again) {
+        throw failure;
+      }
+    }
+  }
+
+  private void report(IOException e) {
+    boolean isFirst = first.completeExceptionally(e);
+    String reason = String.valueOf(e.getMessage());
+    if (!isFirst && closed.getCount() > 0 && !reason.equals(lastError)) {
+      lastError = reason;
+      log.atWarn()
+          .addKeyValue("name", name)
+          .addKeyValue("reason", reason)
+          .log("not registered with the port mapper, trying again");
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    Socket open = socket;
+    if (open != null) {
+      try {
+        open.close();
+      } catch (IOException e) {
+        log.debug("the connection to the port mapper did not close", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.sentinelha.core.bus;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.sentinelha.core.cluster.Hmac;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.concurrent.ScheduledFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connecting side of the bus handshake. It sends the request, receives a nonce, sends its proof
+ * of the cluster secret, and checks the reply and the listener's proof.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
+final class OutboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
+
+  /** Receives the result of the handshake, once. */
+  interface Outcome {
+    void established(BusConnection connection);
+
+    void failed(String why);
+  }
+
+  private final BusContext bus;
+  private final BusAddress address;
+  private final BusConnection.Owner owner;
+  private final Outcome outcome;
+  private final byte[] greeting;
+  private @Nullable HandshakeProof proof;
+  private @Nullable ScheduledFuture<?> limit;
+  private boolean isOver;
+
+  OutboundHandshake(
+      BusContext bus, BusAddress address, BusConnection.Owner owner, Outcome outcome) {
+    this.bus = bus;
+    this.address = address;
+    this.owner = owner;
+    this.outcome = outcome;
+    this.greeting =
+        new HandshakeRequest(
+                HandshakeRequest.VERSION,
+                bus.settings().self(),
+                HandshakeRequest.hash(address.node()),
+                bus.settings().name())
+            .encode(bus.nonce());
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    limit =
+        bus.onHandshakeTimeout(
+            context.channel(), () -> fail(context, address.timeoutError(bus.limits().handshake())));
+    context.writeAndFlush(BusFrameDecoder.of(context, greeting), context.voidPromise());
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+    byte[] bytes = ByteBufUtil.getBytes(frame);
+    if (isOver) {
+      return;
+    }
+    if (proof != null) {
+      onReply(context, proof, bytes);
+    } else if (bytes.length == HandshakeRequest.NONCE) {
+      proof = new HandshakeProof(bus.settings().secret(), greeting, bytes);
+      context.writeAndFlush(BusFrameDecoder.of(context, proof.ofCaller()), context.voidPromise());
+    } else {
+      fail(context, address.protocolError());
+    }
+  }
+
+  private void onReply(ChannelHandlerContext context, HandshakeProof proof, byte[] bytes) {
+    int length = bytes.length - Hmac.LENGTH;
+    if (Arrays.equals(bytes, HandshakeReply.REFUSED)) {
+      fail(context, address.secretError());
+      return;
+    }
+    if (length <= 0) {
+      fail(context, address.protocolError());
+      return;
+    }
+    byte[] replyBytes = Arrays.copyOf(bytes, length);
+    byte[] shown = Arrays.copyOfRange(bytes, length, bytes.length);
+    if (!MessageDigest.isEqual(shown, proof.ofListener(replyBytes))) {
+      fail(context, address.proofError());
+      return;
+    }
+    HandshakeReply reply = HandshakeReply.read(replyBytes);
+    if (!reply.isAccepted()) {
+      fail(context, address.mismatchError(reply, bus.settings().name()));
+      return;
+    }
+    end();
+    BusConnection connection =
+        new BusConnection(bus, proof.fromCaller(), proof.fromListener(), owner);
+    BusContext.completeHandshake(context, this, connection);
+    outcome.established(connection);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent tls && !tls.isSuccess()) {
+      fail(context, address.tlsError(tls.cause()));
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (BusAddress.isTls(cause)) {
+      fail(context, address.tlsError(cause));
+    } else if (cause instanceof DecoderException) {
+      fail(context, address.protocolError());
+    } else {
+      fail(context, address.closedError());
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    fail(context, address.closedError());
+  }
+
+  private void fail(ChannelHandlerContext context, String why) {
+    if (!isOver) {
+      end();
+      context.close();
+      outcome.failed(why);
+    }
+  }
+
+  private void end() {
+    isOver = true;
+    if (limit != null) {
+      limit.cancel(false);
+    }
+  }
+}

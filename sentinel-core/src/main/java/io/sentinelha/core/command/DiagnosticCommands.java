@@ -1,0 +1,114 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.Precheck;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.DeferredReply;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
+
+/** SENTINEL STATUS, WHATIF and PRECHECK, whose replies wait for the data nodes. */
+final class DiagnosticCommands {
+
+  private static final int NAME = 2;
+
+  private final Overview overview;
+
+  DiagnosticCommands(Overview overview) {
+    this.overview = overview;
+  }
+
+  void status(CommandCall call) {
+    int count = call.args().count();
+    if (count > NAME + 1) {
+      throw CommandError.of("ERR syntax error: SENTINEL STATUS [<name>]");
+    }
+    answer(
+        call,
+        overview.status(count > NAME ? Optional.of(name(call)) : Optional.empty()),
+        ReplyBuffer::bulk);
+  }
+
+  private String name(CommandCall call) {
+    return InspectionCommands.find(overview.view(), call).name();
+  }
+
+  void whatIf(CommandCall call) {
+    answer(
+        call,
+        call.args().count() == NAME + 1
+            ? overview.forecast(name(call))
+            : overview.forecastZoneLoss(name(call), lostZone(call)),
+        (reply, forecast) ->
+            forecast.ifPresentOrElse(
+                fields -> write(reply, fields),
+                () -> reply.error(InspectionCommands.NO_SUCH_MASTER.text())));
+  }
+
+  /** A misspelt zone is refused, because losing it would look harmless. */
+  private String lostZone(CommandCall call) {
+    if (call.args().count() != NAME + 3 || !call.args().is(NAME + 1, "lose-zone")) {
+      throw CommandError.of("ERR syntax error: SENTINEL WHATIF <name> [LOSE-ZONE <zone>]");
+    }
+    String zone = call.args().text(NAME + 2);
+    SupervisorView view = overview.view();
+    Set<String> known = new TreeSet<>(Set.of(view.identity().zone()));
+    view.primaries().values().forEach(master -> known.addAll(master.zones().values()));
+    known.remove("");
+    if (!known.contains(zone)) {
+      throw CommandError.of(
+          "ERR No node or supervisor is in zone '"
+              + TextValidator.printable(zone)
+              + "'; known zones: "
+              + (known.isEmpty() ? "none" : String.join(", ", known)));
+    }
+    return zone;
+  }
+
+  void precheck(CommandCall call) {
+    answer(
+        call,
+        overview.precheck(InspectionCommands.find(overview.view(), call)),
+        (reply, items) -> write(reply, items.stream().map(Precheck.Item::fields).toList()));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure becomes the reply.
+  private static <T> void answer(
+      CommandCall call, CompletableFuture<T> coming, BiConsumer<ReplyBuffer, T> writer) {
+    DeferredReply promise = call.defer();
+    coming.whenComplete(
+        (value, failure) ->
+            promise.complete(
+                reply -> {
+                  if (failure == null) {
+                    writer.accept(reply, value);
+                  } else if (failure instanceof RejectedExecutionException) {
+                    reply.error("ERR Too many forecasts are being made; try again");
+                  } else {
+                    reply.error("ERR internal error; see the log");
+                  }
+                }));
+  }
+
+  private static void write(ReplyBuffer reply, Object value) {
+    if (value instanceof Map<?, ?> fields) {
+      reply.map(fields.size());
+      fields.forEach((name, inner) -> write(reply.bulk(name.toString()), inner));
+    } else if (value instanceof List<?> items) {
+      reply.array(items.size());
+      items.forEach(item -> write(reply, item));
+    } else {
+      reply.bulk(value.toString());
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.QuorumCheck;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.server.CommandCall;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The read-only SENTINEL subcommands, answered from the engine's last published view. */
+final class InspectionCommands {
+
+  static final CommandError NO_SUCH_MASTER = CommandError.of("ERR No such master with that name");
+  private static final int NAME = 2;
+  private static final int SCRIPT_FIELDS = 5;
+
+  private final Supplier<SupervisorView> view;
+  private final LongSupplier clock;
+  private final ProcessAccess host;
+
+  /**
+   * @param clock the clock of the view's timestamps, in milliseconds
+   */
+  InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
+    this.view = view;
+    this.clock = clock;
+    this.host = host;
+  }
+
+  void addressByName(CommandCall call) {
+    Args request = call.args();
+    ReplyBuffer reply = call.reply();
+    PrimaryView master = view.get().primaries().get(request.text(NAME));
+    if (master == null) {
+      reply.nilArray();
+      return;
+    }
+    Endpoint address = master.address();
+    reply.array(2).bulk(address.host()).bulk((long) address.port());
+  }
+
+  void masters(CommandCall call) {
+    ReplyBuffer reply = call.reply();
+    Collection<PrimaryView> all = view.get().primaries().values();
+    long now = clock.getAsLong();
+    reply.array(all.size());
+    all.forEach(master -> InstanceFields.write(reply, master, now));
+  }
+
+  void master(CommandCall call) {
+    InstanceFields.write(call.reply(), find(view.get(), call), clock.getAsLong());
+  }
+
+  void replicas(CommandCall call) {
+    ReplyBuffer reply = call.reply();
+    PrimaryView master = find(view.get(), call);
+    long now = clock.getAsLong();
+    List<NodeView> shown = master.replicas().stream().filter(NodeView::announced).toList();
+    reply.array(shown.size());
+    shown.forEach(replica -> InstanceFields.write(reply, master, replica, now));
+  }
+
+  void peers(CommandCall call) {
+    ReplyBuffer reply = call.reply();
+    PrimaryView master = find(view.get(), call);
+    long now = clock.getAsLong();
+    reply.array(master.peers().size());
+    master.peers().forEach(peer -> InstanceFields.write(reply, master, peer, now));
+  }
+
+  void checkQuorum(CommandCall call) {
+    ReplyBuffer reply = call.reply();
+    SupervisorView now = view.get();
+    QuorumCheck check = now.checkQuorum(find(now, call));
+    if (check.isPassed()) {
+      reply.simple(check.text());
+    } else {
+      reply.error(check.text());
+    }
+  }
+
+  void myId(CommandCall call) {
+    ReplyBuffer reply = call.reply();
+    reply.bulk(view.get().myId());
+  }
+
+  void pendingScripts(CommandCall call) {
+    ReplyBuffer reply = call.reply();
+    List<PendingScript> scripts = host.scripts();
+    reply.array(scripts.size());
+    for (PendingScript script : scripts) {
+      reply.map(SCRIPT_FIELDS).bulk("argv").array(script.argv().size());
+      script.argv().forEach(reply::bulk);
+      reply.bulk("flags").bulk(script.isRunning() ? "running" : "scheduled");
+      reply.bulk("pid").bulk(Long.toString(script.pid()));
+      reply.bulk(script.isRunning() ? "run-time" : "run-delay");
+      reply.bulk(Long.toString(script.millis()));
+      reply.bulk("retry-num").bulk(Integer.toString(script.runs()));
+    }
+  }
+
+  void infoCache(CommandCall call) {
+    Args request = call.args();
+    ReplyBuffer reply = call.reply();
+    Map<String, PrimaryView> known = view.get().primaries();
+    List<PrimaryView> wanted = new ArrayList<>();
+    for (int i = NAME; i < request.count(); i++) {
+      PrimaryView master = known.get(request.text(i));
+      if (master != null && !wanted.contains(master)) {
+        wanted.add(master);
+      }
+    }
+    reply.array(2L * wanted.size());
+    for (PrimaryView master : wanted) {
+      reply.bulk(master.name()).array(1 + master.replicas().size());
+      cached(reply, master.node());
+      master.replicas().forEach(replica -> cached(reply, replica));
+    }
+  }
+
+  private void cached(ReplyBuffer reply, NodeView node) {
+    reply.array(2);
+    if (node.infoAt() < 0) {
+      reply.integer(0).nil();
+    } else {
+      reply.integer(clock.getAsLong() - node.infoAt()).bulk(node.infoText());
+    }
+  }
+
+  /** The master that a subcommand names; refused if it is not monitored. */
+  static PrimaryView find(SupervisorView view, CommandCall call) {
+    PrimaryView master = view.primaries().get(call.args().text(NAME));
+    if (master == null) {
+      throw NO_SUCH_MASTER;
+    }
+    return master;
+  }
+}

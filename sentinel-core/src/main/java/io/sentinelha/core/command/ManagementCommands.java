@@ -1,0 +1,358 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.engine.CandidateId;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.HelloMessage;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.failover.FailoverPauses;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.Glob;
+import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.DeferredReply;
+import io.sentinelha.resp.server.PipelinedReply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/** The SENTINEL subcommands that go through the engine, and PUBLISH of peers' hello messages. */
+final class ManagementCommands {
+
+  private static final int HIGHEST_PORT = 65_535;
+  private static final long SWITCHOVER_MILLIS = 10_000;
+  private static final long LONGEST_SWITCHOVER_MILLIS = 600_000;
+
+  private static final long PAUSE_SECONDS = 300;
+  private static final int LONGEST_REASON = 256;
+
+  private static final String NO_ADDRESS = "ERR Invalid IP address or hostname specified";
+
+  private final Supplier<SupervisorView> view;
+  private final EngineGateway engine;
+  private final ProcessAccess host;
+
+  ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, ProcessAccess host) {
+    this.view = view;
+    this.engine = engine;
+    this.host = host;
+  }
+
+  /** Submits a request to the engine and replies with its answer. */
+  void submit(CommandCall call, LongFunction<Event> event) {
+    DeferredReply later = call.defer();
+    engine.submit(event, answer -> later.complete(reply -> write(reply, answer)));
+  }
+
+  /** Submits a request and, once the engine has handled it, sends the given reply instead. */
+  private void submit(
+      CommandCall call,
+      LongFunction<Event> event,
+      Consumer<io.sentinelha.resp.ReplyBuffer> answer) {
+    DeferredReply later = call.defer();
+    engine.submit(event, done -> later.complete(answer));
+  }
+
+  private static void write(io.sentinelha.resp.ReplyBuffer reply, EngineReply answer) {
+    if (answer instanceof EngineReply.Done) {
+      reply.ok();
+    } else if (answer instanceof EngineReply.Refused refused) {
+      reply.error(ByteText.toBytes(refused.text()));
+    } else if (answer instanceof EngineReply.Count count) {
+      reply.integer(count.value());
+    } else if (answer instanceof EngineReply.OkWithMessage told) {
+      reply.simple(told.text());
+    } else if (answer instanceof EngineReply.DownState state) {
+      reply.array(3).integer(state.down() ? 1 : 0);
+      reply.bulk(state.leader()).integer(state.leaderEpoch());
+    } else {
+      throw new AssertionError("no RESP encoding for " + answer);
+    }
+  }
+
+  void isDown(CommandCall call) {
+    Args request = call.args();
+    long epoch = request.number(4);
+    long port = request.number(3);
+    String ip = request.text(2);
+    CandidateId candidate = CandidateId.parse(request.text(5));
+    // Keep reading: peers ask about hundreds of masters at once, and each vote is saved first.
+    PipelinedReply later = call.deferPipelined();
+    engine.submit(
+        id ->
+            new Event.IsDownAsked(
+                id, ip, port, epoch, candidate.id(), candidate.electorate(), candidate.ordered()),
+        answer -> later.complete(to -> write(to, answer)));
+  }
+
+  void monitor(CommandCall call) {
+    Args request = call.args();
+    String name = ByteText.of(request.bytes(2));
+    String host = request.text(3);
+    long quorum = request.integer(5).orElse(Long.MAX_VALUE);
+    if (quorum > Integer.MAX_VALUE) {
+      throw CommandError.of("ERR Invalid quorum");
+    }
+    long port = request.number(4, CommandError.of("ERR Invalid port"));
+    if (quorum <= 0) {
+      throw CommandError.of("ERR Quorum must be 1 or greater.");
+    }
+    boolean takesNames = view.get().identity().resolvesNames();
+    if (HostName.canonical(host).isEmpty() || (HostName.isName(host) && !takesNames)) {
+      throw CommandError.of(NO_ADDRESS);
+    }
+    if (port < 0 || port > HIGHEST_PORT) {
+      throw CommandError.of("ERR Invalid port number.");
+    }
+    Endpoint address = new Endpoint(HostName.canonical(host).orElseThrow(), (int) port);
+    LongFunction<Event> event = id -> new Event.Monitor(id, name, address, (int) quorum);
+    if (!HostName.isName(host)) {
+      submit(call, event);
+      return;
+    }
+    DeferredReply later = call.defer();
+    this.host.lookUp(
+        host,
+        found -> {
+          if (found) {
+            engine.submit(event, answer -> later.complete(to -> write(to, answer)));
+          } else {
+            later.complete(to -> to.error(NO_ADDRESS));
+          }
+        });
+  }
+
+  void remove(CommandCall call) {
+    Args request = call.args();
+    String name = request.text(2);
+    submit(call, id -> new Event.Remove(id, name));
+  }
+
+  void set(CommandCall call) {
+    Args request = call.args();
+    String name = request.text(2);
+    List<String> options = new ArrayList<>();
+    for (int i = 3; i < request.count(); i++) {
+      options.add(ByteText.of(request.bytes(i)));
+    }
+    Optional<ScriptOptions.Refusal> refusal =
+        ScriptOptions.refusal(options, host.deniesScriptChanges(), host::canRun);
+    if (refusal.isEmpty()) {
+      submit(call, id -> new Event.Set(id, name, List.copyOf(options)));
+      return;
+    }
+    List<String> before = List.copyOf(options.subList(0, refusal.get().index()));
+    EngineReply refused = new EngineReply.Refused(refusal.get().error());
+    DeferredReply later = call.defer();
+    engine.submit(
+        id -> new Event.Set(id, name, before),
+        done -> later.complete(to -> write(to, done instanceof EngineReply.Done ? refused : done)));
+  }
+
+  void reset(CommandCall call) {
+    Args request = call.args();
+    Glob pattern = Glob.of(request.value(2));
+    List<String> names =
+        view.get().primaries().keySet().stream()
+            .filter(name -> pattern.matches(Bytes.utf8(name)))
+            .toList();
+    submit(call, id -> new Event.Reset(id, names));
+  }
+
+  void failover(CommandCall call) {
+    Args request = call.args();
+    String name = request.text(2);
+    if (request.count() == 3) {
+      submit(call, id -> new Event.ForceFailover(id, name));
+    } else if (request.count() == 4 && request.is(3, "coordinated")) {
+      submit(call, id -> new Event.HandOver(id, name));
+    } else {
+      throw CommandError.of("ERR wrong number of arguments for 'sentinel|failover' command");
+    }
+  }
+
+  void switchover(CommandCall call) {
+    Args request = call.args();
+    String name = request.text(2);
+    Optional<Endpoint> to = Optional.empty();
+    long timeout = SWITCHOVER_MILLIS;
+    int next = 3;
+    if (request.count() >= next + 3 && request.is(next, "to")) {
+      OptionalLong port = request.integer(next + 2);
+      if (port.isEmpty() || port.getAsLong() < 1 || port.getAsLong() > HIGHEST_PORT) {
+        throw CommandError.of("ERR Invalid port");
+      }
+      to = Optional.of(new Endpoint(request.text(next + 1), (int) port.getAsLong()));
+      next += 3;
+    }
+    if (request.count() == next + 2 && request.is(next, "timeout")) {
+      timeout = request.integer(next + 1).orElse(0);
+      if (timeout < 1 || timeout > LONGEST_SWITCHOVER_MILLIS) {
+        throw CommandError.of(
+            "ERR TIMEOUT must be 1 to " + LONGEST_SWITCHOVER_MILLIS + " milliseconds");
+      }
+      next += 2;
+    }
+    if (request.count() != next) {
+      throw CommandError.of(
+          "ERR syntax error: SENTINEL SWITCHOVER <name> [TO <host> <port>] [TIMEOUT <ms>]");
+    }
+    Optional<Endpoint> wanted = to;
+    long millis = timeout;
+    submit(call, id -> new Event.Switchover(id, name, wanted, millis));
+  }
+
+  /** An operator's PAUSE has no STAMP; one forwarded by a peer has. */
+  void pause(CommandCall call) {
+    Args request = call.args();
+    String name = request.text(2);
+    int next = 3;
+    long seconds = PAUSE_SECONDS;
+    if (request.count() > next && !request.is(next, "reason") && !request.is(next, "stamp")) {
+      seconds = request.integer(next).orElse(0);
+      next++;
+    }
+    String reason = "";
+    if (request.count() >= next + 2 && request.is(next, "reason")) {
+      reason = request.text(next + 1);
+      next += 2;
+    }
+    long longest = TimeUnit.MILLISECONDS.toSeconds(FailoverPauses.MAX_PAUSE_MILLIS);
+    long stamp = stamp(request, next, "PAUSE <name> [<seconds>] [REASON <text>]");
+    if (seconds < 1 || seconds > longest) {
+      throw CommandError.of("ERR A pause lasts 1 to " + longest + " seconds");
+    }
+    if (TextValidator.hasControl(reason) || TextValidator.isLonger(reason, LONGEST_REASON)) {
+      throw CommandError.of(
+          "ERR A reason has at most " + LONGEST_REASON + " bytes and no control characters");
+    }
+    pause(call, name, TimeUnit.SECONDS.toMillis(seconds), stamp, reason);
+  }
+
+  void resume(CommandCall call) {
+    pause(call, call.args().text(2), 0, stamp(call.args(), 3, "RESUME <name>"), "");
+  }
+
+  private void pause(CommandCall call, String name, long millis, long stamp, String reason) {
+    String words = reason.replace('"', '\''); // Events show the reason in double quotes.
+    long wall = System.currentTimeMillis();
+    submit(call, id -> new Event.PauseFailovers(id, name, millis, wall, stamp, words));
+  }
+
+  /** Parses the optional STAMP at the end of a request; 0 if there is none. */
+  private static long stamp(Args request, int at, String usage) {
+    if (request.count() == at) {
+      return 0;
+    }
+    boolean isGiven = request.count() == at + 2 && request.is(at, "stamp");
+    long stamp = isGiven ? request.integer(at + 1).orElse(0) : 0;
+    if (stamp <= 0 || stamp > Removal.MAX_STAMP) {
+      throw CommandError.of("ERR syntax error: SENTINEL " + usage);
+    }
+    return stamp;
+  }
+
+  void flushConfig(CommandCall call) {
+    submit(call, Event.FlushConfig::new);
+  }
+
+  void debug(CommandCall call) {
+    Args request = call.args();
+    io.sentinelha.resp.ReplyBuffer reply = call.reply();
+    if (request.count() == 2) {
+      Map<String, Long> periods = view.get().periods();
+      reply.map(periods.size());
+      periods.forEach((name, value) -> reply.bulk(name).bulk(value.toString()));
+      return;
+    }
+    Map<TunablePeriod, Long> changes = new LinkedHashMap<>();
+    Optional<String> error = readPeriods(request, changes);
+    if (error.isEmpty()) {
+      submit(call, id -> new Event.Retune(id, changes));
+      return;
+    }
+    // Options before an invalid one still apply, as in Redis Sentinel.
+    String text = error.get();
+    submit(call, id -> new Event.Retune(id, changes), answer -> answer.error(text));
+  }
+
+  private static Optional<String> readPeriods(Args request, Map<TunablePeriod, Long> into) {
+    for (int i = 2; i < request.count(); i += 2) {
+      String name = request.text(i);
+      Optional<TunablePeriod> period = TunablePeriod.named(name);
+      if (period.isEmpty() || i + 1 == request.count()) {
+        return Optional.of(
+            "ERR Unknown option or number of arguments for SENTINEL DEBUG '"
+                + TextValidator.truncate(name)
+                + "'");
+      }
+      OptionalLong millis = request.integer(i + 1);
+      if (millis.isEmpty() || millis.getAsLong() <= 0) {
+        return Optional.of(
+            "ERR Invalid argument '"
+                + TextValidator.truncate(request.text(i + 1))
+                + "' for SENTINEL DEBUG '"
+                + name
+                + "'");
+      }
+      into.put(period.get(), millis.getAsLong());
+    }
+    return Optional.empty();
+  }
+
+  /** Replaces earlier simulations; options before an invalid one or HELP still apply. */
+  void simulateFailure(CommandCall call) {
+    Args request = call.args();
+    int end = 2;
+    boolean election = false;
+    boolean promotion = false;
+    while (end < request.count()
+        && (request.is(end, "crash-after-election") || request.is(end, "crash-after-promotion"))) {
+      election |= request.is(end, "crash-after-election");
+      promotion |= request.is(end, "crash-after-promotion");
+      end++;
+    }
+    boolean afterElection = election;
+    boolean afterPromotion = promotion;
+    LongFunction<Event> event = id -> new Event.SimulateFailure(id, afterElection, afterPromotion);
+    if (end == request.count()) {
+      submit(call, event);
+      return;
+    }
+    boolean help = request.is(end, "help");
+    submit(
+        call,
+        event,
+        answer -> {
+          if (help) {
+            answer.array(2).bulk("crash-after-election").bulk("crash-after-promotion");
+          } else {
+            answer.error("ERR Unknown failure simulation specified");
+          }
+        });
+  }
+
+  /** Peers send their hello messages with PUBLISH; no other channel is accepted. */
+  void publish(CommandCall call) {
+    Args request = call.args();
+    if (!request.text(1).equals(HelloMessage.CHANNEL)) {
+      throw CommandError.of("ERR Only HELLO messages are accepted by Sentinel instances.");
+    }
+    engine.post(new Event.HelloTold(request.text(2)));
+    call.reply().integer(1);
+  }
+}

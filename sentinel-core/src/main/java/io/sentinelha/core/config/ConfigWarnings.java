@@ -1,0 +1,174 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.resp.lines.IoReason;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Warns about settings that are valid but probably unintended. */
+final class ConfigWarnings {
+
+  private final ParsedConfig result;
+
+  private ConfigWarnings(ParsedConfig result) {
+    this.result = result;
+  }
+
+  /** Warns about values that conflict with each other. */
+  static void checkValues(ParsedConfig result) {
+    ConfigWarnings checks = new ConfigWarnings(result);
+    checks.overriddenRequirePass();
+    checks.noUsableUser();
+    checks.implicitHostNames();
+    for (MasterDraft master : result.state.masters.values()) {
+      checks.lagWindow(master);
+      checks.lagWithoutGuard(master);
+      checks.ineffectiveRefusedTimeout(master);
+      checks.selfAmongPeers(master);
+    }
+  }
+
+  /** Warns about the permissions and location of the main file. */
+  static void checkFile(ParsedConfig result, ConfigInputs sources) throws ConfigException {
+    ConfigWarnings checks = new ConfigWarnings(result);
+    try {
+      Path file = sources.file();
+      if (checks.hasSecrets() && sources.files().isReadableByAll(file)) {
+        result.warnings.add(
+            Problem.ofFile(
+                sources.name(), "contains passwords and is world-readable: run chmod 600 on it"));
+      }
+      if (!sources.isReadOnly() && sources.files().isMountPoint(file)) {
+        result.warnings.add(
+            Problem.ofFile(
+                sources.name(),
+                "is a single-file mount, so it is overwritten in place and a power failure can"
+                    + " corrupt it: mount its directory instead, or use --state-dir"));
+      } else if (!sources.isReadOnly() && !sources.files().isWritable(file.resolveSibling(""))) {
+        result.warnings.add(
+            Problem.ofFile(
+                sources.name(),
+                "is in a read-only directory: saving will fail, because it creates a temporary"
+                    + " file there; make the directory writable or use --state-dir"));
+      }
+    } catch (IOException e) {
+      throw ConfigException.ofFile(sources.name(), "cannot be accessed (" + IoReason.of(e) + ")");
+    }
+  }
+
+  private boolean hasSecrets() {
+    Origin cluster = result.origins.get("cluster.secret");
+    return result.server.requirePass.isPresent()
+        || (cluster != null && cluster.line() > 0)
+        || result.state.peerLogin.password().isPresent()
+        || result.state.masters.values().stream()
+            .anyMatch(master -> master.settings.auth().password().isPresent());
+  }
+
+  /** A {@code user default} line, which Redis writes by itself, overrides {@code requirepass}. */
+  private void overriddenRequirePass() {
+    Optional<DefaultUser> user = result.server.defaultUser;
+    Optional<String> password = result.server.requirePass;
+    if (user.isPresent() && password.isPresent()) {
+      boolean asked = !user.get().needsNoPassword() && user.get().accepts(password.get());
+      if (!asked) {
+        warn(
+            "requirepass",
+            Optional.empty(),
+            "is overridden by the 'user default' line: delete that line to use this password",
+            "");
+      }
+    }
+  }
+
+  private void noUsableUser() {
+    if (result.server.defaultUser.isPresent() && !result.server.hasUsableUser) {
+      warn(
+          Directive.USER,
+          Optional.empty(),
+          "lines leave no user who can log in: give one user 'on' and a password or 'nopass'",
+          "");
+    }
+  }
+
+  /**
+   * Redis Sentinel rejects host names without {@code resolve-hostnames yes}; here it is implied.
+   */
+  private void implicitHostNames() {
+    DurableState state = result.durableState();
+    if (state.identity().resolvesNames() && !result.state.resolvesNames) {
+      Optional<String> first =
+          state.primaries().stream().filter(Primary::usesNames).map(Primary::name).findFirst();
+      warn(
+          first.isPresent() ? Directive.MONITOR : "announce-ip",
+          first,
+          "uses a host name, so 'sentinel resolve-hostnames yes' is assumed; Redis"
+              + " Sentinel requires that line",
+          "");
+    }
+  }
+
+  private void lagWindow(MasterDraft master) {
+    PrimarySettings settings = master.settings;
+    long lagMillis = settings.guard().maxLagSeconds() * 1000L;
+    if (settings.guard().isOn() && lagMillis > settings.downAfterMillis()) {
+      warn(
+          "min-replicas-max-lag",
+          Optional.of(master.name),
+          "should be within down-after-milliseconds ("
+              + settings.downAfterMillis()
+              + "): otherwise a partitioned master keeps acknowledging writes while its"
+              + " successor is elected",
+          settings.guard().maxLagSeconds() + " s");
+    }
+  }
+
+  private void lagWithoutGuard(MasterDraft master) {
+    boolean isSet = result.origins.containsKey(key("min-replicas-max-lag", master));
+    if (isSet && !master.settings.guard().isOn()) {
+      warn(
+          "min-replicas-max-lag",
+          Optional.of(master.name),
+          "has no effect: min-replicas-to-write is 0",
+          "");
+    }
+  }
+
+  private void ineffectiveRefusedTimeout(MasterDraft master) {
+    PrimarySettings settings = master.settings;
+    if (settings.refusedDownAfterMillis() >= settings.downAfterMillis()) {
+      warn(
+          "connection-refused-down-after-milliseconds",
+          Optional.of(master.name),
+          "has no effect: down-after-milliseconds ("
+              + settings.downAfterMillis()
+              + ") expires first",
+          Long.toString(settings.refusedDownAfterMillis()));
+    }
+  }
+
+  private void selfAmongPeers(MasterDraft master) {
+    if (result.state.myId.filter(master.peers::containsKey).isPresent()) {
+      warn(
+          "known-sentinel",
+          Optional.of(master.name),
+          "is ignored because it names this supervisor itself",
+          "");
+    }
+  }
+
+  private static String key(String directive, MasterDraft master) {
+    return "sentinel " + directive + " " + master.name;
+  }
+
+  private void warn(String directive, Optional<String> master, String rule, String value) {
+    String key = master.map(name -> "sentinel " + directive + " " + name).orElse(directive);
+    Origin origin = result.origins.getOrDefault(key, new Origin("state file", 0));
+    Optional<String> shown = value.isEmpty() ? Optional.empty() : Optional.of(value);
+    result.warnings.add(new Problem(origin, directive, master, rule, shown));
+  }
+}

@@ -1,0 +1,52 @@
+package io.sentinelha.core.config;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The content of {@code <file>.state.json}: state that cannot be saved in the main file, because
+ * Redis would reject the directive or the line is in an included file or on the command line.
+ *
+ * <p>Each value records the configured value that it replaces. If the operator has changed that
+ * value since, the configuration wins.
+ *
+ * @param server by directive
+ * @param sentinel by directive
+ * @param masters by master name, then by directive
+ * @param removed masters that were removed at run time but still appear in read-only lines
+ */
+record StateFileContent(
+    Map<String, Replacement> server,
+    Map<String, Replacement> sentinel,
+    Map<String, Map<String, Replacement>> masters,
+    List<String> removed) {
+
+  static final StateFileContent EMPTY =
+      new StateFileContent(Map.of(), Map.of(), Map.of(), List.of());
+
+  /**
+   * The run-time value of a directive.
+   *
+   * @param value the arguments of each line, without the master's name
+   * @param over the configured lines that it replaces; empty if there were none
+   */
+  record Replacement(List<List<String>> value, List<List<String>> over) {}
+
+  StateFileContent {
+    server = copyOf(server);
+    sentinel = copyOf(sentinel);
+    masters = copyOf(masters);
+    removed = List.copyOf(removed);
+  }
+
+  /** Preserves the order of the file. */
+  private static <V> Map<String, V> copyOf(Map<String, V> map) {
+    return Collections.unmodifiableMap(new LinkedHashMap<>(map));
+  }
+
+  boolean isEmpty() {
+    return server.isEmpty() && sentinel.isEmpty() && masters.isEmpty() && removed.isEmpty();
+  }
+}

@@ -1,0 +1,106 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.config.StateFileContent.Replacement;
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directive.Scope;
+import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.DurableState.Primary;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Computes the state file: everything in the current state that the configuration lines lack. */
+final class StateFileDiff {
+
+  private StateFileDiff() {}
+
+  /**
+   * Returns the state file that turns the configuration into the wanted state.
+   *
+   * @param server server directives that were set at run time, with their arguments
+   * @param configured the configuration without a state file
+   * @param known every master that this supervisor has monitored. Other masters in the
+   *     configuration were added by the operator and are not recorded as removed
+   */
+  static StateFileContent between(
+      DurableState wanted,
+      Map<String, List<List<String>>> server,
+      ParsedConfig configured,
+      Set<String> known) {
+    DurableState written = configured.durableState();
+    Map<String, Replacement> sentinel = new LinkedHashMap<>();
+    for (Directive directive : Directives.of(Scope.SENTINEL)) {
+      compare(
+              directive,
+              StateDraft.render(directive, wanted),
+              StateDraft.render(directive, written))
+          .ifPresent(r -> sentinel.put(directive.name(), r));
+    }
+    Map<String, Primary> writtenMasters = new LinkedHashMap<>();
+    written.primaries().forEach(master -> writtenMasters.put(master.name(), master));
+    Map<String, Map<String, Replacement>> masters = new LinkedHashMap<>();
+    for (Primary master : wanted.primaries()) {
+      Optional<Primary> existing = Optional.ofNullable(writtenMasters.remove(master.name()));
+      Map<String, Replacement> values = compare(master, existing);
+      if (!values.isEmpty()) {
+        masters.put(master.name(), values);
+      }
+    }
+    Set<String> removed = new LinkedHashSet<>(writtenMasters.keySet());
+    removed.addAll(configured.undefined);
+    removed.retainAll(known);
+    return new StateFileContent(
+        server(server, configured), sentinel, masters, List.copyOf(removed));
+  }
+
+  private static Map<String, Replacement> server(
+      Map<String, List<List<String>>> wanted, ParsedConfig configured) {
+    Map<String, Replacement> values = new LinkedHashMap<>();
+    wanted.forEach(
+        (name, lines) -> {
+          List<List<String>> existing = configured.serverArguments.getOrDefault(name, List.of());
+          if (!lines.equals(existing) && !(existing.isEmpty() && isDefault(name, lines))) {
+            values.put(name, new Replacement(lines, existing));
+          }
+        });
+    return values;
+  }
+
+  /** Whether the lines only state the directive's default. */
+  static boolean isDefault(String serverDirective, List<List<String>> lines) {
+    return Directives.server(serverDirective).filter(d -> d.isDefault(lines)).isPresent();
+  }
+
+  private static Map<String, Replacement> compare(Primary wanted, Optional<Primary> existing) {
+    Primary base = existing.orElseGet(() -> withDefaults(wanted));
+    Map<String, Replacement> values = new LinkedHashMap<>();
+    for (Directive directive : Directives.of(Scope.PRIMARY)) {
+      List<List<String>> value = MasterDraft.render(directive, wanted);
+      if (existing.isEmpty() && directive.name().equals(Directive.MONITOR)) {
+        values.put(directive.name(), new Replacement(value, List.of()));
+      } else {
+        compare(directive, value, MasterDraft.render(directive, base))
+            .ifPresent(r -> values.put(directive.name(), r));
+      }
+    }
+    return values;
+  }
+
+  /** The master as its {@code monitor} line alone would define it. */
+  private static Primary withDefaults(Primary wanted) {
+    return new MasterDraft(wanted.name(), wanted.address(), wanted.settings().quorum(), Path.of(""))
+        .build(ParsedConfig.NO_ID);
+  }
+
+  private static Optional<Replacement> compare(
+      Directive directive, List<List<String>> value, List<List<String>> over) {
+    return StateFileOverlay.same(directive.shape(), value, over)
+        ? Optional.empty()
+        : Optional.of(new Replacement(value, over));
+  }
+}

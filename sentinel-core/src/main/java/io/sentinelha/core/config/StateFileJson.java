@@ -1,0 +1,158 @@
+package io.sentinelha.core.config;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.config.StateFileContent.Replacement;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads and writes the state file as JSON:
+ *
+ * <pre>{@code
+ * {
+ *   "format" : "sentinel-ha-state",
+ *   "version" : 1,
+ *   "primaries" : {
+ *     "orders" : {
+ *       "min-replicas-to-write" : { "value" : [ [ "1" ] ], "over" : [ [ "0" ] ] }
+ *     }
+ *   }
+ * }
+ * }</pre>
+ */
+final class StateFileJson {
+
+  private static final String FORMAT = "sentinel-ha-state";
+  private static final int VERSION = 1;
+  private static final String REMEDY =
+      "; restore the file, or delete it, which loses what was set at run time";
+
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+
+  private StateFileJson() {}
+
+  static byte[] write(StateFileContent stateFile) {
+    ObjectNode root = MAPPER.createObjectNode();
+    root.put("format", FORMAT);
+    root.put("version", VERSION);
+    putUnlessEmpty(root, "server", MAPPER.valueToTree(stateFile.server()));
+    putUnlessEmpty(root, "sentinel", MAPPER.valueToTree(stateFile.sentinel()));
+    putUnlessEmpty(root, "primaries", MAPPER.valueToTree(stateFile.masters()));
+    putUnlessEmpty(root, "removed", MAPPER.valueToTree(stateFile.removed()));
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = MAPPER.createGenerator(text)) {
+      // A non-UTF-8 password contains unpaired surrogates, which JSON can only hold as escapes.
+      json.useDefaultPrettyPrinter().setHighestNonEscapedChar(Character.MIN_SURROGATE - 1);
+      MAPPER.writeTree(json, root);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot serialize the state file", e);
+    }
+    return (text + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void putUnlessEmpty(ObjectNode parent, String field, JsonNode child) {
+    if (!child.isEmpty()) {
+      parent.set(field, child);
+    }
+  }
+
+  /**
+   * Parses a state file.
+   *
+   * @param name the path, for messages
+   * @throws ConfigException if the content is not in the format of {@link #write}
+   */
+  static StateFileContent read(String name, byte[] content) throws ConfigException {
+    try {
+      return new Parser(name).parse(MAPPER.readTree(content));
+    } catch (JsonProcessingException e) {
+      int line = e.getLocation() == null ? 0 : Math.max(e.getLocation().getLineNr(), 0);
+      int column = e.getLocation() == null ? 0 : Math.max(e.getLocation().getColumnNr(), 0);
+      String rule =
+          "is not JSON at column " + column + " (" + e.getOriginalMessage() + ")" + REMEDY;
+      throw new ConfigException(List.of(Problem.ofLine(new Origin(name, line), rule)));
+    } catch (IOException e) {
+      throw ConfigException.ofFile(name, "cannot be read: " + e);
+    }
+  }
+
+  /** Validates the JSON structure while converting it. */
+  private static final class Parser {
+    private final String name;
+
+    Parser(String name) {
+      this.name = name;
+    }
+
+    StateFileContent parse(JsonNode root) throws ConfigException {
+      require(root.path("format").asText().equals(FORMAT), "\"format\" is not " + FORMAT);
+      require(
+          root.path("version").isInt() && root.path("version").intValue() == VERSION,
+          "\"version\" is not " + VERSION + ": another release wrote it");
+      Map<String, Map<String, Replacement>> masters = new LinkedHashMap<>();
+      for (Map.Entry<String, JsonNode> entry : fieldsOf(root.path("primaries"), "primaries")) {
+        masters.put(entry.getKey(), replacements(entry.getValue(), entry.getKey()));
+      }
+      return new StateFileContent(
+          replacements(root.path("server"), "server"),
+          replacements(root.path("sentinel"), "sentinel"),
+          masters,
+          texts(root.path("removed"), "removed"));
+    }
+
+    private Map<String, Replacement> replacements(JsonNode node, String where)
+        throws ConfigException {
+      Map<String, Replacement> values = new LinkedHashMap<>();
+      for (Map.Entry<String, JsonNode> entry : fieldsOf(node, where)) {
+        String path = where + "." + entry.getKey();
+        List<List<String>> value = lines(entry.getValue().path("value"), path + ".value");
+        List<List<String>> over = lines(entry.getValue().path("over"), path + ".over");
+        values.put(entry.getKey(), new Replacement(value, over));
+      }
+      return values;
+    }
+
+    private List<Map.Entry<String, JsonNode>> fieldsOf(JsonNode node, String where)
+        throws ConfigException {
+      require(node.isObject() || node.isMissingNode(), "\"" + where + "\" is not an object");
+      return List.copyOf(node.properties());
+    }
+
+    private List<List<String>> lines(JsonNode node, String where) throws ConfigException {
+      require(node.isArray(), "\"" + where + "\" is not a list of lists");
+      List<List<String>> lines = new ArrayList<>();
+      for (JsonNode line : node) {
+        require(line.isArray(), "\"" + where + "\" is not a list of lists");
+        lines.add(texts(line, where));
+      }
+      return lines;
+    }
+
+    private List<String> texts(JsonNode node, String where) throws ConfigException {
+      require(node.isArray() || node.isMissingNode(), "\"" + where + "\" is not a list");
+      List<String> texts = new ArrayList<>();
+      for (JsonNode text : node) {
+        require(text.isTextual(), "\"" + where + "\" contains a value that is not a string");
+        texts.add(text.asText());
+      }
+      return texts;
+    }
+
+    private void require(boolean holds, String fault) throws ConfigException {
+      if (!holds) {
+        throw ConfigException.ofFile(name, "is damaged: " + fault + REMEDY);
+      }
+    }
+  }
+}

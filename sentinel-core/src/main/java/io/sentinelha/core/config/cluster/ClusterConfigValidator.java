@@ -1,0 +1,262 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.core.config.cluster.ClusterConfigProblem.ClusterProblemSeverity;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.resp.lines.InvalidValueException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Validates the cluster directives as a whole: missing, conflicting and unsafe values. */
+public final class ClusterConfigValidator {
+
+  private static final int SHORT_SECRET = 16;
+
+  private final ClusterDraft draft;
+  private final List<ClusterConfigProblem> found = new ArrayList<>();
+
+  private ClusterConfigValidator(ClusterDraft draft) {
+    this.draft = draft;
+  }
+
+  /**
+   * Returns all errors and warnings. Values that failed to parse are skipped.
+   *
+   * @param directory the base of relative paths
+   */
+  public static List<ClusterConfigProblem> of(ClusterDraft draft, Path directory) {
+    ClusterConfigValidator check = new ClusterConfigValidator(draft);
+    if (draft.isEnabled()) {
+      draft.badNode().ifPresent(bad -> check.found.add(unreadable(bad)));
+      check.secret();
+      check.ports();
+      check.unusedDiscoveryOptions();
+      check.missing();
+      check.files(directory);
+      check.token();
+      check.thresholds();
+      check.ownName();
+    } else if (draft.isSet(ClusterKeys.NODE) || draft.isInvalid(ClusterKeys.NODE)) {
+      check.warn(ClusterKeys.NODE, "has no effect without a 'cluster.*' directive", "");
+    }
+    return check.found;
+  }
+
+  private static ClusterConfigProblem unreadable(InvalidValueException node) {
+    return new ClusterConfigProblem(
+        ClusterProblemSeverity.ERROR, ClusterKeys.NODE.name(), node.rule(), node.value());
+  }
+
+  private void secret() {
+    boolean isShort =
+        draft
+            .find(ClusterKeys.SECRET)
+            .filter(secret -> secret.text().length() < SHORT_SECRET)
+            .isPresent();
+    if (isShort) {
+      warn(
+          ClusterKeys.SECRET,
+          "should have at least " + SHORT_SECRET + " characters: a short one can be guessed",
+          "");
+    }
+  }
+
+  private void ports() {
+    BusPorts ports = draft.ports();
+    boolean computed = ports.mode() == BusPorts.Mode.COMPUTED;
+    if (!draft.isInvalid(ClusterKeys.PORT_MODE)) {
+      String mode = ClusterKeys.PORT_MODE.name() + " is " + (computed ? "computed" : "mapper");
+      Set<ClusterKey<?>> unused =
+          computed
+              ? Set.of(ClusterKeys.MAPPER_PORT, ClusterKeys.LISTEN_MIN, ClusterKeys.LISTEN_MAX)
+              : Set.of(ClusterKeys.BASE_PORT);
+      ClusterKeys.ALL.stream()
+          .filter(key -> unused.contains(key) && draft.isSet(key))
+          .forEach(key -> warn(key, "has no effect: " + mode, ""));
+    }
+    if (!computed && ports.lowest() > ports.highest()) {
+      error(
+          ClusterKeys.LISTEN_MIN,
+          "must not be above " + ClusterKeys.LISTEN_MAX.name() + " (" + ports.highest() + ")",
+          Integer.toString(ports.lowest()));
+    }
+    if (computed) {
+      draft.find(ClusterKeys.NODE).ifPresent(node -> port(ClusterKeys.NODE, node));
+      if (draft.get(ClusterKeys.DISCOVERY) == DiscoveryMethod.STATIC) {
+        draft
+            .find(ClusterKeys.SEEDS)
+            .orElse(List.of())
+            .forEach(seed -> port(ClusterKeys.SEEDS, seed));
+        portCollisions();
+      }
+    }
+  }
+
+  /** Warns if two seeds on one host map to the same port. */
+  private void portCollisions() {
+    Map<String, NodeName> places = new HashMap<>();
+    for (NodeName seed : draft.find(ClusterKeys.SEEDS).orElse(List.of())) {
+      OptionalInt port = draft.ports().computed(seed);
+      if (port.isPresent()) {
+        NodeName other = places.putIfAbsent(seed.host() + " " + port.getAsInt(), seed);
+        if (other != null && !other.name().equals(seed.name())) {
+          warn(
+              ClusterKeys.SEEDS,
+              "has two members that would listen on port "
+                  + port.getAsInt()
+                  + " of one host, "
+                  + other
+                  + " and "
+                  + seed
+                  + ": end one name with a different number, or specify the port: Name@Host:Port",
+              "");
+        }
+      }
+    }
+  }
+
+  private void port(ClusterKey<?> key, NodeName node) {
+    if (draft.ports().computed(node).isEmpty()) {
+      error(
+          key,
+          "leads to a port above "
+              + ClusterValueParsers.HIGHEST_PORT
+              + ": the number at the end of the name is added to "
+              + ClusterKeys.BASE_PORT.name()
+              + " ("
+              + draft.ports().base()
+              + "); choose a smaller number, or specify the port: Name@Host:Port",
+          node.toString());
+    }
+  }
+
+  /** Warns about options of a discovery method that is not in use. */
+  private void unusedDiscoveryOptions() {
+    if (draft.isInvalid(ClusterKeys.DISCOVERY)) {
+      return;
+    }
+    String search = draft.get(ClusterKeys.DISCOVERY).configName();
+    ClusterKeys.ALL.stream()
+        .filter(
+            key ->
+                draft.isSet(key)
+                    && !key.discoveryMethod().isEmpty()
+                    && !key.discoveryMethod().equals(search))
+        .forEach(key -> warn(key, "has no effect: cluster.discovery is " + search, ""));
+  }
+
+  private void missing() {
+    for (ClusterKey<?> key : draft.missing()) {
+      boolean always = key.discoveryMethod().isEmpty() && key.directive().required();
+      String search = draft.get(ClusterKeys.DISCOVERY).configName();
+      String why = always ? "in a cluster" : "with cluster.discovery " + search;
+      String reason =
+          key.is(ClusterKeys.BOOTSTRAP)
+              ? " (a majority of all planned members, so that two separate clusters cannot form)"
+              : "";
+      String line = "'" + key.directive().form() + "'";
+      String rule =
+          "must be given " + why + reason + ": add " + line + ", or set " + Variables.nameOf(key);
+      found.add(
+          new ClusterConfigProblem(
+              ClusterProblemSeverity.ERROR_ON_THIS_HOST, key.name(), rule, Optional.empty()));
+    }
+  }
+
+  private void files(Path directory) {
+    if (draft.get(ClusterKeys.DISCOVERY) != DiscoveryMethod.ETCD) {
+      return;
+    }
+    for (ClusterKey<Path> key :
+        List.of(ClusterKeys.ETCD_AUTHORITY, ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY)) {
+      draft
+          .find(key)
+          .filter(file -> !Files.isReadable(directory.resolve(file)))
+          .ifPresent(
+              file ->
+                  add(
+                      ClusterProblemSeverity.ERROR_ON_THIS_HOST,
+                      key,
+                      "must name a readable file",
+                      file));
+    }
+    together(ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY);
+    together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
+  }
+
+  /** The service account token must not be sent in clear text by accident. */
+  private void token() {
+    draft
+        .find(ClusterKeys.K8S_SERVER)
+        .filter(url -> "http".equalsIgnoreCase(url.getScheme()))
+        .filter(url -> draft.get(ClusterKeys.DISCOVERY) == DiscoveryMethod.K8S)
+        .filter(url -> !draft.get(ClusterKeys.K8S_INSECURE))
+        .ifPresent(
+            url ->
+                error(
+                    ClusterKeys.K8S_SERVER,
+                    "must begin with https://, or the token is sent in clear text; '"
+                        + ClusterKeys.K8S_INSECURE.name()
+                        + " on' allows it",
+                    url.toString()));
+  }
+
+  private void together(ClusterKey<?> one, ClusterKey<?> other) {
+    if (draft.isSet(one) && !draft.isSet(other) && !draft.isInvalid(other)) {
+      error(one, "needs " + other.name() + " too", "");
+    }
+  }
+
+  /** Warns about thresholds low enough to allow a split brain. */
+  private void thresholds() {
+    if (draft.isInvalid(ClusterKeys.DISCOVERY) || draft.isInvalid(ClusterKeys.SEEDS)) {
+      return;
+    }
+    atLeast(
+        ClusterKeys.BOOTSTRAP, draft.safeBootstrap(), "otherwise two separate clusters can form");
+    atLeast(
+        ClusterKeys.MIN_VOTERS,
+        draft.safeMinVoters(),
+        "otherwise a supervisor that has not found its peers yet can fail over a master alone");
+  }
+
+  private void atLeast(ClusterKey<Integer> key, int least, String reason) {
+    draft
+        .find(key)
+        .filter(number -> number < least)
+        .ifPresent(
+            n ->
+                add(
+                    ClusterProblemSeverity.WARNING,
+                    key,
+                    "should be at least " + least + ": " + reason,
+                    n));
+  }
+
+  private void ownName() {
+    Optional<NodeName> self = draft.find(ClusterKeys.NODE);
+    if (self.isPresent()) {
+      found.addAll(NodeNameValidator.check(draft, self.get()));
+    }
+  }
+
+  private void warn(ClusterKey<?> key, String rule, String value) {
+    add(ClusterProblemSeverity.WARNING, key, rule, value);
+  }
+
+  private void error(ClusterKey<?> key, String rule, String value) {
+    add(ClusterProblemSeverity.ERROR, key, rule, value);
+  }
+
+  private void add(ClusterProblemSeverity weight, ClusterKey<?> key, String rule, Object value) {
+    Optional<String> shown = Optional.of(value.toString()).filter(text -> !text.isEmpty());
+    found.add(new ClusterConfigProblem(weight, key.name(), rule, shown));
+  }
+}

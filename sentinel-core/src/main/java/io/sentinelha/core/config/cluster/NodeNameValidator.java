@@ -1,0 +1,142 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.cluster.Discovery.AddressType;
+import io.sentinelha.core.cluster.Discovery.RecordType;
+import io.sentinelha.core.config.cluster.ClusterConfigProblem.ClusterProblemSeverity;
+import io.sentinelha.core.engine.IpLiteral;
+import io.sentinelha.quorum.roster.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Checks that {@code node.name} matches the name under which discovery reports this supervisor.
+ * Otherwise peers could not connect, and the supervisor would mistake itself for a peer.
+ */
+final class NodeNameValidator {
+
+  private final ClusterDraft draft;
+  private final NodeName self;
+  private final List<ClusterConfigProblem> found = new ArrayList<>();
+
+  private NodeNameValidator(ClusterDraft draft, NodeName self) {
+    this.draft = draft;
+    this.self = self;
+  }
+
+  static List<ClusterConfigProblem> check(ClusterDraft draft, NodeName self) {
+    NodeNameValidator name = new NodeNameValidator(draft, self);
+    switch (draft.get(ClusterKeys.DISCOVERY)) {
+      case STATIC -> name.checkAgainstSeeds();
+      case DNS -> name.checkAgainstDns();
+      case K8S -> name.checkAgainstKubernetes();
+      default -> {} // These methods publish the configured name.
+    }
+    return name.found;
+  }
+
+  private void checkAgainstSeeds() {
+    if (draft.isInvalid(ClusterKeys.SEEDS)) {
+      return;
+    }
+    String seeds = ClusterKeys.SEEDS.name();
+    if (draft.seeds().isEmpty()) {
+      String rule = "static has no seeds: list the members in " + seeds;
+      found.add(
+          new ClusterConfigProblem(
+              ClusterProblemSeverity.WARNING,
+              ClusterKeys.DISCOVERY.name(),
+              rule,
+              Optional.empty()));
+    } else if (!draft.seeds().contains(draft.withPort(self))) {
+      add(
+          ClusterProblemSeverity.WARNING,
+          "is not among " + seeds + ": check that both use the same spelling");
+    }
+  }
+
+  private void checkAgainstDns() {
+    startsWith(ClusterKeys.DNS_APP);
+    RecordType type = draft.get(ClusterKeys.DNS_TYPE);
+    boolean matches =
+        switch (type) {
+          case A -> isAddress() && !isV6();
+          case AAAA -> isV6();
+          case SRV -> !isAddress();
+        };
+    if (!matches && !draft.isInvalid(ClusterKeys.DNS_TYPE)) {
+      String host =
+          switch (type) {
+            case A -> "its IPv4 address";
+            case AAAA -> "its IPv6 address";
+            case SRV -> "the host name of its SRV record";
+          };
+      requireHost(host, ClusterKeys.DNS_TYPE.name() + " " + type.name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private void checkAgainstKubernetes() {
+    startsWith(ClusterKeys.K8S_APP);
+    AddressType type = draft.get(ClusterKeys.K8S_TYPE);
+    String typed = ClusterKeys.K8S_TYPE.name() + " " + type.name().toLowerCase(Locale.ROOT);
+    if (draft.isInvalid(ClusterKeys.K8S_TYPE) || draft.isInvalid(ClusterKeys.K8S_SUFFIX)) {
+      return;
+    }
+    if (type == AddressType.IP) {
+      if (!isAddress()) {
+        requireHost("the pod's address", typed);
+      }
+      return;
+    }
+    Optional<String> suffix = draft.find(ClusterKeys.K8S_SUFFIX);
+    if (suffix.isEmpty()) {
+      String usual = type == AddressType.DNS ? "pod.cluster.local" : "svc.cluster.local";
+      String rule =
+          "needs "
+              + ClusterKeys.K8S_SUFFIX.name()
+              + " too, usually "
+              + usual
+              + ", to make full names";
+      found.add(
+          new ClusterConfigProblem(
+              ClusterProblemSeverity.ERROR, ClusterKeys.K8S_TYPE.name(), rule, Optional.empty()));
+    } else if (type == AddressType.DNS || draft.isSet(ClusterKeys.K8S_SERVICE)) {
+      String service = type == AddressType.DNS ? "" : draft.get(ClusterKeys.K8S_SERVICE) + ".";
+      String end = "." + service + draft.get(ClusterKeys.K8S_NAMESPACE) + "." + suffix.get();
+      if (!self.host().endsWith(end.toLowerCase(Locale.ROOT))) {
+        requireHost("a host name that ends in " + end, typed);
+      }
+    }
+  }
+
+  private void startsWith(ClusterKey<String> app) {
+    Optional<String> name = draft.find(app);
+    if (name.isPresent() && !name.get().equals(self.name())) {
+      String start = "'" + name.get() + "@'";
+      add(
+          ClusterProblemSeverity.ERROR,
+          "must begin with " + start + ": peers derive its name from " + app.name());
+    }
+  }
+
+  private void requireHost(String host, String reason) {
+    add(
+        ClusterProblemSeverity.ERROR,
+        "must have " + host + " after the '@': peers derive its name from '" + reason + "'");
+  }
+
+  private void add(ClusterProblemSeverity weight, String rule) {
+    found.add(
+        new ClusterConfigProblem(
+            weight, ClusterKeys.NODE.name(), rule, Optional.of(self.toString())));
+  }
+
+  private boolean isAddress() {
+    return IpLiteral.canonical(self.host()).isPresent() || isV6();
+  }
+
+  private boolean isV6() {
+    return self.host().indexOf(':') >= 0;
+  }
+}

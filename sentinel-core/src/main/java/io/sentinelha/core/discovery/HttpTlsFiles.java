@@ -1,0 +1,70 @@
+package io.sentinelha.core.discovery;
+
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.sentinelha.resp.lines.IoReason;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The TLS configuration of an HTTP client, as PEM files with the key in PKCS#8.
+ *
+ * @param authority the CA certificate; the system's trust store if empty
+ * @param certificate the client certificate, with {@code key}
+ * @param insecure whether to accept any server certificate
+ */
+record HttpTlsFiles(
+    Optional<Path> authority, Optional<Path> certificate, Optional<Path> key, boolean insecure) {
+
+  record Contents(String authority, String certificate, String key) {}
+
+  Contents read() throws IOException {
+    return new Contents(
+        insecure ? "" : text(authority, "authority"),
+        text(certificate, "certificate"),
+        text(key, "key"));
+  }
+
+  private static String text(Optional<Path> file, String kind) throws IOException {
+    return file.isEmpty() ? "" : text(file.get(), kind);
+  }
+
+  /** Reads a file; the exception names its kind and path. */
+  static String text(Path file, String kind) throws IOException {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new IOException("the " + kind + " " + file + " cannot be read: " + IoReason.of(e), e);
+    }
+  }
+
+  SSLContext context(Contents contents) throws IOException {
+    try {
+      SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+      if (insecure) {
+        builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+      } else if (authority.isPresent()) {
+        builder.trustManager(stream(contents.authority));
+      }
+      if (certificate.isPresent()) {
+        builder.keyManager(stream(contents.certificate), stream(contents.key));
+      }
+      return ((JdkSslContext) builder.build()).context();
+    } catch (IOException | IllegalArgumentException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new IOException(
+          "authority, certificate or key cannot be used: " + cause.getMessage(), e);
+    }
+  }
+
+  private static ByteArrayInputStream stream(String text) {
+    return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

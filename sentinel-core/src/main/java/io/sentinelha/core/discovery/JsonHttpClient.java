@@ -1,0 +1,115 @@
+package io.sentinelha.core.discovery;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP client for JSON APIs. It limits the time and size of each response, and picks up replaced
+ * certificate files without a restart.
+ */
+final class JsonHttpClient {
+
+  /** A response with any status; {@code json} is a missing node if the body is not JSON. */
+  record Answer(int status, JsonNode json) {}
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpTlsFiles trust;
+  private final Duration timeout;
+  private HttpTlsFiles.@Nullable Contents files;
+  private @Nullable HttpClient client;
+
+  /**
+   * @param timeout the timeout from connecting to the last byte of the response
+   */
+  JsonHttpClient(HttpTlsFiles trust, Duration timeout) {
+    this.trust = trust;
+    this.timeout = timeout;
+  }
+
+  static HttpRequest.Builder to(String address) throws IOException {
+    try {
+      return HttpRequest.newBuilder(URI.create(address)).header("Accept", "application/json");
+    } catch (IllegalArgumentException e) {
+      throw new IOException("invalid server address: " + e.getMessage(), e);
+    }
+  }
+
+  /** Sends a request and waits. The exception gives the cause, but does not name the server. */
+  Answer send(HttpRequest request) throws IOException {
+    CompletableFuture<HttpResponse<byte[]>> coming =
+        client().sendAsync(request, head -> new BoundedBodySubscriber());
+    try {
+      HttpResponse<byte[]> answer = coming.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return new Answer(answer.statusCode(), json(answer));
+    } catch (TimeoutException e) {
+      throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
+    } catch (ExecutionException e) {
+      throw new IOException(reason(e.getCause()), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw (IOException) new InterruptedIOException("interrupted").initCause(e);
+    } finally {
+      coming.cancel(true);
+    }
+  }
+
+  private synchronized HttpClient client() throws IOException {
+    HttpTlsFiles.Contents now = trust.read();
+    if (client == null || !now.equals(files)) {
+      client =
+          HttpClient.newBuilder()
+              .version(HttpClient.Version.HTTP_1_1)
+              .connectTimeout(timeout)
+              .sslContext(trust.context(now))
+              .build();
+      files = now;
+    }
+    return client;
+  }
+
+  /** An error response may be any text, but a successful one must be JSON. */
+  private static JsonNode json(HttpResponse<byte[]> answer) throws IOException {
+    try {
+      return JSON.readTree(answer.body());
+    } catch (JsonProcessingException e) {
+      if (answer.statusCode() / 100 == 2) {
+        throw new IOException(
+            "the response is invalid or truncated JSON: " + e.getOriginalMessage(), e);
+      }
+      return JSON.missingNode();
+    }
+  }
+
+  private static String reason(@Nullable Throwable cause) {
+    for (Throwable at = cause; at != null; at = at.getCause()) {
+      if (at instanceof UnresolvedAddressException) {
+        return "the host name is unknown";
+      }
+    }
+    if (cause instanceof ConnectException) {
+      String message = String.valueOf(cause.getMessage()); // Missing on some versions of Java.
+      return message.equals("null") || message.endsWith("refused") ? "connection refused" : message;
+    }
+    if (cause instanceof SSLException) {
+      return "no TLS connection: " + cause.getMessage();
+    }
+    return cause == null || cause.getMessage() == null ? "" + cause : cause.getMessage();
+  }
+}

@@ -1,0 +1,135 @@
+package io.sentinelha.core.discovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.cluster.PodLabels;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets the master label on pods through the Kubernetes API, for a service to select. Every
+ * supervisor may do so: an epoch annotation stops those with an outdated view, and each patch is
+ * conditional on the pod's resource version.
+ */
+final class PodLabelClient {
+
+  static final String LABEL = "sentinelha.io/master";
+  static final String EPOCH = "sentinelha.io/epoch";
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final int FORBIDDEN = 403;
+  private static final int CONFLICT = 409;
+
+  /** A master's host and configuration epoch, as this supervisor sees them. */
+  record Master(String name, String host, long epoch) {}
+
+  private final PodLabels settings;
+  private final JsonHttpClient client;
+  private final WarnOnceLog warnings = new WarnOnceLog();
+
+  PodLabelClient(PodLabels settings) {
+    this.settings = settings;
+    Optional<Path> authority = Optional.of(settings.account().resolve("ca.crt"));
+    this.client =
+        new JsonHttpClient(
+            new HttpTlsFiles(authority, Optional.empty(), Optional.empty(), false), TIMEOUT);
+  }
+
+  /** Returns false if a pod changed concurrently, so that the caller must retry. */
+  boolean label(List<Master> masters) throws IOException {
+    String query = "?labelSelector=" + URLEncoder.encode(settings.selector(), UTF_8);
+    List<JsonNode> pods = send(request(query)).json().path("items").valueStream().toList();
+    boolean isDone = true;
+    IOException failure = null;
+    for (Master master : masters) {
+      try {
+        isDone &= label(master, pods);
+      } catch (IOException e) { // One invalid master name must not block the others.
+        failure = new IOException("master " + master.name() + ": " + e.getMessage(), e);
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+    return isDone;
+  }
+
+  private boolean label(Master master, List<JsonNode> pods) throws IOException {
+    List<JsonNode> labelled =
+        pods.stream()
+            .filter(pod -> pod.at("/metadata/labels").path(LABEL).asText().equals(master.name()))
+            .toList();
+    Optional<JsonNode> wanted = pods.stream().filter(pod -> isAt(pod, master.host())).findFirst();
+    if (Stream.concat(labelled.stream(), wanted.stream())
+        .anyMatch(pod -> epoch(pod) > master.epoch())) {
+      warnings.warn(
+          "a pod has a newer epoch, so its label stays",
+          master.name(),
+          "if the supervisors have lost their files, remove the annotation " + EPOCH);
+      return true;
+    }
+    // Unlabel the former master first: briefly having no master is safer than having two.
+    for (JsonNode pod : labelled) {
+      if (!isAt(pod, master.host()) && !patch(pod, null, master.epoch())) {
+        return false;
+      }
+    }
+    return wanted.isEmpty()
+        || (labelled.contains(wanted.get()) && epoch(wanted.get()) == master.epoch())
+        || patch(wanted.get(), master.name(), master.epoch());
+  }
+
+  private static long epoch(JsonNode pod) {
+    return pod.at("/metadata/annotations").path(EPOCH).asLong(-1);
+  }
+
+  private static boolean isAt(JsonNode pod, String host) {
+    return host.equals(pod.at("/status/podIP").asText())
+        || pod.at("/status/podIPs").findValuesAsText("ip").contains(host)
+        || (host + ".").startsWith(pod.at("/metadata/name").asText() + ".");
+  }
+
+  private boolean patch(JsonNode pod, @Nullable String label, long epoch) throws IOException {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    ObjectNode metadata = patch.putObject("metadata");
+    metadata.put("resourceVersion", pod.at("/metadata/resourceVersion").asText());
+    metadata.putObject("labels").put(LABEL, label);
+    metadata.putObject("annotations").put(EPOCH, Long.toString(epoch));
+    HttpRequest.Builder request =
+        request("/" + pod.at("/metadata/name").asText())
+            .header("Content-Type", "application/merge-patch+json")
+            .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()));
+    return send(request).status() != CONFLICT;
+  }
+
+  private HttpRequest.Builder request(String rest) throws IOException {
+    String namespace = ServiceAccount.namespace(settings.account());
+    return JsonHttpClient.to(
+            "https://" + settings.server() + "/api/v1/namespaces/" + namespace + "/pods" + rest)
+        .header("Authorization", "Bearer " + ServiceAccount.token(settings.account()));
+  }
+
+  private JsonHttpClient.Answer send(HttpRequest.Builder request) throws IOException {
+    JsonHttpClient.Answer answer = client.send(request.build());
+    if (answer.status() != 200 && answer.status() != CONFLICT) {
+      throw new IOException(
+          answer.status()
+              + " "
+              + answer.json().path("message").asText()
+              + (answer.status() == FORBIDDEN
+                  ? "; the service account must be allowed to list and patch pods"
+                  : ""));
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,163 @@
+package io.sentinelha.core.engine;
+
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A command that the supervisor sends to a data node or a peer. Each is answered by exactly one
+ * event, or by none if the connection closes first.
+ *
+ * <p>Recordings number the types by the {@code permits} clause, so add new ones at its end.
+ */
+public sealed interface LinkRequest
+    permits LinkRequest.Hello,
+        LinkRequest.IsDown,
+        LinkRequest.Ping,
+        LinkRequest.Info,
+        LinkRequest.ChangeRole,
+        LinkRequest.KillScript,
+        LinkRequest.ReadGuard,
+        LinkRequest.SetGuard,
+        LinkRequest.PauseWrites,
+        LinkRequest.PauseFailovers,
+        LinkRequest.FenceReplica,
+        LinkRequest.Demote,
+        LinkRequest.FetchStream,
+        LinkRequest.Promise,
+        LinkRequest.Lead,
+        LinkRequest.AddMember,
+        LinkRequest.RemoveMember,
+        LinkRequest.SendRemovals {
+
+  record Ping() implements LinkRequest {}
+
+  record Info() implements LinkRequest {}
+
+  /** Publish a hello on a data node, or send it to a peer. */
+  record Hello(long masterId, String payload) implements LinkRequest {}
+
+  /**
+   * Ask a peer whether a master is down, and possibly for its vote.
+   *
+   * @param masterId is returned in the answer
+   * @param address identifies the master to the peer
+   * @param epoch the sender's current epoch, or that of the election
+   * @param candidate empty if no vote is requested
+   * @param electorate the version of the member list; 0 without a cluster
+   * @param ordered whether an operator requested the failover; sent only if the voter may need it
+   */
+  record IsDown(
+      long masterId,
+      Endpoint address,
+      long epoch,
+      Optional<String> candidate,
+      long electorate,
+      boolean ordered)
+      implements LinkRequest {
+    public IsDown(long masterId, Endpoint address, long epoch, Optional<String> candidate) {
+      this(masterId, address, epoch, candidate, 0, false);
+    }
+  }
+
+  /**
+   * Send REPLICAOF in a transaction that also rewrites the node's configuration and disconnects its
+   * clients, so that they look up the master again.
+   *
+   * @param master the new master; empty to promote the node
+   * @param guard set first, so that it covers a promoted node's first write; {@link Guard#OFF}
+   *     sends nothing
+   * @param withoutTransaction send the commands without a transaction, for servers on which a
+   *     renamed or forbidden command would abort it
+   * @param epoch in a lossless group: a node that has seen a later epoch refuses
+   * @param abortsFailover whether FAILOVER ABORT is sent first
+   */
+  record ChangeRole(
+      Optional<Endpoint> master,
+      Guard guard,
+      boolean withoutTransaction,
+      OptionalLong epoch,
+      boolean abortsFailover)
+      implements LinkRequest {
+    public ChangeRole(
+        Optional<Endpoint> master, Guard guard, boolean withoutTransaction, OptionalLong epoch) {
+      this(master, guard, withoutTransaction, epoch, false);
+    }
+
+    public ChangeRole(Optional<Endpoint> master, Guard guard, boolean withoutTransaction) {
+      this(master, guard, withoutTransaction, OptionalLong.empty());
+    }
+  }
+
+  /** SCRIPT KILL, for a node that replies BUSY. It never kills a script that has written. */
+  record KillScript() implements LinkRequest {}
+
+  /** Read the node's min-replicas settings. */
+  record ReadGuard() implements LinkRequest {}
+
+  /** Set the node's min-replicas settings. */
+  record SetGuard(Guard guard) implements LinkRequest {}
+
+  /**
+   * Pause or resume writes on a node. Answered by {@code WritesPaused}.
+   *
+   * @param millis the pause expires after this time; 0 to resume now
+   * @param disconnectsClients whether clients are also disconnected, so that they look up the
+   *     master again
+   * @param requiresReplicaOf whether the request fails if the node would reject REPLICAOF
+   */
+  record PauseWrites(long millis, boolean disconnectsClients, boolean requiresReplicaOf)
+      implements LinkRequest {
+    public PauseWrites(long millis, boolean disconnectsClients) {
+      this(millis, disconnectsClients, false);
+    }
+  }
+
+  /**
+   * Forward a pause of automatic failover to a peer. Answered by {@code FailoversPaused}.
+   *
+   * @param millis the remaining time; 0 to resume
+   * @param stamp the higher stamp wins
+   */
+  record PauseFailovers(long masterId, String name, long millis, long stamp, String reason)
+      implements LinkRequest {}
+
+  /**
+   * Fence a server of a release without promises: it stops replicating, so that its INFO stays
+   * valid. Or lift the fence, unless it has a later epoch; a waiting replica then connects at once.
+   * This and the next five requests are answered by {@code ProtocolAnswered}.
+   *
+   * @param fenced true to fence, false to lift the fence
+   */
+  record FenceReplica(long epoch, boolean fenced) implements LinkRequest {}
+
+  /** Become a fenced replica of this master in one step. */
+  record Demote(long epoch, Endpoint master) implements LinkRequest {}
+
+  /**
+   * Copy another server's data up to a position. The answer is immediate; INFO shows the progress.
+   *
+   * @param history empty for a fenced server that makes no promises
+   */
+  record FetchStream(long epoch, Endpoint from, long offset, String history)
+      implements LinkRequest {}
+
+  /** Promise a term. The next INFO shows the promise. */
+  record Promise(Term term) implements LinkRequest {}
+
+  /** Start confirming writes, if this is still the process that made the promise. */
+  record Lead(View view, String runId) implements LinkRequest {}
+
+  /** Add a server to the replica set of the master. */
+  record AddMember(Member member) implements LinkRequest {}
+
+  /** Take a server out of the replica set of the master. Answered by {@code MemberRemoved}. */
+  record RemoveMember(String id) implements LinkRequest {}
+
+  /** Send a peer all known removals. Answered by {@code RemovalsAnswered}. */
+  record SendRemovals(long masterId, String name, long revision, List<Removal> removals)
+      implements LinkRequest {}
+}

@@ -1,0 +1,53 @@
+package io.sentinelha.core.engine.account;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Account.Loss;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import java.util.Optional;
+
+/** Publishes the {@code +loss} event, and again whenever the estimate changes. */
+final class LossPublisher {
+
+  private final EngineContext ctx;
+  private final MonitoredMaster master;
+
+  private String recordId = "";
+  private Optional<Loss> last = Optional.empty();
+
+  LossPublisher(EngineContext ctx, MonitoredMaster master) {
+    this.ctx = ctx;
+    this.master = master;
+  }
+
+  Optional<Loss> last() {
+    return last;
+  }
+
+  /** Called when a failover record is finished or updated. */
+  void publish(Account account) {
+    if (account.loss().isEmpty()) {
+      return;
+    }
+    Loss loss = account.loss().get();
+    boolean isKnown =
+        recordId.equals(account.id()) && last.filter(l -> isSame(l, loss)).isPresent();
+    recordId = account.id();
+    last = Optional.of(loss);
+    if (!isKnown) {
+      ctx.announce(
+          NoticeFactory.loss(master, account.from(), account.to().orElse(account.from()), loss));
+    }
+  }
+
+  private static boolean isSame(Loss one, Loss other) {
+    return one.certainty() == other.certainty() && one.bytes().equals(other.bytes());
+  }
+
+  void checkpoint(StateCodec archive) {
+    recordId = archive.value(String.class, recordId);
+    last = archive.optional(Loss.class, last);
+  }
+}

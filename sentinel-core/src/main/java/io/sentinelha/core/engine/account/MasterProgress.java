@@ -1,0 +1,66 @@
+package io.sentinelha.core.engine.account;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.WriteDrain;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The replication progress of one master process, as of its last INFO.
+ *
+ * @param stream its replication ID; empty if not reported
+ * @param at when the INFO arrived
+ * @param askedAt all writes before this time are within the offset
+ * @param keys in all databases; empty if not reported
+ * @param isPaused whether its writes were paused for a planned failover
+ */
+record MasterProgress(
+    String runId,
+    Optional<String> stream,
+    OptionalLong offset,
+    long at,
+    long askedAt,
+    OptionalLong keys,
+    boolean isPaused) {
+
+  static MasterProgress of(DataNode node) {
+    return new MasterProgress(
+        node.info().runId(),
+        node.info().history().map(History::id),
+        node.info().history().map(h -> OptionalLong.of(h.offset())).orElse(OptionalLong.empty()),
+        node.info().receivedAt(),
+        node.infoRequestedAt(),
+        node.info().keys(),
+        WriteDrain.isPaused(node.master, node)
+            && !(node.master.drain() instanceof WriteDrain.Pausing));
+  }
+
+  /** Applies a later INFO of the same process. */
+  MasterProgress updatedBy(MasterProgress later) {
+    boolean isDated = later.askedAt != EngineTime.NEVER || !later.stream.equals(stream);
+    return isDated
+        ? later
+        : new MasterProgress(
+            later.runId,
+            later.stream,
+            later.offset,
+            later.at,
+            askedAt, // The earlier bound still holds.
+            later.keys,
+            later.isPaused);
+  }
+
+  /** Whether a node has this replication ID as its current or previous one. */
+  boolean isContinuedBy(DataNode node) {
+    return stream
+        .filter(
+            s ->
+                node.info()
+                    .history()
+                    .filter(h -> h.id().equals(s) || h.previousId().equals(s))
+                    .isPresent())
+        .isPresent();
+  }
+}

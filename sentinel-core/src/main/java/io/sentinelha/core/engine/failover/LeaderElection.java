@@ -1,0 +1,315 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The candidate's side of a leader election: starts it, votes for itself and counts the votes. The
+ * candidate's own vote is saved before any peer is asked.
+ */
+public final class LeaderElection {
+
+  /**
+   * How long to wait for a connected peer's vote. It doubles with each failed attempt, because
+   * peers save a vote before they give it and their disks may be slow.
+   */
+  private static final long VOTE_TIMEOUT_MILLIS = 1_000;
+
+  private static final int MAX_DOUBLINGS = 4;
+
+  private LeaderElection() {}
+
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    master.isBlockAnnounced &= master.isObjectivelyDown();
+    if (master.isIdle()
+        && master.isObjectivelyDown()
+        && !FailoverInhibitors.blocksNow(ctx, master, deadline)) {
+      long timeout = master.settings.failoverTimeoutMillis();
+      boolean hopeless =
+          master.candidacy.lacksReplica(ctx.now, timeout, deadline)
+              && !ReplicaPromotion.isPossible(ctx, master);
+      if (hopeless && ServerViews.mode(master) != ServerViews.Mode.NONE) {
+        master.candidacy.blocked();
+      } else if (!hopeless && ctx.mayLead() && isDue(ctx, master, 0, deadline)) {
+        start(ctx, master, false);
+      }
+    }
+    if (master.failover() instanceof Electing electing) {
+      advance(ctx, master, electing, deadline);
+      if (master.isIdle()) {
+        deadline.at(ctx.now); // Evaluate again, to schedule the next election.
+      }
+    }
+  }
+
+  static boolean isDue(
+      EngineContext ctx, MonitoredMaster master, long delay, NextDeadline deadline) {
+    return master.candidacy.isDue(
+        ctx,
+        leaderTimeout(master),
+        isLeaderDown(master),
+        delay + ElectionStagger.delayMillis(ctx, master),
+        deadline);
+  }
+
+  /** How long a leader may take for one stage. */
+  static long leaderTimeout(MonitoredMaster master) {
+    long timeout = master.settings.failoverTimeoutMillis();
+    return ServerViews.mode(master) == ServerViews.Mode.NONE
+        ? timeout
+        : master.candidacy.viewChangeMillis(timeout);
+  }
+
+  private static boolean isLeaderDown(MonitoredMaster master) {
+    Optional<String> leader = master.candidacy.votedFor();
+    return leader.flatMap(master::peerState).map(PeerState::isDown).orElse(false);
+  }
+
+  /** Starts a failover's election. A forced one needs other votes only in a lossless group. */
+  static void start(EngineContext ctx, MonitoredMaster master, boolean forced) {
+    start(ctx, master, forced, master.failover().switchover());
+  }
+
+  /** Starts the election of a switchover, which always needs a majority. */
+  static void start(EngineContext ctx, MonitoredMaster master, SwitchoverRequest switchover) {
+    start(ctx, master, true, Optional.of(switchover));
+  }
+
+  private static void start(
+      EngineContext ctx,
+      MonitoredMaster master,
+      boolean forced,
+      Optional<SwitchoverRequest> switchover) {
+    if (!(master.failover() instanceof Failover.Idle idle)) {
+      throw new AssertionError("cannot start an election in " + master.failover());
+    }
+    List<Effect> effects = new ArrayList<>();
+    boolean alone = forced && switchover.isEmpty() && !master.needsVotesWhenForced();
+    Epoch epoch = chooseEpoch(ctx, master, alone, effects);
+    effects.add(new Effect.Announce(NoticeFactory.master(Level.WARNING, "+try-failover", master)));
+    master.candidacy.started();
+    master.replicas().forEach(DataNode::scheduleInfo);
+    Ballot ballot = voteForSelf(ctx, master, epoch, effects);
+    Failover.Attempt attempt = new Failover.Attempt(epoch, forced, switchover);
+    master.advance(idle.toElecting(attempt, ctx.now, ballot, master.votedVersion));
+    master.observer.electionStarted(epoch, forced);
+  }
+
+  /**
+   * Chooses an epoch in which this supervisor has not voted for this master. Votes are counted per
+   * master, so an epoch that was started for another master's election can be reused; otherwise
+   * hundreds of simultaneous elections would invalidate each other. A forced failover without votes
+   * always takes a new epoch, since nothing else would keep a peer from using the same one.
+   */
+  private static Epoch chooseEpoch(
+      EngineContext ctx, MonitoredMaster master, boolean forced, List<Effect> effects) {
+    boolean unusedHere =
+        ctx.currentEpoch.isAfter(master.votes.epoch())
+            && ctx.currentEpoch.isAfter(master.configEpoch);
+    boolean isOver = ctx.electorate.filter(e -> !ctx.currentEpoch.isAfter(e.floor())).isPresent();
+    if (!forced && !isOver && unusedHere && ctx.currentEpoch.equals(ctx.electionEpoch)) {
+      return ctx.currentEpoch;
+    }
+    effects.add(master.adopt(ctx.currentEpoch.next()));
+    ctx.electionEpoch = forced ? ctx.electionEpoch : ctx.currentEpoch;
+    return ctx.currentEpoch;
+  }
+
+  private static Ballot voteForSelf(
+      EngineContext ctx, MonitoredMaster master, Epoch epoch, List<Effect> effects) {
+    long version = master.vote(master.votes.request(ctx.myId, epoch, ctx.currentEpoch));
+    effects.add(new Effect.Announce(NoticeFactory.vote(master, ctx.myId, epoch)));
+    ctx.durability.whenSaved(version, effects);
+    return Ballot.open(epoch, master.voters(), master.settings.quorum()).with(ctx.myId, ctx.myId);
+  }
+
+  private static void advance(
+      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+    if (!ctx.durability.isSaved(electing.ownVote())) {
+      giveUpAtDeadline(ctx, master, electing, deadline);
+      return; // Evaluated again after the save.
+    }
+    if (electing.forced() && !master.needsVotesWhenForced()) {
+      win(ctx, master, electing);
+      return;
+    }
+    if (!electing.forced() && !master.isObjectivelyDown()) {
+      notElected(ctx, master, "the quorum no longer agrees that the master is down");
+      return;
+    }
+    Optional<Restraint> restraint = FailoverInhibitors.of(ctx, master);
+    if (!electing.forced() && restraint.isPresent()) {
+      notElected(ctx, master, "automatic failover became blocked: " + restraint.get().reason());
+      return;
+    }
+    if (ctx.currentEpoch.isAfter(electing.epoch()) && hasRedisSentinelPeer(master)) {
+      continueInNewEpoch(ctx, master, electing);
+      return;
+    }
+    Electing asking =
+        electing.asking() == EngineTime.NEVER
+            ? master.advance(electing.askingSince(ctx.now))
+            : electing;
+    countVotes(ctx, master, asking, deadline);
+  }
+
+  /** Redis Sentinel votes only in the newest epoch that it knows. */
+  private static boolean hasRedisSentinelPeer(MonitoredMaster master) {
+    return master.peerStates().stream().anyMatch(o -> !o.peer.isSentinelHa);
+  }
+
+  /** Continues the candidacy in a new epoch, because redis-sentinels reject the outdated one. */
+  private static void continueInNewEpoch(
+      EngineContext ctx, MonitoredMaster master, Electing electing) {
+    List<Effect> effects = new ArrayList<>();
+    Epoch epoch = chooseEpoch(ctx, master, false, effects);
+    Ballot ballot = voteForSelf(ctx, master, epoch, effects);
+    master.advance(electing.inEpoch(epoch, ballot, master.votedVersion));
+    master.observer.electionMoved(epoch);
+  }
+
+  private static void countVotes(
+      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+    Ballot ballot = electing.ballot().among(master.voters());
+    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, master, electing, deadline))) {
+      case WON -> win(ctx, master, electing);
+      case LOST -> {
+        String winner = ballot.winner().orElseThrow();
+        Optional<SwitchoverRequest> switchover = giveUp(ctx, master);
+        master.observer.lostTo(winner);
+        Switchover.failed(ctx, master, switchover, "another supervisor leads a failover");
+        master.candidacy.deferTo(winner, ctx.now);
+      }
+      case SPLIT -> {
+        notElected(ctx, master, "the votes were split: " + count(ballot));
+        master.candidacy.split(ctx.now);
+      }
+      case TOO_FEW -> {
+        notElected(ctx, master, "too few votes arrived: " + count(ballot));
+        master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
+      }
+      case OPEN -> giveUpAtDeadline(ctx, master, electing, deadline);
+    }
+  }
+
+  private static String count(Ballot ballot) {
+    return "%s of %s voted, %s for one candidate needed"
+        .formatted(ballot.votes().size(), ballot.voters(), ballot.needed());
+  }
+
+  /** The number of votes that may still arrive from connected peers. */
+  private static int expectedVotes(
+      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+    int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
+    long voteTimeout = ctx.throttle.stretchTimeout(VOTE_TIMEOUT_MILLIS << doublings);
+    if (deadline.due(ctx.now, electing.asking() + voteTimeout)) {
+      return 0;
+    }
+    int expected = 0;
+    for (PeerState peerState : master.peerStates()) {
+      boolean voted = electing.ballot().votes().containsKey(peerState.peer.runId);
+      if (!voted && ctx.isVoter(peerState.peer.runId) && peerState.peer.link.isOpen()) {
+        expected++;
+      }
+    }
+    return expected;
+  }
+
+  private static void giveUpAtDeadline(
+      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+    long timeout =
+        Math.min(
+            ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT), master.settings.failoverTimeoutMillis());
+    if (deadline.due(ctx.now, electing.since() + timeout)) {
+      boolean unsaved = !ctx.durability.isSaved(electing.ownVote());
+      notElected(
+          ctx,
+          master,
+          unsaved
+              ? "this supervisor could not save its own vote within " + timeout + " ms"
+              : "the election was not decided within "
+                  + timeout
+                  + " ms: "
+                  + count(electing.ballot()));
+      master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
+    }
+  }
+
+  /** Aborts a running election, whose votes belong to the previous member list. */
+  public static void votersChanged(EngineContext ctx, MonitoredMaster master) {
+    if (master.failover() instanceof Electing) {
+      notElected(ctx, master, "the cluster's member list changed during the election");
+    }
+    master.scheduleEvaluation();
+  }
+
+  private static void notElected(EngineContext ctx, MonitoredMaster master, String why) {
+    Optional<SwitchoverRequest> switchover = giveUp(ctx, master);
+    master.observer.aborted(why);
+    Switchover.failed(ctx, master, switchover, why);
+  }
+
+  private static Optional<SwitchoverRequest> giveUp(EngineContext ctx, MonitoredMaster master) {
+    ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-abort-not-elected", master));
+    return master.abortFailover();
+  }
+
+  private static void win(EngineContext ctx, MonitoredMaster master, Electing electing) {
+    ctx.announce(NoticeFactory.master(Level.WARNING, "+elected-leader", master));
+    master.observer.elected();
+    if (ctx.crashAfterElection) {
+      ctx.emit(Effect.Exit.SIMULATED_CRASH);
+      return;
+    }
+    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-state-select-slave", master));
+    master.advance(electing.toSelecting(ctx.now));
+  }
+
+  /** Counts a peer's vote. */
+  static void voteReceived(MonitoredMaster master, String voter, String candidate, Epoch epoch) {
+    if (master.failover() instanceof Electing electing && electing.epoch().equals(epoch)) {
+      // A voter that joined during the election raises the majority before its vote counts.
+      Ballot ballot = electing.ballot().among(master.voters());
+      master.advance(electing.withBallot(ballot.with(voter, candidate)));
+    }
+  }
+
+  /**
+   * This supervisor voted for a peer in a later epoch, so its own attempt ends, unless the
+   * promotion command was already sent. That cannot be undone, and finishing is safer than leaving
+   * two partial configurations.
+   */
+  static void supersededBy(
+      EngineContext ctx, MonitoredMaster master, String candidate, Epoch later) {
+    // In a lossless group, the next view change repairs an unfinished one.
+    boolean reversible =
+        master.failover() instanceof Failover.AwaitingPromotion awaiting
+            ? awaiting.lead().isPresent()
+            : master.failover() instanceof Failover.Abortable;
+    if (reversible) {
+      if (master.failover().switchover().isPresent()) {
+        // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
+        master.endDrain();
+      }
+      notElected(ctx, master, "this supervisor voted for another candidate in epoch " + later);
+    }
+    master.candidacy.deferTo(candidate, ctx.now);
+  }
+}

@@ -1,0 +1,197 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.failover.ServerViews.Mode;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.View;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a lossless group writable between failovers: starts a view change when the master leads no
+ * term, reattaches servers, and adds replicas to the replica set. The servers reject stale
+ * commands, so the delays here only avoid duplicate work.
+ */
+public final class LosslessMaintenance {
+
+  /** How long a wrong state is left alone, since a leader may be about to correct it. */
+  private static final long GRACE_MILLIS = 200;
+
+  private static final long FRESH_MILLIS = 100;
+  private static final long REPEAT_MILLIS = 500;
+
+  private LosslessMaintenance() {}
+
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    Mode mode = ServerViews.mode(master);
+    if (mode == Mode.NONE || !master.isIdle()) {
+      return;
+    }
+    if (master.nodes().stream().allMatch(LosslessMaintenance::isInPlace) && !master.isDown()) {
+      master.candidacy.cancel();
+      master.replicas().forEach(replica -> replica.roleRetry.reset());
+      return;
+    }
+    List<DataNode> reachable = ServerViews.reachable(master);
+    learnEpoch(ctx, master, reachable);
+    if (master.isDown()) {
+      return;
+    }
+    Optional<View> led = ServerViews.ledBy(master.node());
+    long epoch = Math.max(master.configEpoch.value(), led.map(v -> v.term().epoch()).orElse(0L));
+    boolean needsViewChange =
+        reachable.stream().anyMatch(node -> node.info().fencedIn() > epoch)
+            || (ServerViews.isManaged(master)
+                ? led.isEmpty()
+                : mode == Mode.PROMISES && isReadyForFirstView(master, reachable));
+    if (needsViewChange) {
+      reelect(ctx, master, reachable, deadline);
+      return;
+    }
+    master.candidacy.cancel();
+    for (DataNode node : reachable) {
+      if (node.info().fencedIn() != 0 && node.followsMaster() && isDue(ctx, node)) {
+        send(ctx, node, new LinkRequest.FenceReplica(epoch, false));
+      }
+      if (led.isPresent()) {
+        reattach(ctx, node, deadline);
+        admit(ctx, node, led.get());
+      }
+    }
+  }
+
+  /** Supervisors that lost their state must not start below the epochs that servers have seen. */
+  private static void learnEpoch(
+      EngineContext ctx, MonitoredMaster master, List<DataNode> reachable) {
+    for (DataNode node : reachable) {
+      long ranked = Math.max(ServerViews.rank(node).term().epoch(), node.info().fencedIn());
+      long epoch = Math.max(ServerViews.promised(node).epoch(), ranked);
+      if (epoch > ctx.currentEpoch.value() && ctx.currentEpoch.believes(epoch)) {
+        ctx.durability.whenSaved(ctx.durability.change(), List.of(master.adopt(new Epoch(epoch))));
+      }
+    }
+  }
+
+  /** The master confirms writes without a view, and all servers that answer are in its term. */
+  private static boolean isReadyForFirstView(MonitoredMaster master, List<DataNode> reachable) {
+    Rank start = ServerViews.rank(master.node()).at(0);
+    return !start.equals(Rank.NONE)
+        && master.node().role().reported() == Role.PRIMARY
+        && reachable.size() > master.settings.enforcedGuard().syncReplicas()
+        && reachable.stream().allMatch(node -> ServerViews.rank(node).at(0).equals(start));
+  }
+
+  private static void reelect(
+      EngineContext ctx, MonitoredMaster primary, List<DataNode> reachable, NextDeadline deadline) {
+    DataNode master = primary.node();
+    long voters =
+        1 + primary.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
+    boolean mayBeReplaced =
+        reachable.stream()
+            .anyMatch(n -> ServerViews.rank(n).compareTo(ServerViews.rank(master)) > 0);
+    if (voters < Math.max(Ballot.majority(primary.voters()), primary.settings.quorum())
+        || !ServerViews.hasQuorum(primary)
+        || (mayBeReplaced && FailoverInhibitors.of(ctx, primary).isPresent())) {
+      primary.candidacy.blocked();
+    } else if (ctx.mayLead() && LeaderElection.isDue(ctx, primary, GRACE_MILLIS, deadline)) {
+      if (master.hasInfoSince(ctx.now, FRESH_MILLIS)) {
+        MasterReelection.start(ctx, primary);
+      } else {
+        master.scheduleInfo(); // A leader may have finished since the last INFO.
+      }
+    }
+  }
+
+  /** Makes a server a replica of the master, which is known to lead the latest term. */
+  private static void reattach(EngineContext ctx, DataNode node, NextDeadline deadline) {
+    MonitoredMaster master = node.master;
+    boolean isReplica = node.role().reported() == Role.REPLICA;
+    boolean mayStayDetached =
+        node.isDetached(ctx.now)
+            && master.node().info().attached().size()
+                >= master.settings.enforcedGuard().syncReplicas();
+    if (node == master.node() || node.isReplicaOfMaster() || mayStayDetached) {
+      node.roleRetry.reset();
+      return;
+    }
+
+    long from = node.roleRetry.neededSince(ctx.now) + (1 + master.peersAhead()) * GRACE_MILLIS;
+    if (!deadline.due(ctx.now, from) || !node.roleRetry.isDue(ctx.now) || node.info().isLoading()) {
+      return;
+    }
+    if (node.info().receivedAt() < from) {
+      node.scheduleInfo();
+    } else if (node.link.canSend(1)) {
+      ReplicaReconfiguration.replicaOf(ctx, master, node, master.node().address);
+      node.roleRetry.sent(ctx.now);
+      String event = isReplica ? "+fix-slave-config" : "+convert-to-slave";
+      ctx.announce(NoticeFactory.node(Level.NOTICE, event, master, node));
+    }
+  }
+
+  /** Asks the master to add a server that has caught up, or to update its address. */
+  private static void admit(EngineContext ctx, DataNode node, View led) {
+    DataNode master = node.master.node();
+    List<Member> members = led.newestSet().members();
+    boolean hasCaughtUp =
+        node.info()
+                .report()
+                .flatMap(Report::view)
+                .filter(v -> v.term().equals(led.term()))
+                .isPresent()
+            && (node == master || node.info().replicationUp());
+    Member member = ServerViews.asMember(node, members);
+    if (hasCaughtUp && !members.contains(member) && isDue(ctx, master)) {
+      send(ctx, master, new LinkRequest.AddMember(member));
+    }
+  }
+
+  private static boolean isDue(EngineContext ctx, DataNode node) {
+    return node.link.canSend(2) && ctx.now >= node.task().requestedAt() + REPEAT_MILLIS;
+  }
+
+  private static void send(EngineContext ctx, DataNode node, LinkRequest request) {
+    node.asked(ctx.now);
+    node.link.send(ctx, request, node.master.settings.renamedCommands());
+    node.requestInfo(ctx, node.master.settings);
+  }
+
+  /** Whether a server is a member in the term that the master leads, and is attached to it. */
+  private static boolean isInPlace(DataNode node) {
+    DataNode master = node.master.node();
+    Report leader = master.info().report().filter(Report::leading).orElse(null);
+    Report own = node.info().report().orElse(null);
+    return leader != null
+        && own != null
+        && own.promised().equals(leader.promised())
+        && node.info().fencedIn() == 0
+        && (node == master
+            || (node.isReplicaOfMaster() && master.info().attached().contains(node.address)))
+        && leader
+            .view()
+            .filter(
+                view ->
+                    view.newestSet()
+                        .members()
+                        .contains(new Member(own.id(), node.address.toString())))
+            .isPresent();
+  }
+
+  /** Whether a replica's INFO is needed often, because it does not confirm writes yet. */
+  public static boolean isAwaited(DataNode replica) {
+    return replica.master.settings.isLossless()
+        && replica.info().report().isPresent()
+        && !isInPlace(replica);
+  }
+}

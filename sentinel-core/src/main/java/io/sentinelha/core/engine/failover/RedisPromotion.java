@@ -1,0 +1,100 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.List;
+import java.util.Optional;
+
+/** The leader's replica selection for Redis and Valkey, which lack the lossless protocol. */
+final class RedisPromotion {
+
+  private RedisPromotion() {}
+
+  /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
+  static void select(
+      EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
+    boolean mayRestore =
+        !selecting.forced()
+            && master.candidacy.isFirstAttempt()
+            && !DemotedMaster.isBehindAReplica(ctx, master);
+    if (mayRestore
+        && DemotedMaster.replicatesFromDownNode(master, master.node())
+        && DemotedMaster.runsAsReplica(ctx, master)) {
+      ReplicaPromotion.restore(
+          ctx, master, "the demoted master still has its data and is promoted again");
+      return;
+    }
+    SelectionContext selection = SelectionContextFactory.of(ctx, master);
+    if (SelectionDelay.awaitsFreshInfo(selecting, selection, deadline)) {
+      return;
+    }
+    Optional<Restraint> awaited = LastMasterWait.awaitedByLeader(ctx, master);
+    if (!selecting.forced() && awaited.isPresent()) { // The first replica came back just now.
+      ReplicaPromotion.abort(ctx, master, "-failover-abort-no-good-slave", awaited.get().reason());
+      return;
+    }
+    Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
+    if (!selecting.forced()
+        && best.isPresent()
+        && SelectionDelay.othersMayHaveMore(ctx, master, best.get(), selecting, deadline)) {
+      return;
+    }
+    master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
+    Optional<String> risk = best.flatMap(replica -> risk(master, replica));
+    if (risk.isPresent() && !selecting.forced()) {
+      ReplicaPromotion.abortAsUnsafe(ctx, master, risk.get());
+      return;
+    }
+    if (risk.isPresent()) {
+      ReplicaPromotion.warnUnsafe(
+          ctx, best.orElseThrow(), replicasUp(master).size(), replicasNeeded(master));
+    }
+    ReplicaPromotion.promote(ctx, master, selecting, best);
+  }
+
+  /** Whether a leader could restore the master or promote a replica now. */
+  static boolean isPossible(EngineContext ctx, MonitoredMaster master) {
+    return (DemotedMaster.runsAsReplica(ctx, master)
+            && !DemotedMaster.replicatesFromOutside(master))
+        || (!DemotedMaster.isNamedByMistake(ctx, master)
+            && SelectionContextFactory.bestReplica(ctx, master)
+                .filter(best -> risk(master, best).isEmpty())
+                .isPresent());
+  }
+
+  /** Why the promotion may lose writes that clients confirmed with WAIT, in a lossless group. */
+  private static Optional<String> risk(MonitoredMaster master, DataNode best) {
+    if (!master.settings.isLossless()) {
+      return Optional.empty();
+    }
+    List<DataNode> up = replicasUp(master);
+    int needed = replicasNeeded(master);
+    if (up.size() < needed) {
+      return Optional.of(
+          "acknowledged writes may be missing: "
+              + up.size()
+              + " replicas answer, "
+              + needed
+              + " are needed");
+    }
+    Optional<String> history = best.info().history().map(History::id);
+    return up.stream()
+        .filter(r -> r.info().history().map(History::id).equals(history))
+        .filter(r -> r.info().offset() > best.info().offset())
+        .findFirst()
+        .map(r -> r.address + " cannot be promoted, and has writes that the others lack");
+  }
+
+  private static List<DataNode> replicasUp(MonitoredMaster master) {
+    return master.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
+  }
+
+  private static int replicasNeeded(MonitoredMaster master) {
+    return master.replicas().size() - master.settings.enforcedGuard().syncReplicas() + 1;
+  }
+}

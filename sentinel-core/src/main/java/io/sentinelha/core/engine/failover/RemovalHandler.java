@@ -1,0 +1,222 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.Removal.Kind;
+import io.sentinelha.core.engine.Removal.State;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.RemovalRequest;
+import io.sentinelha.core.engine.model.RemovalRequest.LeavingReplicaSet;
+import io.sentinelha.core.engine.model.RemovalRequest.Propagating;
+import io.sentinelha.core.engine.model.WriteDrain;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.View;
+import java.util.List;
+import java.util.Optional;
+
+/** Executes SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, from the checks to the reply. */
+public final class RemovalHandler {
+
+  /** How long the operator waits at most for the master, and then for the peers. */
+  private static final long WAIT_MILLIS = 3_000;
+
+  private static final long POLL_MILLIS = 100;
+
+  private RemovalHandler() {}
+
+  public static void execute(EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
+    Optional<String> refusal;
+    if (master.removalRequest.isPresent()) {
+      refusal = Optional.of("INPROG Another removal is in progress: try again in a few seconds");
+    } else if (command.kind() == Kind.REPLICA) {
+      refusal = removeReplica(ctx, master, command);
+    } else {
+      refusal = removeSupervisor(ctx, master, command);
+    }
+    refusal.ifPresent(text -> ctx.answer(command.requestId(), new EngineReply.Refused(text)));
+    master.scheduleEvaluation();
+  }
+
+  /** Returns the error if the command is rejected. */
+  private static Optional<String> removeReplica(
+      EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
+    Endpoint address =
+        Endpoint.parse(command.subject()).map(master::canonicalAddress).orElse(Endpoint.NOWHERE);
+    if (!master.isIdle() || master.drain() != WriteDrain.NONE) {
+      return Optional.of("INPROG Failover already in progress");
+    }
+    if (address.equals(master.node().address)) {
+      return Optional.of(
+          "ERR " + address + " is the master: run 'sentinel switchover " + master.name + "' first");
+    }
+    Optional<View> view = ServerViews.ledBy(master.node());
+    Optional<Member> member =
+        view.stream()
+            .flatMap(v -> v.sets().stream())
+            .flatMap(set -> set.members().stream())
+            .filter(
+                m ->
+                    Endpoint.parse(m.address())
+                        .map(master::canonicalAddress)
+                        .equals(Optional.of(address)))
+            .findFirst();
+    if (!master.has(address)
+        && member.isEmpty()
+        && !RemovalTracker.excludes(ctx, master, address)) {
+      return unknown("replica", master, command);
+    }
+    if (ServerViews.isManaged(master) && (view.isEmpty() || !master.node().link.canSend(2))) {
+      return Optional.of(
+          "NOTLEADING Only a working master can change the replica set of a lossless group: see"
+              + " 'sentinel status'");
+    }
+    Removal removal = stamped(master, command, ctx.announced(address).toString());
+    if (member.isEmpty()) {
+      propagate(ctx, master, command.requestId(), removal);
+    } else {
+      // First the replica set: as long as the server is a member, a view change may need it.
+      String id = member.get().id();
+      master
+          .node()
+          .link
+          .send(ctx, new LinkRequest.RemoveMember(id), master.settings.renamedCommands());
+      master.removalRequest =
+          Optional.of(
+              new LeavingReplicaSet(command.requestId(), removal, id, ctx.now + WAIT_MILLIS));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> removeSupervisor(
+      EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
+    Optional<Endpoint> place = Endpoint.parse(command.subject()).map(ctx.names::resolve);
+    Optional<PeerState> found =
+        master.peerStates().stream()
+            .filter(
+                p ->
+                    p.peer.runId.equals(command.subject())
+                        || place.equals(Optional.of(ctx.names.resolve(p.peer.address))))
+            .findFirst();
+    if (found.isEmpty()) {
+      return unknown("other supervisor", master, command);
+    }
+    PeerState peerState = found.get();
+    // It would keep voting with the old majority while the others use a smaller one.
+    if (peerState.peer.link.isOpen() && !peerState.isDown()) {
+      return Optional.of("ERR Supervisor " + peerState.peer.address + " is running: stop it first");
+    }
+    int remaining = master.voters() - 1;
+    if (ctx.isVoter(peerState.peer.runId) && remaining < master.settings.quorum()) {
+      return Optional.of(
+          "NOQUORUM Fewer supervisors than the quorum would remain: add one, or run 'sentinel set --all "
+              + master.name
+              + " quorum "
+              + remaining
+              + "' first");
+    }
+    propagate(ctx, master, command.requestId(), stamped(master, command, peerState.peer.runId));
+    return Optional.empty();
+  }
+
+  private static Optional<String> unknown(
+      String what, MonitoredMaster master, Event.RemoveNode command) {
+    return Optional.of(
+        "ERR No %s '%s' is known: see 'sentinel status %s'"
+            .formatted(what, TextValidator.truncate(command.subject()), master.name));
+  }
+
+  private static Removal stamped(MonitoredMaster master, Event.RemoveNode command, String subject) {
+    long last = master.removals.all().stream().mapToLong(Removal::stamp).max().orElse(0);
+    long stamp = Math.min(Removal.MAX_STAMP, Math.max(last + 1, command.wall()));
+    return new Removal(command.kind(), subject, stamp, State.REMOVED);
+  }
+
+  private static void propagate(
+      EngineContext ctx, MonitoredMaster master, long requestId, Removal removal) {
+    RemovalTracker.add(master, removal);
+    master.node().scheduleInfo();
+    master.removalRequest =
+        Optional.of(new Propagating(requestId, master.scheduleSave(), ctx.now + WAIT_MILLIS));
+  }
+
+  /** The master has answered REPLICATION REMOVE. */
+  public static void answered(EngineContext ctx, DataNode master, Optional<String> error) {
+    if (error.isPresent()
+        && master.master.removalRequest.orElse(null) instanceof LeavingReplicaSet) {
+      answer(ctx, master.master, new EngineReply.Refused(error.get()));
+    }
+  }
+
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.removalRequest.orElse(null) instanceof LeavingReplicaSet request) {
+      if (ServerViews.ledBy(master.node())
+          .filter(v -> !v.hasMember(request.memberId()))
+          .isPresent()) {
+        propagate(ctx, master, request.requestId(), request.removal());
+      } else if (deadline.due(ctx.now, request.until())) {
+        answer(
+            ctx,
+            master,
+            new EngineReply.Refused(
+                "NOREPLICAS The master has not committed the smaller replica set: start the other"
+                    + " replicas and repeat the command"));
+      } else {
+        master.node().pollInfo(ctx, POLL_MILLIS, master.settings, deadline);
+      }
+    }
+    if (master.removalRequest.orElse(null) instanceof Propagating request) {
+      boolean isSafe = ctx.durability.isSaved(request.version());
+      boolean isKnown =
+          sentinelHaPeers(master).stream()
+              .allMatch(p -> hasConfirmed(p) || p.isDown() || !p.peer.link.isOpen());
+      boolean isSettled = isSafe || ctx.durability.isFailing();
+      if ((isSafe && isKnown) || (deadline.due(ctx.now, request.until()) && isSettled)) {
+        answer(
+            ctx,
+            master,
+            isSafe
+                ? new EngineReply.OkWithMessage(outcome(master))
+                : new EngineReply.Refused(EngineContext.NOT_SAVED));
+      } else {
+        deadline.at(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
+      }
+    }
+  }
+
+  /** Replies to the waiting operator, if any. */
+  public static void answer(EngineContext ctx, MonitoredMaster master, EngineReply reply) {
+    master.removalRequest.map(RemovalRequest::requestId).ifPresent(id -> ctx.answer(id, reply));
+    master.removalRequest = Optional.empty();
+  }
+
+  private static List<PeerState> sentinelHaPeers(MonitoredMaster master) {
+    return master.peerStates().stream().filter(p -> p.peer.isSentinelHa).toList();
+  }
+
+  private static boolean hasConfirmed(PeerState peerState) {
+    return peerState.removals.hasConfirmed(peerState.master().removals.revision());
+  }
+
+  private static String outcome(MonitoredMaster master) {
+    long confirmed =
+        1 + sentinelHaPeers(master).stream().filter(RemovalHandler::hasConfirmed).count();
+    long all = 1L + master.peerStates().size();
+    return "Removed at "
+        + confirmed
+        + " of "
+        + all
+        + " supervisors"
+        + (confirmed < all
+            ? "; those that are down follow when they return, but a redis-sentinel needs SENTINEL RESET "
+                + master.name
+            : "");
+  }
+}

@@ -1,0 +1,132 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.Removal.Kind;
+import io.sentinelha.core.engine.Removal.State;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.WriteDrain;
+import java.util.List;
+
+/**
+ * Keeps removed replicas and supervisors out of a group until they return, and sends the removal
+ * records to every peer once per connection.
+ */
+public final class RemovalTracker {
+
+  private RemovalTracker() {}
+
+  /** A peer has sent its records. */
+  public static void merge(EngineContext ctx, MonitoredMaster master, Event.RemovalsTold event) {
+    boolean changed = false;
+    for (Removal removal : event.removals()) {
+      changed |= add(master, removal.isInEffect() ? removal.in(State.REMOVED) : removal);
+    }
+    if (changed) {
+      master.node().scheduleInfo();
+    }
+    ctx.answerWhenSaved(event.requestId());
+  }
+
+  static boolean add(MonitoredMaster master, Removal removal) {
+    boolean isNew = master.removals.merge(removal);
+    if (isNew) {
+      master.scheduleSave();
+      master.scheduleEvaluation();
+    }
+    return isNew;
+  }
+
+  public static void answered(PeerState peerState, Event.RemovalsAnswered answer) {
+    if (answer.accepted()) {
+      peerState.removals.confirmed(answer.revision());
+      peerState.master().scheduleEvaluation();
+    }
+  }
+
+  /** Whether the replica at this address was removed and has not returned. */
+  public static boolean excludes(EngineContext ctx, MonitoredMaster master, Endpoint address) {
+    return master.removals.all().stream()
+        .anyMatch(removal -> removal.isInEffect() && isAt(ctx, removal, address));
+  }
+
+  static boolean isAt(EngineContext ctx, Removal removal, Endpoint address) {
+    return removal.kind() == Kind.REPLICA
+        && Endpoint.parse(removal.subject())
+            .filter(removed -> ctx.names.resolve(removed).equals(ctx.names.resolve(address)))
+            .isPresent();
+  }
+
+  /** The master lists its replicas. A removed one returns by attaching after it was detached. */
+  public static void masterLists(
+      EngineContext ctx, MonitoredMaster master, List<Endpoint> attached) {
+    for (Removal removal : master.removals.all()) {
+      boolean isListed = attached.stream().anyMatch(address -> isAt(ctx, removal, address));
+      if (removal.state() == State.DETACHED && isListed) {
+        add(master, removal.in(State.RETURNED));
+      } else if (removal.state() == State.REMOVED && removal.kind() == Kind.REPLICA && !isListed) {
+        master.removals.detached(removal);
+        master.scheduleSave();
+      }
+    }
+  }
+
+  /** A supervisor that sends hellos also votes, so it must count toward the majority again. */
+  public static void helloReceived(MonitoredMaster master, String runId) {
+    master
+        .removals
+        .find(Kind.SUPERVISOR, runId)
+        .ifPresent(removal -> add(master, removal.in(State.RETURNED)));
+  }
+
+  public static void run(
+      EngineContext ctx, MasterRegistry directory, MonitoredMaster master, NextDeadline deadline) {
+    if (master.removals.all().isEmpty()) {
+      return;
+    }
+    for (PeerState peerState : List.copyOf(master.peerStates())) {
+      String id = peerState.peer.runId;
+      if (master.removals.find(Kind.SUPERVISOR, id).filter(Removal::isInEffect).isPresent()) {
+        ctx.announce(
+            NoticeFactory.peer(Level.WARNING, "-sentinel-removed", master, peerState.peer));
+        directory.removePeer(peerState);
+      } else {
+        forward(ctx, peerState, deadline);
+      }
+    }
+    // A failover may be about to promote the replica, or to copy from it.
+    if (master.isIdle() && master.drain() == WriteDrain.NONE) {
+      for (DataNode replica : List.copyOf(master.replicas())) {
+        if (excludes(ctx, master, replica.address)) {
+          ctx.announce(NoticeFactory.node(Level.WARNING, "-slave-removed", master, replica));
+          master.removeReplica(replica);
+        }
+      }
+    }
+  }
+
+  private static void forward(EngineContext ctx, PeerState peerState, NextDeadline deadline) {
+    MonitoredMaster master = peerState.master();
+    long revision = master.removals.revision();
+    if (peerState.peer.isSentinelHa
+        && !peerState.removals.hasConfirmed(revision)
+        && peerState.peer.link.canSend(peerState.peer.references())
+        && deadline.due(ctx.now, peerState.removals.dueAt(revision))) {
+      peerState.removals.sent(revision, ctx.now);
+      peerState.peer.link.send(
+          ctx,
+          new LinkRequest.SendRemovals(master.id, master.name, revision, master.removals.all()),
+          master.settings.renamedCommands());
+      deadline.at(peerState.removals.dueAt(revision));
+    }
+  }
+}

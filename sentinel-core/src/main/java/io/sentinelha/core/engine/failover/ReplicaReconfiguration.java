@@ -1,0 +1,310 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Account.What;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.WriteDrain;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The last stage of a failover: makes the other nodes replicas of the new master. */
+public final class ReplicaReconfiguration {
+
+  /** How long the peers get to learn of the new master before the former one drops its clients. */
+  private static final long PROPAGATION_MILLIS = 150;
+
+  /** A redis-sentinel does not confirm the new master, but needs no longer than this. */
+  private static final long REDIS_PROPAGATION_MILLIS = 40;
+
+  private ReplicaReconfiguration() {}
+
+  static void run(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage, NextDeadline deadline) {
+    if (!ctx.durability.isSaved(stage.moved())) {
+      return; // Evaluated again after the save.
+    }
+    boolean timedOut =
+        deadline.due(ctx.now, stage.since() + master.settings.failoverTimeoutMillis() + 1);
+    boolean isManaged = ServerViews.isManaged(master);
+    if (isManaged && (stage.promoted().isDown() || ServerViews.ledBy(stage.promoted()).isEmpty())) {
+      master.observer.saved();
+      ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end", master));
+      finish(ctx, master, stage); // The next view change needs this supervisor's vote.
+      master.scheduleEvaluation();
+      return;
+    }
+    if (stage.promoted().isDown() && !timedOut) {
+      return; // No node can sync from it now. If it stays down, the next failover replaces it.
+    }
+    if (stage.promoted().role().reported() == Role.REPLICA) {
+      undone(ctx, master, stage);
+      return;
+    }
+    if (!stage.formerDemoted()) {
+      if (awaitsPeers(ctx, master, stage, deadline)
+          || (!timedOut && !isManaged && SwitchoverRecovery.mayHaveUndone(ctx, master, stage))) {
+        return;
+      }
+      master.observer.saved();
+      demoteFormer(ctx, master, stage);
+      return; // The stage has changed, so it is evaluated again.
+    }
+    expire(ctx, master, deadline);
+    if (hasLostWrites(master, stage)) {
+      master.scheduleEvaluation(); // The new master needs a failover of its own.
+    } else if (timedOut) {
+      master.observer.timedOut();
+      reconfigureRest(ctx, master, stage);
+      ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end-for-timeout", master));
+    } else {
+      reconfigureMore(ctx, master, stage);
+      if (!isComplete(ctx, master, stage)) {
+        return;
+      }
+    }
+    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end", master));
+    finish(ctx, master, stage);
+  }
+
+  /**
+   * Whether the new master restarted with less data than a replica has. That replica refuses to
+   * sync, and another REPLICAOF would erase its data.
+   */
+  private static boolean hasLostWrites(MonitoredMaster master, Reconfiguring stage) {
+    return master.replicas().stream()
+        .anyMatch(
+            r ->
+                r.info().masterLostWrites()
+                    && r.info().replicatesFrom().equals(Optional.of(stage.promoted().address)));
+  }
+
+  /**
+   * A paused former master is demoted only after all supervisors know the new one. Its clients are
+   * disconnected just once, so one that was sent back to it would stay there.
+   */
+  private static boolean awaitsPeers(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage, NextDeadline deadline) {
+    return master.drain() instanceof WriteDrain.Promoting
+        && !master.peerStates().stream().allMatch(o -> knowsNewMaster(ctx, o, stage, deadline))
+        && !deadline.due(ctx.now, stage.since() + PROPAGATION_MILLIS);
+  }
+
+  private static boolean knowsNewMaster(
+      EngineContext ctx, PeerState peerState, Reconfiguring stage, NextDeadline deadline) {
+    return peerState.isDown()
+        || (peerState.peer.isSentinelHa
+            ? !stage.epoch().isAfter(peerState.configEpoch)
+            : deadline.due(ctx.now, stage.since() + REDIS_PROPAGATION_MILLIS));
+  }
+
+  /**
+   * A supervisor that missed the promotion has made the new master a replica again. The failover
+   * ends without reconfiguring any node, which could create a replication cycle, and failure
+   * detection takes over. If the node's new master is down, its data is intact and it is promoted
+   * again at once.
+   */
+  private static void undone(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+    DataNode promoted = stage.promoted();
+    boolean restorable =
+        DemotedMaster.replicatesFromDownNode(master, promoted) && promoted.link.canSend(1);
+    master.observer.saved();
+    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end-undone", master));
+    finish(ctx, master, stage);
+    if (restorable) {
+      ctx.announce(NoticeFactory.master(Level.WARNING, "+restore-master", master));
+      ReplicaPromotion.sendPromotion(ctx, master, promoted, false);
+    }
+  }
+
+  /**
+   * Demotes the former master first, because every write that it still accepts is lost. If it
+   * hangs, it reads the command from its socket when it resumes.
+   */
+  private static void demoteFormer(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+    DataNode former = master.node();
+    if (former.link.canSend(1)) {
+      replicaOf(ctx, master, former, stage.promoted().address);
+      master.observer.noteNode(What.FORMER_TOLD, former);
+      Endpoint from = ctx.announced(former.address);
+      String subject = "slave " + from + " " + NoticeFactory.hostAndPort(from);
+      String at =
+          " @ "
+              + master.name
+              + " "
+              + NoticeFactory.hostAndPort(ctx.announced(stage.promoted().address));
+      ctx.announce(new Notice(Level.NOTICE, "+convert-to-slave", subject + at));
+    }
+    master.advance(stage.withFormerDemoted());
+  }
+
+  /** A replica that makes no progress counts as done, so that the others can proceed. */
+  private static void expire(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    long timeout = ctx.tuning.of(TunablePeriod.SLAVE_RECONF_TIMEOUT);
+    for (DataNode replica : master.replicas()) {
+      if (replica.task().reconfiguration() == Reconfiguration.SENT
+          && deadline.due(ctx.now, replica.task().since() + timeout + 1)) {
+        ctx.announce(
+            NoticeFactory.node(Level.NOTICE, "-slave-reconf-sent-timeout", master, replica));
+        master.observer.noteNode(What.REPLICA_TIMED_OUT, replica);
+        replica.reconfigure(Reconfiguration.DONE, ctx.now);
+      }
+    }
+  }
+
+  private static void reconfigureMore(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+    // After a switchover none needs a full sync, and in a lossless group writes wait for them.
+    boolean allAtOnce = stage.switchover().isPresent() || ServerViews.isManaged(master);
+    long underWay =
+        allAtOnce
+            ? Long.MIN_VALUE
+            : master.replicas().stream()
+                .filter(r -> r.task().reconfiguration().isUnderWay())
+                .count();
+    for (DataNode replica : master.replicas()) {
+      boolean open =
+          replica != stage.promoted()
+              && !replica.isAliasOf(stage.promoted())
+              && !replica.isDetached(ctx.now)
+              && replica.task().reconfiguration() == Reconfiguration.NONE;
+      if (underWay < master.settings.parallelSyncs() && open && replica.link.canSend(1)) {
+        replicaOf(ctx, master, replica, stage.promoted().address);
+        replica.reconfigure(Reconfiguration.SENT, ctx.now);
+        ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-sent", master, replica));
+        master.observer.noteNode(What.REPLICA_TOLD, replica);
+        underWay++;
+      }
+    }
+  }
+
+  private static void reconfigureRest(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+    for (DataNode replica : master.replicas()) {
+      boolean isPending =
+          replica != stage.promoted()
+              && (replica.task().reconfiguration() == Reconfiguration.NONE
+                  || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
+      if (isPending && !replica.isDetached(ctx.now) && replica.link.canSend(1)) {
+        replicaOf(ctx, master, replica, stage.promoted().address);
+        ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-sent-be", master, replica));
+        master.observer.noteNode(What.REPLICA_TOLD, replica);
+      }
+    }
+  }
+
+  /** Sends REPLICAOF; the node's next INFO shows the result. */
+  public static void replicaOf(
+      EngineContext ctx, MonitoredMaster master, DataNode node, Endpoint at) {
+    node.pointedAt(Optional.of(at));
+    sendReplicaOf(ctx, master, node, at, false);
+  }
+
+  static void sendReplicaOf(
+      EngineContext ctx,
+      MonitoredMaster master,
+      DataNode node,
+      Endpoint at,
+      boolean withoutTransaction) {
+    if (ctx.names.resolve(at).equals(ctx.names.resolve(node.address))
+        || master.nodes().stream().anyMatch(to -> to.address.equals(at) && to.isAliasOf(node))) {
+      return; // Two addresses of one node: it would replicate from itself.
+    }
+    if (node != master.node() && master.isAddressReassigned(node)) {
+      return;
+    }
+    OptionalLong epoch =
+        ServerViews.mode(master) == ServerViews.Mode.NONE
+            ? OptionalLong.empty()
+            : OptionalLong.of(epochOf(master, at));
+    node.link.send(
+        ctx,
+        new LinkRequest.ChangeRole(
+            Optional.of(ctx.announced(at)),
+            Guard.OFF,
+            withoutTransaction,
+            epoch,
+            abortsFailover(ctx, node)),
+        master.settings.renamedCommands());
+    if (epoch.isPresent()) {
+      resume(ctx, node, at);
+    }
+    if (node.role().reported() == Role.PRIMARY) {
+      node.requestInfo(ctx, master.settings); // Read its last offset before the sync replaces it.
+    } else {
+      node.scheduleInfo();
+    }
+  }
+
+  /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
+  static boolean abortsFailover(EngineContext ctx, DataNode node) {
+    if (node.info().isFailingOver()) {
+      ctx.announce(NoticeFactory.node(Level.WARNING, "+abort-pending-failover", node.master, node));
+    }
+    return node.info().isFailingOver();
+  }
+
+  /** Makes a replica that already has this master connect now; REPLICAOF would do nothing. */
+  static void resume(EngineContext ctx, DataNode node, Endpoint master) {
+    if (node.role().reported() == Role.REPLICA
+        && node.info().replicatesFrom().equals(Optional.of(master))
+        && node.link.canSend(1)) {
+      LinkRequest resume = new LinkRequest.FenceReplica(epochOf(node.master, master), false);
+      node.link.send(ctx, resume, node.master.settings.renamedCommands());
+      node.scheduleInfo();
+    }
+  }
+
+  /** Servers refuse a command whose epoch is lower than one that they have promised. */
+  private static long epochOf(MonitoredMaster primary, Endpoint master) {
+    DataNode node = primary.replica(master).orElse(primary.node());
+    return Math.max(primary.configEpoch.value(), ServerViews.promised(node).epoch());
+  }
+
+  private static boolean isComplete(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+    return master.replicas().stream()
+        .filter(r -> r != stage.promoted() && !r.isDown() && !r.isAliasOf(stage.promoted()))
+        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE || r.isDetached(ctx.now));
+  }
+
+  private static void finish(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+    Endpoint from = master.node().address;
+    Endpoint to = stage.promoted().address;
+    ctx.announce(NoticeFactory.switched(master, from, to));
+    master.observer.switched(to);
+    Switchover.ended(ctx, stage);
+    master.advance(stage.finish());
+    master.moveTo(to);
+    master.node().confirmedAsMaster(); // It reported the role when it was promoted.
+  }
+
+  /** Advances a replica's reconfiguration by its latest INFO. */
+  public static void replicaReported(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage, DataNode replica) {
+    if (replica.task().reconfiguration() == Reconfiguration.SENT
+        && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {
+      replica.reconfigure(Reconfiguration.IN_PROGRESS, ctx.now);
+      ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-inprog", master, replica));
+      master.observer.noteNode(What.REPLICA_FOLLOWS, replica);
+    }
+    if (replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS
+        && replica.info().replicationUp()) {
+      replica.reconfigure(Reconfiguration.DONE, ctx.now);
+      ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-done", master, replica));
+      master.observer.noteNode(What.REPLICA_LINKED, replica);
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.SwitchoverVote;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Lets the voters of a {@link Switchover} recover if its leader fails midway. The pause of writes
+ * then expires, and writes that the old master accepts afterwards must not be discarded.
+ *
+ * <ul>
+ *   <li>If no new master was announced, the leader may have saved one and would announce it after a
+ *       restart. A voter re-elects the current master, which supersedes that address.
+ *   <li>If the new master was announced but the old one was not demoted, a voter demotes it.
+ * </ul>
+ *
+ * <p>A lossless group of bundled servers needs neither, since the old master cannot confirm writes.
+ */
+public final class SwitchoverRecovery {
+
+  private static final long POLL_MILLIS = 100;
+
+  /** A working leader has demoted the old master by then. */
+  private static final long FINISH_MILLIS = 400;
+
+  /** A switchover without a result after this time was aborted. */
+  private static final long EXPIRY_MILLIS = 30_000;
+
+  private SwitchoverRecovery() {}
+
+  /** This supervisor voted for the failover of a master that it sees as up. */
+  static void begin(MonitoredMaster master, String leader, Epoch epoch) {
+    if (ServerViews.mode(master) == ServerViews.Mode.NONE) {
+      master.beginSwitchoverVote(leader, epoch);
+    }
+  }
+
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.switchoverVote().isEmpty()) {
+      return;
+    }
+    SwitchoverVote vote = master.switchoverVote().get();
+    boolean isOutdated =
+        !master.votes.epoch().equals(vote.epoch())
+            || master.configEpoch.isAfter(vote.epoch())
+            || ctx.now > master.votedAt + EXPIRY_MILLIS;
+    if (isOutdated) {
+      master.endSwitchoverVote();
+      return;
+    }
+    deadline.at(ctx.now + POLL_MILLIS);
+    if (!master.isIdle() || master.isDown()) {
+      return;
+    }
+    if (master.configEpoch.equals(vote.epoch())) {
+      finish(ctx, master, vote);
+    } else if (isLeaderLost(ctx, master, vote)) {
+      reelectMaster(ctx, master);
+    }
+  }
+
+  /**
+   * Whether the leader was stalled for so long that its voters may have re-elected the old master.
+   * It then demotes that master only after a majority has adopted the new address.
+   */
+  static boolean mayHaveUndone(
+      EngineContext ctx, MonitoredMaster master, Failover.Reconfiguring stage) {
+    boolean isInTime =
+        master.votes.epoch().equals(stage.epoch())
+            && ctx.now <= master.votedAt + PlannedFailover.pauseMillis(master) / 2;
+    if (master.failover().switchover().isEmpty() || isInTime) {
+      return false;
+    }
+    long knowing =
+        master.peerStates().stream()
+            .filter(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()))
+            .count();
+    return 1 + knowing < Ballot.majority(master.voters());
+  }
+
+  /**
+   * Triggers before the pause expires, staggered by id so that only one voter starts an election.
+   */
+  private static boolean isLeaderLost(
+      EngineContext ctx, MonitoredMaster master, SwitchoverVote vote) {
+    long before =
+        master.peerStates().stream()
+            .map(peerState -> peerState.peer.runId)
+            .filter(id -> !id.equals(vote.leader()) && id.compareTo(ctx.myId) < 0)
+            .count();
+    return master
+        .peerState(vote.leader())
+        .map(peerState -> peerState.peer.link)
+        .filter(link -> link.isSilent())
+        .filter(
+            link -> {
+              long timeout = PlannedFailover.pauseMillis(master) / 2 + 2 * POLL_MILLIS * before;
+              return Math.min(link.silence(ctx.now), ctx.now - master.votedAt) > timeout;
+            })
+        .isPresent();
+  }
+
+  private static void reelectMaster(EngineContext ctx, MonitoredMaster master) {
+    DataNode node = master.node();
+    if (!node.hasInfoSince(ctx.now, POLL_MILLIS)) {
+      node.scheduleInfo(); // The leader may have got further than it announced.
+    } else if (node.role().reported() == Role.PRIMARY && ctx.mayLead()) {
+      MasterReelection.start(ctx, master);
+    }
+  }
+
+  private static void finish(EngineContext ctx, MonitoredMaster master, SwitchoverVote vote) {
+    Optional<DataNode> found = master.replica(vote.from());
+    if (found.isEmpty() || found.get().isDown() || isDemoted(master, found.get())) {
+      master.endSwitchoverVote();
+      return;
+    }
+    DataNode former = found.get();
+    long due = master.movedAt + FINISH_MILLIS;
+    if (ctx.now < due) {
+      return;
+    }
+    if (former.info().receivedAt() < due || master.node().info().receivedAt() < due) {
+      Stream.of(former, master.node())
+          .filter(n -> n.info().receivedAt() < due)
+          .forEach(DataNode::scheduleInfo);
+    } else if (master.node().role().reported() == Role.PRIMARY && former.link.canSend(1)) {
+      master.endSwitchoverVote();
+      ReplicaReconfiguration.replicaOf(ctx, master, former, master.node().address);
+      ctx.announce(NoticeFactory.node(Level.NOTICE, "+convert-to-slave", master, former));
+    }
+  }
+
+  private static boolean isDemoted(MonitoredMaster master, DataNode former) {
+    return former.info().receivedAt() > master.movedAt && former.role().reported() == Role.REPLICA;
+  }
+}

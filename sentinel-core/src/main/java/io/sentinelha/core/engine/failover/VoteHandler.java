@@ -1,0 +1,150 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.PeerSupervisor;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.Votes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The voter's side of an election: answers SENTINEL IS-MASTER-DOWN-BY-ADDR, and processes the
+ * peers' answers to it. A vote is saved before it is sent; if the save fails, the answer has no
+ * vote.
+ *
+ * @see "Redis Sentinel's sentinelVoteLeader, which does not ignore implausible epochs"
+ */
+public final class VoteHandler {
+
+  private static final String NO_VOTE = "*";
+  private static final long REPORT_RECENT_MILLIS = 500;
+
+  private final EngineContext ctx;
+  private final MasterRegistry directory;
+
+  public VoteHandler(EngineContext ctx, MasterRegistry directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  public void asked(Event.IsDownAsked query) {
+    Optional<MonitoredMaster> found = directory.masterAt(query.ip(), query.port());
+    boolean down = found.map(MonitoredMaster::isDown).orElse(false) && !ctx.tilt.isActive();
+    found.filter(master -> !master.isDown()).ifPresent(this::refreshInfo);
+    if (found.isEmpty()) {
+      ctx.resolveIfNeeded(query.ip(), "");
+    }
+    if (found.isEmpty() || query.candidate().equals(NO_VOTE)) {
+      ctx.answer(query.requestId(), new EngineReply.DownState(down, NO_VOTE, 0));
+      found.ifPresent(master -> DownQueries.queryBack(ctx, master));
+      return;
+    }
+    MonitoredMaster master = found.get();
+    if (ctx.currentEpoch.believes(query.epoch())) {
+      consider(master, query, new Epoch(query.epoch()));
+    }
+    answer(query.requestId(), master, down);
+    master.scheduleEvaluation();
+  }
+
+  /** A peer sees the master as down though it answers here; its INFO may show why. */
+  private void refreshInfo(MonitoredMaster master) {
+    if (!master.node().hasInfoSince(ctx.now, REPORT_RECENT_MILLIS)) {
+      master.node().scheduleInfo();
+      master.scheduleEvaluation();
+    }
+  }
+
+  private boolean mayVote(MonitoredMaster master, Event.IsDownAsked query, Epoch asked) {
+    if (!query.ordered() && FailoverInhibitors.of(ctx, master).isPresent()) {
+      return false;
+    }
+    if (master.failover() instanceof Failover.Reconfiguring
+        && ServerViews.mode(master) != ServerViews.Mode.NONE) {
+      return false; // The candidate asks about the former master, so it would only cause an outage.
+    }
+    return ctx.electorate
+        .map(e -> e.mayVote(ctx.myId, query.candidate(), query.electorate(), asked))
+        .orElse(true);
+  }
+
+  private void consider(MonitoredMaster master, Event.IsDownAsked query, Epoch asked) {
+    String candidate = query.candidate();
+    List<Effect> effects = new ArrayList<>();
+    if (asked.isAfter(ctx.currentEpoch)) {
+      effects.add(master.adopt(asked));
+    }
+    if (asked.isAfter(ctx.electionEpoch)) {
+      ctx.electionEpoch = asked;
+    }
+    // Between Sentinel HA peers, another master's newer epoch does not invalidate this election.
+    boolean isSentinelHa = master.peerState(candidate).map(o -> o.peer.isSentinelHa).orElse(false);
+    boolean counts = isSentinelHa && asked.isAfter(master.configEpoch);
+    Votes after =
+        mayVote(master, query, asked)
+            ? master.votes.request(candidate, asked, counts ? asked : ctx.currentEpoch)
+            : master.votes;
+    if (!after.equals(master.votes)) {
+      master.vote(after);
+      effects.add(new Effect.Announce(NoticeFactory.vote(master, candidate, asked)));
+      if (!candidate.equals(ctx.myId)) {
+        LeaderElection.supersededBy(ctx, master, candidate, asked);
+      }
+      if (isSentinelHa && !master.isDown()) {
+        SwitchoverRecovery.begin(master, candidate, asked);
+      }
+      master.observer.voted(candidate, asked);
+    }
+    if (!effects.isEmpty()) {
+      ctx.durability.whenSaved(ctx.durability.change(), effects);
+    }
+  }
+
+  private void answer(long requestId, MonitoredMaster master, boolean down) {
+    Votes votes = master.votes;
+    EngineReply withVote =
+        new EngineReply.DownState(down, votes.candidate().orElse(NO_VOTE), votes.epoch().value());
+    if (ctx.durability.isSaved(master.votedVersion)) {
+      ctx.answer(requestId, withVote);
+      return;
+    }
+    long savedEpoch =
+        ctx.durability.savedMaster(master.name).map(p -> p.leaderEpoch().value()).orElse(0L);
+    ctx.durability.whenSaved(
+        master.votedVersion,
+        new Effect.Answer(requestId, withVote),
+        new Effect.Answer(requestId, new EngineReply.DownState(down, NO_VOTE, savedEpoch)));
+  }
+
+  /** Processes a peer's answer to this supervisor's query. */
+  public void answered(PeerSupervisor peer, Event.IsDownAnswered answer) {
+    Optional<PeerState> found = peer.stateOf(answer.masterId());
+    if (found.isEmpty()) {
+      return; // The master was removed meanwhile.
+    }
+    PeerState peerState = found.get();
+    MonitoredMaster master = peerState.master();
+    boolean isAboutPresent = peerState.answered(ctx.now, answer.down());
+    boolean named = !answer.leader().equals(NO_VOTE);
+    if (isAboutPresent) {
+      master.observer.peerReported(peer, answer.down());
+    }
+    master.observer.voteReceived(
+        peer, named ? Optional.of(answer.leader()) : Optional.empty(), answer.leaderEpoch());
+    if (named && ctx.isVoter(peer.runId) && ctx.currentEpoch.believes(answer.leaderEpoch())) {
+      Epoch epoch = new Epoch(answer.leaderEpoch());
+      peerState.voted(answer.leader(), epoch);
+      LeaderElection.voteReceived(master, peer.runId, answer.leader(), epoch);
+    }
+    master.scheduleEvaluation();
+  }
+}

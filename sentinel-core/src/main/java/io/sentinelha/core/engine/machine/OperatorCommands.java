@@ -1,0 +1,357 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.HandoverRequest;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SettingOptions;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.FailoverPauses;
+import io.sentinelha.core.engine.failover.LeaderElection;
+import io.sentinelha.core.engine.failover.PlannedFailover;
+import io.sentinelha.core.engine.failover.RemovalHandler;
+import io.sentinelha.core.engine.failover.RemovalTracker;
+import io.sentinelha.core.engine.failover.SelectionContextFactory;
+import io.sentinelha.core.engine.failover.Switchover;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PeerSupervisor;
+import io.sentinelha.core.engine.model.WriteDrain;
+import io.sentinelha.quorum.Epoch;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Executes operator commands such as SENTINEL MONITOR, SET and FAILOVER, and applies DNS and
+ * membership changes. A command is acknowledged once its change is saved.
+ */
+final class OperatorCommands {
+
+  private static final String NO_SUCH_MASTER = "ERR No such master with that name";
+
+  private final EngineContext ctx;
+  private final MasterRegistry directory;
+
+  OperatorCommands(EngineContext ctx, MasterRegistry directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  void monitor(Event.Monitor command) {
+    if (directory.master(command.name()).isPresent()) {
+      ctx.answer(command.requestId(), new EngineReply.Refused("ERR Duplicate master name."));
+      return;
+    }
+    Optional<String> error = TextValidator.masterNameError(command.name());
+    if (error.isPresent()) {
+      String text = "ERR Invalid master name: " + error.get();
+      ctx.answer(command.requestId(), new EngineReply.Refused(text));
+      return;
+    }
+    PrimarySettings settings =
+        PrimarySettings.defaults(command.quorum())
+            .withDownAfterMillis(ctx.tuning.of(TunablePeriod.DEFAULT_DOWN_AFTER))
+            .withFailoverTimeoutMillis(ctx.tuning.of(TunablePeriod.DEFAULT_FAILOVER_TIMEOUT));
+    MonitoredMaster added =
+        directory.add(
+            new DurableState.Primary(
+                command.name(),
+                command.address(),
+                Epoch.ZERO,
+                Epoch.ZERO,
+                settings,
+                List.of(),
+                List.of()));
+    announceMonitored(ctx, added);
+    ctx.answerWhenSaved(command.requestId());
+  }
+
+  void start() {
+    ctx.tilt.started(ctx.now);
+    resetDownTimers();
+    directory.masters().forEach(master -> announceMonitored(ctx, master));
+  }
+
+  /** Restarts all down-after timers, so that startup time does not count against the nodes. */
+  void resetDownTimers() {
+    for (MonitoredMaster master : directory.masters()) {
+      master.nodes().forEach(node -> node.link.resetDownTimer(ctx.now));
+      master.peerStates().forEach(peerState -> peerState.peer.link.resetDownTimer(ctx.now));
+    }
+  }
+
+  static void announceMonitored(EngineContext ctx, MonitoredMaster master) {
+    String quorum = " quorum " + master.settings.quorum();
+    ctx.announce(NoticeFactory.master(Level.WARNING, "+monitor", master, quorum));
+  }
+
+  void remove(Event.Remove command) {
+    Optional<MonitoredMaster> master = find(command.requestId(), command.name());
+    master.ifPresent(
+        p -> {
+          ctx.announce(NoticeFactory.master(Level.WARNING, "-monitor", p));
+          PlannedFailover.cancel(ctx, p);
+          FailoverPauses.answer(ctx, p);
+          RemovalHandler.answer(ctx, p, new EngineReply.Refused(NO_SUCH_MASTER));
+          directory.remove(p);
+          ctx.answerWhenSaved(command.requestId());
+        });
+  }
+
+  void set(Event.Set command) {
+    Optional<MonitoredMaster> found = find(command.requestId(), command.name());
+    if (found.isEmpty()) {
+      return;
+    }
+    MonitoredMaster master = found.get();
+    try {
+      for (int i = 0; i < command.options().size(); ) {
+        PrimarySettings before = master.settings;
+        SettingOptions.Applied applied = SettingOptions.apply(before, command.options(), i);
+        master.settings = applied.settings();
+        master.scheduleSave();
+        // Credentials and command names are fixed when a connection opens.
+        if (applied.changesAuth()
+            || !before.renamedCommands().equals(master.settings.renamedCommands())) {
+          master.nodes().forEach(node -> node.link.closeAll(ctx));
+        }
+        ctx.announce(NoticeFactory.master(Level.WARNING, "+set", master, " " + applied.shown()));
+        master.observer.noteDuringOutage(Account.What.SETTING_CHANGED, "", applied.shown());
+        i += applied.consumed();
+      }
+      ctx.answerWhenSaved(command.requestId());
+    } catch (SettingOptions.BadOption e) {
+      ctx.answer(command.requestId(), new EngineReply.Refused(e.text()));
+    }
+    master.scheduleEvaluation();
+  }
+
+  void refresh(Event.Refresh request) {
+    directory
+        .master(request.name())
+        .ifPresent(
+            master -> {
+              master.nodes().stream()
+                  .filter(node -> !node.hasInfoSince(ctx.now, request.oldestMillis()))
+                  .forEach(DataNode::scheduleInfo);
+              master.scheduleEvaluation();
+            });
+  }
+
+  void reset(Event.Reset command) {
+    long count = 0;
+    for (String name : command.names()) {
+      Optional<MonitoredMaster> master = directory.master(name);
+      if (master.isPresent()) {
+        List.copyOf(master.get().peerStates()).forEach(directory::removePeer);
+        master.get().reset();
+        master.get().scheduleEvaluation();
+        ctx.announce(NoticeFactory.master(Level.WARNING, "+reset-master", master.get()));
+        count++;
+      }
+    }
+    if (count == 0) {
+      ctx.answer(command.requestId(), new EngineReply.Count(0));
+    } else {
+      ctx.answerWhenSaved(command.requestId(), new EngineReply.Count(count));
+    }
+  }
+
+  /** With {@code lossless}, the failover is aborted if it would lose a write. */
+  void forceFailover(long requestId, String name, boolean lossless) {
+    Optional<MonitoredMaster> found = findIdle(requestId, name);
+    if (found.isEmpty()) {
+      return;
+    }
+    MonitoredMaster master = found.get();
+    Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
+    if (best.isEmpty()) {
+      ctx.answer(requestId, new EngineReply.Refused("NOGOODSLAVE No suitable replica to promote"));
+      return;
+    }
+    master.scheduleEvaluation();
+    if (lossless) {
+      PlannedFailover.begin(ctx, master, requestId);
+      return;
+    }
+    PlannedFailover.attempt(ctx, master);
+    ctx.answer(requestId, EngineReply.OK);
+  }
+
+  void switchover(Event.Switchover command) {
+    findIdle(command.requestId(), command.name())
+        .ifPresent(master -> Switchover.begin(ctx, master, command));
+  }
+
+  /** Starts a switchover that a master requested because it is shutting down. */
+  void handOver(DataNode node, HandoverRequest farewell) {
+    MonitoredMaster master = node.master;
+    boolean isAddressed =
+        farewell.supervisor().equals(ctx.myId)
+            && farewell.primaryName().equals(master.name)
+            && node == master.node();
+    if (isAddressed && ctx.mayLead() && !isBusy(master)) {
+      Switchover.handOver(ctx, master);
+    }
+  }
+
+  private static boolean isBusy(MonitoredMaster master) {
+    return !master.isIdle() || master.drain() != WriteDrain.NONE;
+  }
+
+  void pauseFailovers(Event.PauseFailovers command) {
+    find(command.requestId(), command.name())
+        .ifPresent(master -> FailoverPauses.apply(ctx, master, command));
+  }
+
+  void removeNode(Event.RemoveNode command) {
+    find(command.requestId(), command.name())
+        .ifPresent(master -> RemovalHandler.execute(ctx, master, command));
+  }
+
+  void removalsTold(Event.RemovalsTold event) {
+    find(event.requestId(), event.name())
+        .ifPresent(master -> RemovalTracker.merge(ctx, master, event));
+  }
+
+  /** Finds a master that can be failed over now, or replies with an error. */
+  private Optional<MonitoredMaster> findIdle(long requestId, String name) {
+    Optional<MonitoredMaster> found = find(requestId, name);
+    if (found.isPresent() && !ctx.mayLead()) {
+      ctx.answer(
+          requestId,
+          new EngineReply.Refused(
+              "NOQUORUM This supervisor cannot lead a failover: it is not a cluster member,"
+                  + " or the member list is changing. See 'sentinel cluster status'"));
+      return Optional.empty();
+    }
+    if (found.filter(OperatorCommands::isBusy).isPresent()) {
+      ctx.answer(requestId, new EngineReply.Refused("INPROG Failover already in progress"));
+      return Optional.empty();
+    }
+    return found;
+  }
+
+  void flushConfig(Event.FlushConfig command) {
+    ctx.answerWhenSaved(command.requestId());
+  }
+
+  void changeIdentity(Event.ChangeIdentity command) {
+    DurableState.Identity me = ctx.identity;
+    Credentials auth = command.peerUser().map(me.peerAuth()::withUser).orElse(me.peerAuth());
+    auth = command.peerPassword().map(auth::withPassword).orElse(auth);
+    boolean newAuth = !auth.equals(me.peerAuth());
+    ctx.identity =
+        new DurableState.Identity(
+            command.announceIp().orElse(me.announceIp()),
+            command.announcePort().orElse(me.announcePort()),
+            auth,
+            command.resolvesNames().orElse(me.resolvesNames()),
+            command.announcesNames().orElse(me.announcesNames()),
+            me.zone());
+    directory.masters().forEach(MonitoredMaster::viewChanged);
+    if (newAuth) {
+      for (PeerSupervisor peer : directory.peers()) {
+        peer.link.closeAll(ctx);
+        ctx.timers.set(peer, ctx.now);
+      }
+    }
+    ctx.answerWhenSaved(command.requestId());
+  }
+
+  /** Stores a lookup result, and polls the masters whose INFO or hellos contained the name. */
+  void lookedUp(Event.LookedUp result) {
+    Optional<String> address = result.address();
+    ctx.names.found(result.name(), address.isPresent());
+    Endpoint former = ctx.names.resolve(new Endpoint(result.name(), 0));
+    if (address.isPresent() && ctx.names.store(result.name(), address.get())) {
+      if (!HostName.isName(former.host()) && !ctx.identity.announcesNames()) {
+        announceAddressChange(result.name(), former.host(), address.get());
+      }
+      ctx.addressesChanged();
+      ctx.durability.changeLowPriority();
+      directory.masters().forEach(MonitoredMaster::viewChanged);
+    }
+    for (String name : ctx.names.completePending(result.name())) {
+      directory
+          .master(name)
+          .filter(p -> address.isPresent())
+          .ifPresent(OperatorCommands::pollAgain);
+    }
+  }
+
+  /** Publishes +switch-master for masters whose host name resolves to a new address. */
+  private void announceAddressChange(String name, String from, String to) {
+    for (MonitoredMaster master : directory.masters()) {
+      Endpoint address = master.address();
+      if (address.equals(new Endpoint(name, address.port()))) {
+        Endpoint before = new Endpoint(from, address.port());
+        Endpoint now = new Endpoint(to, address.port());
+        ctx.announce(NoticeFactory.switched(master, before, now));
+        NoticeFactory.reconfiguration(ctx, master, false, before, now).ifPresent(ctx::emit);
+      }
+    }
+  }
+
+  private static void pollAgain(MonitoredMaster master) {
+    master.node().scheduleInfo();
+    master.scheduleEvaluation();
+  }
+
+  /** Applies a new member list. Earlier members may have held elections up to its floor epoch. */
+  void voters(Electorate electorate) {
+    Optional<Electorate> before = ctx.electorate;
+    boolean others = Electorate.versionOf(before) != electorate.version();
+    ctx.electorate = Optional.of(electorate);
+    if (electorate.floor().isAfter(ctx.currentEpoch)) {
+      ctx.adopt(electorate.floor());
+    }
+    if (others) {
+      if (electorate.version() > 0) {
+        forgetFormer(before, electorate);
+      }
+      directory.masters().forEach(master -> LeaderElection.votersChanged(ctx, master));
+    }
+  }
+
+  /** Forgets peers that are no longer members, except redis-sentinels that were never counted. */
+  private void forgetFormer(Optional<Electorate> before, Electorate now) {
+    List<PeerSupervisor> former =
+        directory.peers().stream()
+            .filter(peer -> !now.counts(peer.runId))
+            .filter(p -> !p.hasNoMemberList || before.filter(b -> b.counts(p.runId)).isPresent())
+            .toList();
+    former.forEach(directory::removePeerEverywhere);
+  }
+
+  void retune(Event.Retune command) {
+    command.periods().forEach(ctx.tuning::set);
+    directory.masters().forEach(MonitoredMaster::scheduleEvaluation);
+    ctx.answer(command.requestId(), EngineReply.OK);
+  }
+
+  void simulateFailure(Event.SimulateFailure command) {
+    ctx.crashAfterElection = command.afterElection();
+    ctx.crashAfterPromotion = command.afterPromotion();
+    ctx.answer(command.requestId(), EngineReply.OK);
+  }
+
+  private Optional<MonitoredMaster> find(long requestId, String name) {
+    Optional<MonitoredMaster> master = directory.master(name);
+    if (master.isEmpty()) {
+      ctx.answer(requestId, new EngineReply.Refused(NO_SUCH_MASTER));
+    }
+    return master;
+  }
+}

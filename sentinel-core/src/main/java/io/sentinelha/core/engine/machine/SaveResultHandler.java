@@ -1,0 +1,83 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.watch.RedisReconnectTiming;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Handles the result of a save: releases the effects that waited for it, or reports the failure.
+ */
+final class SaveResultHandler {
+
+  private final EngineContext ctx;
+  private final MasterRegistry directory;
+
+  SaveResultHandler(EngineContext ctx, MasterRegistry directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  /**
+   * Logs only the first failure. The save is retried every second, and no vote is given meanwhile.
+   */
+  void failed(Event.SaveFailed e) {
+    if (!ctx.durability.isFailing()) {
+      ctx.announce(
+          new Notice(Notice.Level.WARNING, "-state-save-failed", "reason=\"" + e.reason() + "\""));
+    }
+    for (MonitoredMaster master : directory.masters()) {
+      if (!ctx.durability.isSaved(master.votedVersion)) {
+        master.observer.noteDuringOutage(Account.What.NOT_SAVED, ctx.myId, e.reason());
+      }
+    }
+    ctx.emitAll(ctx.durability.onFailed(e.version(), ctx.now));
+  }
+
+  /** Releases the deferred effects, and announces configurations that are now on disk. */
+  void done(Event.Saved e) {
+    Map<String, DurableState.Primary> before = ctx.durability.savedByName();
+    boolean wasFailing = ctx.durability.isFailing();
+    ctx.emitAll(ctx.durability.onSaved(e.version(), ctx.now));
+    if (wasFailing && !ctx.durability.isFailing()) {
+      ctx.announce(new Notice(Notice.Level.NOTICE, "+state-saved", ""));
+    }
+    for (MonitoredMaster master : directory.masters()) {
+      DurableState.Primary was = before.get(master.name);
+      DurableState.Primary is = ctx.durability.savedByName().get(master.name);
+      if (is != null && (was == null || hasNewConfiguration(was, is))) {
+        master.quietUntil = was == null ? EngineTime.NEVER : announceAt(master, was.address());
+        master.scheduleHellos();
+        master.scheduleEvaluation();
+      } else if (!master.isIdle()) {
+        master.scheduleEvaluation(); // The failover may be waiting for this save.
+      }
+    }
+  }
+
+  private static boolean hasNewConfiguration(DurableState.Primary was, DurableState.Primary is) {
+    return !was.address().equals(is.address()) || !was.configEpoch().equals(is.configEpoch());
+  }
+
+  /** When the new master may be announced to redis-sentinels; see {@link RedisReconnectTiming}. */
+  private long announceAt(MonitoredMaster master, Endpoint former) {
+    boolean isMixed = master.peerStates().stream().anyMatch(o -> !o.peer.isSentinelHa);
+    Optional<DataNode> node =
+        master.node().address.equals(former) ? Optional.of(master.node()) : master.replica(former);
+    return isMixed && !master.address().equals(former)
+        ? RedisReconnectTiming.nextAnnounceTime(
+            ctx.now,
+            node.map(n -> n.link.brokenAt()).orElse(EngineTime.NEVER),
+            master.settings.downAfterMillis())
+        : EngineTime.NEVER;
+  }
+}

@@ -1,0 +1,159 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Eligibility;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IgnoredHello;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.FailoverInhibitors;
+import io.sentinelha.core.engine.failover.NodeSnapshot;
+import io.sentinelha.core.engine.failover.ReplicaSelection;
+import io.sentinelha.core.engine.failover.SelectionContext;
+import io.sentinelha.core.engine.failover.SelectionContextFactory;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.ZoneLookup;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds {@link SupervisorView} snapshots, reusing the views of unchanged masters. */
+final class SupervisorViewBuilder {
+
+  private final EngineContext ctx;
+  private final MasterRegistry directory;
+
+  SupervisorViewBuilder(EngineContext ctx, MasterRegistry directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  SupervisorView build() {
+    Map<String, PrimaryView> masters = new LinkedHashMap<>();
+    for (MonitoredMaster master : directory.masters()) {
+      masters.put(master.name, master.view(this::of));
+    }
+    int failures = (ctx.crashAfterElection ? 1 : 0) + (ctx.crashAfterPromotion ? 2 : 0);
+    return new SupervisorView(
+        ctx.myId,
+        ctx.currentEpoch,
+        ctx.identity,
+        ctx.tilt.since(),
+        ctx.tilt.count(),
+        ctx.durability.isFailing(),
+        ctx.tuning.snapshot(),
+        failures,
+        masters,
+        ctx.electorate);
+  }
+
+  private PrimaryView of(MonitoredMaster master) {
+    SelectionContext selection = SelectionContextFactory.atFailover(ctx, master);
+    Map<Endpoint, Eligibility> eligibility = new LinkedHashMap<>();
+    for (NodeSnapshot replica : selection.replicas()) {
+      eligibility.put(
+          ctx.announced(replica.address()), ReplicaSelection.eligibility(replica, selection));
+    }
+    int promotable =
+        (int) eligibility.values().stream().filter(e -> e.exclusion().isEmpty()).count();
+    return new PrimaryView(
+        master.name,
+        announcedAddress(master),
+        of(master, master.node()),
+        master.configEpoch,
+        master.settings,
+        master.objectivelyDownSince,
+        master.failover().wireName(),
+        master.activeFailover().map(Failover.Active::forced).orElse(false),
+        master.guardUnsatisfied,
+        promotable,
+        master.replicas().stream().map(replica -> of(master, replica)).toList(),
+        master.peerStates().stream().map(this::of).toList(),
+        FailoverInhibitors.of(ctx, master),
+        master.observer.lastLoss(),
+        master.observer.outage(),
+        eligibility,
+        zones(master),
+        master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList());
+  }
+
+  private Map<Endpoint, String> zones(MonitoredMaster master) {
+    Map<Endpoint, String> zones = new LinkedHashMap<>();
+    master.nodes().forEach(node -> zones.put(ctx.announced(node.address), ZoneLookup.of(node)));
+    master.peerStates().forEach(p -> zones.put(ctx.announced(p.peer.address), ZoneLookup.of(p)));
+    zones.values().removeIf(String::isEmpty);
+    return zones.isEmpty() ? Map.of() : Collections.unmodifiableMap(zones);
+  }
+
+  /** Clients get the promoted replica's address only after it is saved. */
+  private Endpoint announcedAddress(MonitoredMaster master) {
+    boolean unsafe =
+        master.failover() instanceof Failover.Reconfiguring r && !ctx.durability.isSaved(r.moved());
+    return ctx.announced(unsafe ? master.node().address : master.address());
+  }
+
+  private NodeView of(MonitoredMaster master, DataNode node) {
+    Optional<String> stage =
+        node.task().reconfiguration() == Reconfiguration.NONE
+            ? Optional.empty()
+            : Optional.of(stageName(node.task().reconfiguration()));
+    return new NodeView(
+        ctx.announced(node.address),
+        node == master.node(),
+        node.info().runId(),
+        node.link.view(),
+        node.health().downSince(),
+        node.task().beingPromoted(),
+        node.health().scriptKillSent(),
+        node.health().restartedAt() != EngineTime.NEVER,
+        stage,
+        node.info().receivedAt(),
+        node.infoText(),
+        node.role().reported(),
+        node.role().since(),
+        node.info().linkDownMillis(),
+        node.info().replicationUp(),
+        node.info().replicatesFrom().map(ctx::announced),
+        node.info().priority(),
+        node.info().offset(),
+        node.info().announced(),
+        node.info().goodReplicas(),
+        node.info().history(),
+        node.info().isIncomplete(),
+        node.info().isLoading(),
+        node.info().isInCluster(),
+        node.info().keys(),
+        node.role().hasReplicated());
+  }
+
+  private static String stageName(Reconfiguration stage) {
+    return stage == Reconfiguration.IN_PROGRESS
+        ? "reconf_inprog"
+        : "reconf_" + stage.name().toLowerCase(Locale.ROOT);
+  }
+
+  private PeerView of(PeerState peerState) {
+    return new PeerView(
+        peerState.peer.runId,
+        ctx.announced(peerState.peer.address),
+        peerState.peer.link.view(),
+        peerState.peer.references(),
+        peerState.downSince,
+        peerState.reportedDown(),
+        peerState.silentSince(),
+        peerState.votedFor(),
+        peerState.votedIn(),
+        peerState.peer.abstains,
+        peerState.peer.hasNoMemberList);
+  }
+}

@@ -1,0 +1,166 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.context.NextDeadline;
+import java.util.Optional;
+
+/**
+ * Decides when this supervisor may start an election for one master. After voting for a peer it
+ * waits up to the failover timeout; after a failed attempt it backs off exponentially.
+ */
+public final class CandidacySchedule {
+
+  private static final long VIEW_CHANGE_MILLIS = 1_500;
+  private static final long RETRY_BASE_MILLIS = 500;
+  private static final long RETRY_MAX_MILLIS = 30_000;
+  private static final long FAILOVER_TIMEOUTS_WITHOUT_REPLICA = 2;
+
+  private long plannedAt = EngineTime.NEVER;
+  private long notBefore = EngineTime.NEVER;
+  private int splits;
+  private int failures;
+
+  /** How often a view change was given up or interrupted because it took too long. */
+  private int timeouts;
+
+  /** When the last attempt found no eligible replica. */
+  private long lackedReplicaAt = EngineTime.NEVER;
+
+  private Optional<String> votedFor = Optional.empty();
+  private long votedAt = EngineTime.NEVER;
+
+  /**
+   * Whether to start an election now.
+   *
+   * @param leaderIsDown whether the candidate last voted for is down
+   * @param stagger the delay that lets the peers ahead in the stagger go first
+   */
+  public boolean isDue(
+      EngineContext ctx,
+      long failoverTimeout,
+      boolean leaderIsDown,
+      long stagger,
+      NextDeadline deadline) {
+    if (votedFor.isPresent()
+        && !leaderIsDown
+        && !deadline.due(ctx.now, votedAt + failoverTimeout)) {
+      return false;
+    }
+    if (plannedAt == EngineTime.NEVER) {
+      plannedAt = Math.max(ctx.now, notBefore);
+    }
+    return deadline.due(ctx.now, plannedAt + stagger);
+  }
+
+  /** The number of consecutive split votes. */
+  public int splits() {
+    return splits;
+  }
+
+  /**
+   * Whether the last attempt found no eligible replica, so that a retry should wait for one.
+   * Expires after two failover timeouts.
+   */
+  public boolean lacksReplica(long now, long failoverTimeout, NextDeadline deadline) {
+    return lackedReplicaAt != EngineTime.NEVER
+        && !deadline.due(
+            now, lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
+  }
+
+  /** Whether no attempt has failed since the master went down. */
+  public boolean isFirstAttempt() {
+    return failures == 0;
+  }
+
+  /** How many attempts have failed since the master went down. */
+  public int failures() {
+    return failures;
+  }
+
+  public void lackedReplica(long now) {
+    lackedReplicaAt = now;
+  }
+
+  /** The candidate that this supervisor waits for, if any. */
+  public Optional<String> votedFor() {
+    return votedFor;
+  }
+
+  /** Waits for a peer that has this supervisor's vote or has won without it. */
+  public void deferTo(String leader, long now) {
+    votedFor = Optional.of(leader);
+    votedAt = now;
+    plannedAt = EngineTime.NEVER;
+  }
+
+  /**
+   * How long a view change may take before another one replaces it. Competing leaders cost no
+   * write, so this starts short; it doubles, so that a slow one completes in the end.
+   */
+  public long viewChangeMillis(long failoverTimeout) {
+    return Math.min(failoverTimeout, VIEW_CHANGE_MILLIS << Math.min(timeouts, 10));
+  }
+
+  public void timedOut() {
+    timeouts++;
+  }
+
+  /**
+   * No attempt can succeed now; resets the backoff so that the first possible one is not delayed.
+   */
+  public void blocked() {
+    failures = 0;
+    notBefore = EngineTime.NEVER;
+    plannedAt = EngineTime.NEVER;
+  }
+
+  public void started() {
+    timeouts += votedFor.isPresent() ? 1 : 0;
+    plannedAt = EngineTime.NEVER;
+    votedFor = Optional.empty();
+  }
+
+  /** The votes were split: the next election may start at once, subject to the usual stagger. */
+  public void split(long now) {
+    notBefore = now;
+    plannedAt = EngineTime.NEVER;
+    splits++;
+  }
+
+  /** Backs off after a failed attempt. */
+  public void failed(EngineContext ctx, long failoverTimeout) {
+    long longest = Math.min(failoverTimeout, RETRY_MAX_MILLIS);
+    long delay = Math.min(longest, RETRY_BASE_MILLIS << Math.min(failures, 10));
+    failures++;
+    notBefore = ctx.now + delay + ctx.random.nextLong(delay / 2 + 1);
+  }
+
+  /** Resets everything: the master is up again or was replaced, or an operator reset it. */
+  public void reset() {
+    plannedAt = EngineTime.NEVER;
+    notBefore = EngineTime.NEVER;
+    splits = 0;
+    failures = 0;
+    timeouts = 0;
+    lackedReplicaAt = EngineTime.NEVER;
+    votedFor = Optional.empty();
+  }
+
+  void checkpoint(StateCodec archive) {
+    plannedAt = archive.number(plannedAt);
+    notBefore = archive.number(notBefore);
+    splits = archive.integer(splits);
+    failures = archive.integer(failures);
+    timeouts = archive.integer(timeouts);
+    votedFor = archive.optional(String.class, votedFor);
+    votedAt = archive.number(votedAt);
+    lackedReplicaAt = archive.number(lackedReplicaAt);
+  }
+
+  /** Cancels the planned election but keeps the backoff. */
+  public void cancel() {
+    plannedAt = EngineTime.NEVER;
+  }
+}

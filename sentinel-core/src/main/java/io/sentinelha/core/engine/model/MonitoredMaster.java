@@ -1,0 +1,565 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IgnoredHello;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.Votes;
+import io.sentinelha.quorum.view.Report;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The state of one monitored master and its group: data nodes, peers, votes and this supervisor's
+ * failover. The rules that change it are in the packages {@code watch} and {@code failover}.
+ */
+public final class MonitoredMaster extends Schedulable {
+
+  private static final long NODES_PER_MILLISECOND = 50;
+
+  public final long id;
+  public final String name;
+  public PrimarySettings settings;
+  public Epoch configEpoch;
+  public Votes votes;
+
+  /** The durable version that contains {@link #votes}. */
+  public long votedVersion;
+
+  /** When this supervisor last voted, possibly for itself. */
+  public long votedAt = EngineTime.NEVER;
+
+  public final CandidacySchedule candidacy = new CandidacySchedule();
+
+  public final FailoverObserver observer;
+
+  private final EngineContext ctx;
+  private final NodeIndex registry;
+  private DataNode node;
+  private final Map<Endpoint, DataNode> replicas = new LinkedHashMap<>();
+  private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
+  private Failover failover = Failover.IDLE;
+
+  private WriteDrain drain = WriteDrain.NONE;
+  private Optional<SwitchoverVote> switchoverVote = Optional.empty();
+
+  public FailoverPause pause = FailoverPause.NONE;
+
+  public Optional<PauseRequest> pauseRequest = Optional.empty();
+
+  public FailbackState failback = FailbackState.NONE;
+
+  /** When an operator last ended a pause. */
+  public long resumedAt = EngineTime.NEVER;
+
+  public final RemovalLog removals;
+  public Optional<RemovalRequest> removalRequest = Optional.empty();
+
+  /** By the sender's id. */
+  public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
+
+  /** When the master was last replaced. */
+  public long movedAt = EngineTime.NEVER;
+
+  /** Whether {@code +failover-held-back} was published for this outage. */
+  public boolean isBlockAnnounced;
+
+  /** Until then, a new master is not announced where a redis-sentinel would see it. */
+  public long quietUntil = EngineTime.NEVER;
+
+  /** The peer that led the last failover, if known. */
+  private Optional<String> lastLeader = Optional.empty();
+
+  private long evaluatedAt = EngineTime.NEVER;
+  public long objectivelyDownSince = EngineTime.NEVER;
+  public boolean guardUnsatisfied;
+  public WriteRefusal writeRefusal = WriteRefusal.NONE;
+
+  // Caches, cleared on every change.
+  private Optional<DurableState.Primary> durable = Optional.empty();
+  private Optional<SupervisorView.PrimaryView> view = Optional.empty();
+
+  /** Starts monitoring a master; its replicas and peers are added afterwards. */
+  MonitoredMaster(
+      EngineContext ctx,
+      long id,
+      DurableState.Primary from,
+      LinkId link,
+      NodeIndex registry,
+      FailoverObserver.Factory observers) {
+    this.ctx = ctx;
+    this.registry = registry;
+    this.id = id;
+    this.observer = observers.make(ctx, this);
+    this.name = from.name();
+    this.removals = new RemovalLog(from.removals());
+    this.settings = from.settings();
+    this.configEpoch = from.configEpoch();
+    this.votes = Votes.afterRestart(from.leaderEpoch());
+    this.node = createNode(from.address(), Role.PRIMARY, link);
+  }
+
+  /** Creates a node and registers its link. */
+  private DataNode createNode(Endpoint address, Role assumed, LinkId link) {
+    DataNode met = new DataNode(ctx, this, address, assumed, link);
+    registry.add(met);
+    return met;
+  }
+
+  private void drop(DataNode gone) {
+    gone.link.closeAll(ctx);
+    registry.remove(gone);
+  }
+
+  /** Saves or loads everything but the constructor's arguments and the peer states. */
+  void checkpoint(StateCodec archive) {
+    node.checkpoint(archive);
+    checkpointReplicas(archive);
+    settings = archive.value(PrimarySettings.class, settings);
+    configEpoch = archive.value(Epoch.class, configEpoch);
+    votes = archive.value(Votes.class, votes);
+    votedVersion = archive.number(votedVersion);
+    votedAt = archive.number(votedAt);
+    candidacy.checkpoint(archive);
+    failover = archive.value(Failover.class, failover);
+    objectivelyDownSince = archive.number(objectivelyDownSince);
+    guardUnsatisfied = archive.flag(guardUnsatisfied);
+    writeRefusal = archive.value(WriteRefusal.class, writeRefusal);
+    durable = archive.optional(DurableState.Primary.class, durable);
+    observer.checkpoint(archive);
+    WriteDrain planned = archive.value(WriteDrain.class, drain);
+    drain = planned instanceof WriteDrain.None ? WriteDrain.NONE : planned;
+    quietUntil = archive.number(quietUntil);
+    evaluatedAt = archive.number(evaluatedAt);
+    lastLeader = archive.optional(String.class, lastLeader);
+
+    pause = archive.value(FailoverPause.class, pause);
+    pauseRequest = archive.optional(PauseRequest.class, pauseRequest);
+    failback = archive.value(FailbackState.class, failback);
+    archive
+        .list(IgnoredHello.class, List.copyOf(ignoredHellos.values()))
+        .forEach(ignored -> ignoredHellos.put(ignored.hello().runId(), ignored));
+    resumedAt = archive.number(resumedAt);
+    removals.checkpoint(archive);
+    removalRequest = archive.optional(RemovalRequest.class, removalRequest);
+    movedAt = archive.number(movedAt);
+    isBlockAnnounced = archive.flag(isBlockAnnounced);
+    switchoverVote = archive.optional(SwitchoverVote.class, switchoverVote);
+    ctx.timers.checkpoint(archive, this);
+  }
+
+  private void checkpointReplicas(StateCodec archive) {
+    List<Endpoint> addresses = archive.list(Endpoint.class, List.copyOf(replicas.keySet()));
+    List<LinkId> links =
+        archive.list(LinkId.class, replicas.values().stream().map(r -> r.link.id).toList());
+    for (int i = 0; i < addresses.size(); i++) {
+      Endpoint address = addresses.get(i);
+      LinkId link = links.get(i);
+      replicas.computeIfAbsent(address, a -> createNode(a, Role.REPLICA, link)).checkpoint(archive);
+    }
+  }
+
+  /** Peer states are stored with their peers; this stores only their order. */
+  void checkpointPeerStates(StateCodec archive, Function<LinkId, PeerSupervisor> peers) {
+    List<LinkId> order =
+        archive.list(LinkId.class, peerStates.values().stream().map(o -> o.peer.link.id).toList());
+    if (archive.isLoading()) {
+      for (LinkId link : order) {
+        PeerSupervisor peer = peers.apply(link);
+        peerStates.put(peer.runId, peer.stateOf(id).orElseThrow());
+      }
+    }
+  }
+
+  // Queries.
+
+  public DataNode node() {
+    return node;
+  }
+
+  public Collection<DataNode> replicas() {
+    return replicas.values();
+  }
+
+  public Optional<DataNode> replica(Endpoint address) {
+    return Optional.ofNullable(replicas.get(address));
+  }
+
+  /** Whether a node is known by this address. */
+  public boolean has(Endpoint address) {
+    return address.equals(node.address) || replicas.containsKey(address);
+  }
+
+  /** The master and its replicas. */
+  public List<DataNode> nodes() {
+    List<DataNode> all = new ArrayList<>(1 + replicas.size());
+    all.add(node);
+    all.addAll(replicas.values());
+    return all;
+  }
+
+  public Collection<PeerState> peerStates() {
+    return peerStates.values();
+  }
+
+  public Optional<PeerState> peerState(String runId) {
+    return Optional.ofNullable(peerStates.get(runId));
+  }
+
+  public Failover failover() {
+    return failover;
+  }
+
+  public boolean isIdle() {
+    return failover instanceof Failover.Idle;
+  }
+
+  public WriteDrain drain() {
+    return drain;
+  }
+
+  /** This supervisor's vote for a peer's switchover, until the outcome is known. */
+  public Optional<SwitchoverVote> switchoverVote() {
+    return switchoverVote;
+  }
+
+  public Optional<Failover.Active> activeFailover() {
+    return failover instanceof Failover.Active active ? Optional.of(active) : Optional.empty();
+  }
+
+  /** The master's address: that of the promoted replica once its promotion is confirmed. */
+  public Endpoint address() {
+    return failover instanceof Failover.Reconfiguring r ? r.promoted().address : node.address;
+  }
+
+  public boolean isDown() {
+    return node.isDown();
+  }
+
+  public boolean isObjectivelyDown() {
+    return objectivelyDownSince != EngineTime.NEVER;
+  }
+
+  /** Maps an address to the one under which the same node is known; others are unchanged. */
+  public Endpoint canonicalAddress(Endpoint at) {
+    if (ctx.names.isEmpty() || has(at)) {
+      return at;
+    }
+    Endpoint place = ctx.names.resolve(at);
+    return nodes().stream()
+        .map(n -> n.address)
+        .filter(address -> ctx.names.resolve(address).equals(place))
+        .filter(address -> address.equals(node.address) || ctx.names.mayReferTo(at, address))
+        .findFirst()
+        .orElse(at);
+  }
+
+  /**
+   * Whether an unrelated server may have taken a replica's address: its host name no longer
+   * resolves, or see {@link NodeIndex#belongsToOtherGroup}. REPLICAOF would erase that server's
+   * data.
+   */
+  public boolean isAddressReassigned(DataNode replica) {
+    return !replica.isReplicaOfMaster()
+        && (ctx.names.isUnresolvable(replica.address) || registry.belongsToOtherGroup(replica));
+  }
+
+  /** The number of voters, including those that are down. */
+  public int voters() {
+    return ctx.electorate.map(Electorate::size).orElse(peerStates.size() + 1);
+  }
+
+  /** The number of peers that are up and have a lower id, and so act before this supervisor. */
+  public long peersAhead() {
+    return peerStates.values().stream()
+        .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
+        .count();
+  }
+
+  // Changes.
+
+  /** Applies a transition that the current stage of the failover offered; returns the new stage. */
+  public <T extends Failover> T advance(Transition<T> transition) {
+    T next = transition.applyTo(failover);
+    failover = next;
+    return next;
+  }
+
+  /** Aborts the failover; returns the switchover, if it was one, for the caller to report. */
+  public Optional<SwitchoverRequest> abortFailover() {
+    if (!(failover instanceof Failover.Abortable stage)) {
+      throw new AssertionError("cannot abort " + failover);
+    }
+    advance(stage.abort());
+    return stage.switchover();
+  }
+
+  /** Begins to pause the master's writes; {@code requestId} is 0 if no client waits for that. */
+  public void beginDrain(long requestId) {
+    advanceDrain(
+        new Transition<>(WriteDrain.NONE, new WriteDrain.Pausing(node, requestId, ctx.now)));
+  }
+
+  public void advanceDrain(Transition<? extends WriteDrain> transition) {
+    drain = transition.applyTo(drain);
+  }
+
+  public void endDrain() {
+    drain = WriteDrain.NONE;
+  }
+
+  public void beginSwitchoverVote(String leader, Epoch epoch) {
+    switchoverVote = Optional.of(new SwitchoverVote(leader, epoch, node.address));
+  }
+
+  public void endSwitchoverVote() {
+    switchoverVote = Optional.empty();
+  }
+
+  /** Raises the current epoch, and returns the event to publish once it is saved. */
+  public Effect adopt(Epoch epoch) {
+    ctx.adopt(epoch);
+    return new Effect.Announce(NoticeFactory.epoch(this, epoch));
+  }
+
+  /** Whether an election could ever have an epoch above this one. */
+  public boolean canOutbid(long epoch) {
+    return ctx.currentEpoch.believes(epoch);
+  }
+
+  /** Records a vote, possibly for this supervisor, and returns the version that will save it. */
+  public long vote(Votes after) {
+    votes = after;
+    votedVersion = scheduleSave();
+    votedAt = ctx.now;
+    return votedVersion;
+  }
+
+  /** Schedules a save and returns the version that will contain the change. */
+  public long scheduleSave() {
+    durable = Optional.empty();
+    return ctx.durability.change();
+  }
+
+  /** Schedules a low-priority save, for which nothing waits. */
+  private void changed() {
+    durable = Optional.empty();
+    ctx.durability.changeLowPriority();
+  }
+
+  /** Adds a replica unless it is known. */
+  public void addReplica(Endpoint address) {
+    if (!address.equals(node.address) && !replicas.containsKey(address)) {
+      replicas.put(address, createNode(address, Role.REPLICA, ctx.newLink()));
+      changed();
+    }
+  }
+
+  public void removeReplica(DataNode replica) {
+    drop(replica);
+    replicas.remove(replica.address);
+    changed();
+  }
+
+  void addPeerState(PeerState peerState) {
+    peerStates.put(peerState.peer.runId, peerState);
+    peerState.peer.add(peerState);
+    changed();
+  }
+
+  void removePeerState(PeerState peerState) {
+    peerStates.remove(peerState.peer.runId);
+    peerState.peer.remove(peerState);
+    scheduleSave();
+  }
+
+  /** SENTINEL RESET: forgets the replicas, the down state, the failover and the backoff. */
+  public void reset() {
+    observer.close("an operator ran SENTINEL RESET");
+    Endpoint address = address(); // Keep the address that clients were given.
+    dropNodes();
+    node = createNode(address, Role.PRIMARY, ctx.newLink());
+    replicas.clear();
+    ignoredHellos.clear();
+    resetFailureState();
+    scheduleSave();
+  }
+
+  /**
+   * Switches to a new master. The nodes keep their links, the former master becomes a replica, and
+   * the peers' answers about it are discarded.
+   */
+  public void moveTo(Endpoint to) {
+    movedAt = ctx.now;
+    nodes().stream().filter(n -> !n.isDetached(ctx.now)).forEach(DataNode::masterMoved);
+    DataNode former = node;
+    List<DataNode> others = new ArrayList<>(replicas.values());
+    DataNode next = replicas.get(to);
+    if (next == null) {
+      next = createNode(to, Role.PRIMARY, ctx.newLink());
+    }
+    node = next;
+    replicas.clear();
+    others.stream().filter(n -> n != node).forEach(n -> replicas.put(n.address, n));
+    if (former.address.isReachable()) {
+      replicas.put(former.address, former);
+    } else {
+      drop(former);
+    }
+    ctx.addressesChanged();
+    next.assume(Role.PRIMARY, ctx.now);
+    former.assume(Role.REPLICA, ctx.now);
+    next.link.resetDownTimer(ctx.now);
+    resetFailureState();
+    scheduleSave();
+    replicas.values().forEach(r -> r.recovery.beginAgain(ctx.now));
+    for (DataNode replica : replicas.values()) {
+      ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave", this, replica));
+    }
+  }
+
+  /**
+   * Switches to the master that a peer promoted. That peer reconfigures the replicas, which can
+   * take long because of parallel-syncs.
+   */
+  public void moveTo(Endpoint to, PeerSupervisor by) {
+    moveTo(to);
+    lastLeader = Optional.of(by.runId);
+    replicas.values().forEach(r -> r.followsSince(ctx.now));
+  }
+
+  /** Whether even a forced failover needs a majority. */
+  public boolean needsVotesWhenForced() {
+    return failover.switchover().isPresent()
+        || settings.isLossless()
+        || node.info().report().flatMap(Report::view).isPresent();
+  }
+
+  /** Whether the leader of the last failover is down, and so may not have finished it. */
+  public boolean isLastLeaderDown() {
+    return lastLeader.flatMap(this::peerState).map(PeerState::isDown).orElse(false);
+  }
+
+  /** Keeps the master, because a newer configuration has overridden this supervisor's failover. */
+  public void stay() {
+    if (failover instanceof Failover.Reconfiguring r) {
+      r.promoted().assume(Role.REPLICA, ctx.now);
+    }
+    node.assume(Role.PRIMARY, ctx.now);
+    node.link.resetDownTimer(ctx.now);
+    resetFailureState();
+    scheduleSave();
+  }
+
+  /** Closes every link to the data nodes. */
+  void dropNodes() {
+    nodes().forEach(this::drop);
+  }
+
+  private void resetFailureState() {
+    nodes().forEach(DataNode::clearTasks);
+    peerStates.values().forEach(PeerState::masterMoved);
+    failover = new Failover.Idle(failover.switchover());
+    objectivelyDownSince = EngineTime.NEVER;
+    guardUnsatisfied = false;
+    writeRefusal = WriteRefusal.NONE;
+    candidacy.reset();
+  }
+
+  /** Makes a hello due at once on every node and peer. */
+  public void scheduleHellos() {
+    nodes().forEach(n -> n.hello.sendNow());
+    peerStates.values().forEach(o -> o.hello.sendNow());
+  }
+
+  public DurableState.Primary durable() {
+    if (durable.isEmpty()) {
+      durable = Optional.of(buildDurable());
+    }
+    return durable.get();
+  }
+
+  private DurableState.Primary buildDurable() {
+    Endpoint address = address();
+    List<Endpoint> others = new ArrayList<>();
+    for (DataNode replica : replicas.values()) {
+      // The promoted replica is the master already, and the former master will be its replica.
+      others.add(replica.address.equals(address) ? node.address : replica.address);
+    }
+    List<DurableState.Peer> peers =
+        peerStates.values().stream()
+            .map(o -> new DurableState.Peer(o.peer.runId, o.peer.address))
+            .toList();
+    return new DurableState.Primary(
+        name,
+        address,
+        configEpoch,
+        votes.epoch(),
+        settings,
+        others,
+        peers,
+        pause.durable(),
+        removals.all());
+  }
+
+  // Scheduling.
+
+  /** Called when the rules begin to evaluate this master. */
+  public void evaluated() {
+    evaluatedAt = ctx.now;
+    view = Optional.empty();
+  }
+
+  /**
+   * Schedules an evaluation of the rules in this step. Large groups batch the events of a few
+   * milliseconds, so that the work is not quadratic in the number of nodes.
+   */
+  public void scheduleEvaluation() {
+    ctx.timers.setBy(this, Math.max(ctx.now, evaluatedAt + batchMillis()));
+  }
+
+  /** The minimum time between evaluations that events trigger. */
+  public long batchMillis() {
+    return (replicas.size() + peerStates.size()) / NODES_PER_MILLISECOND;
+  }
+
+  /** Schedules an evaluation at this time at the latest. */
+  public void wakeBy(long moment) {
+    ctx.timers.setBy(this, moment);
+  }
+
+  /** The form of an address that clients and peers are given. */
+  Endpoint announced(Endpoint address) {
+    return ctx.announced(address);
+  }
+
+  /** Invalidates the view after a change that affects no decision. */
+  public void viewChanged() {
+    view = Optional.empty();
+  }
+
+  /** The cached view, rebuilt if it was invalidated. */
+  public SupervisorView.PrimaryView view(
+      Function<MonitoredMaster, SupervisorView.PrimaryView> make) {
+    if (view.isEmpty()) {
+      view = Optional.of(make.apply(this));
+    }
+    return view.get();
+  }
+}

@@ -1,0 +1,60 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StateCodec;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The data nodes of all masters, indexed by link. */
+public final class NodeIndex {
+
+  private final Map<LinkId, DataNode> byLink = new HashMap<>();
+
+  void add(DataNode node) {
+    byLink.put(node.link.id, node);
+  }
+
+  void remove(DataNode node) {
+    byLink.remove(node.link.id);
+  }
+
+  public Optional<DataNode> find(LinkId link) {
+    return Optional.ofNullable(byLink.get(link));
+  }
+
+  /**
+   * Whether a node is the master of another monitored group, or replicates from one. Its address
+   * was then reassigned, as happens with containers.
+   */
+  boolean belongsToOtherGroup(DataNode node) {
+    Optional<Endpoint> leader =
+        node.role().reported() == Role.PRIMARY
+            ? Optional.of(node.address)
+            : node.info().replicatesFrom();
+    Endpoint own = node.master.node().address;
+    return leader.isPresent()
+        && byLink.values().stream()
+            .anyMatch(
+                other ->
+                    other == other.master.node()
+                        && other.address.equals(leader.get())
+                        && other.master != node.master
+                        && !other.master.has(own));
+  }
+
+  public int count() {
+    return byLink.size();
+  }
+
+  /** From now on, the checkpoint refers to a node by its link id. */
+  void checkpoint(StateCodec archive) {
+    archive.references(
+        DataNode.class,
+        node -> node.link.id.value(),
+        id -> Objects.requireNonNull(byLink.get(new LinkId(id))));
+  }
+}

@@ -1,0 +1,126 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Effect.Audience;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Another supervisor. One link serves all masters that both monitor; the state for each master is
+ * in a {@link PeerState}.
+ */
+public final class PeerSupervisor extends Schedulable {
+
+  public final String runId;
+  public final Endpoint address;
+  public final MonitorLink link;
+  private final EngineContext ctx;
+
+  /** Whether it runs Sentinel HA; otherwise it follows Redis Sentinel's rules. */
+  public boolean isSentinelHa;
+
+  /** Whether it reports no member list, and so votes for any candidate. */
+  public boolean hasNoMemberList;
+
+  /** Whether it reports that it cannot vote, because of tilt mode or a failing disk. */
+  public boolean abstains;
+
+  /** The zone in its last INFO; empty if there was none. */
+  public String zone = "";
+
+  private boolean infoRequested;
+  private long infoRequestedAt = EngineTime.NEVER;
+
+  /** By the id of each master that the peer monitors. */
+  private final Map<Long, PeerState> peerStates = new LinkedHashMap<>();
+
+  PeerSupervisor(EngineContext ctx, String runId, Endpoint address) {
+    this(ctx, runId, address, ctx.newLink());
+  }
+
+  private PeerSupervisor(EngineContext ctx, String runId, Endpoint address, LinkId link) {
+    this.ctx = ctx;
+    this.runId = runId;
+    this.address = address;
+    this.link = new MonitorLink(link, Audience.PEER, ctx.now);
+  }
+
+  /** Saves or loads a peer without its per-master state; {@code given} is empty when loading. */
+  static PeerSupervisor checkpoint(
+      EngineContext ctx, StateCodec archive, Optional<PeerSupervisor> given) {
+    String runId = archive.value(String.class, given.map(p -> p.runId).orElse(""));
+    Endpoint address =
+        archive.value(Endpoint.class, given.map(p -> p.address).orElse(Endpoint.NOWHERE));
+    LinkId id = archive.value(LinkId.class, given.map(p -> p.link.id).orElse(LinkId.NONE));
+    PeerSupervisor peer = given.orElseGet(() -> new PeerSupervisor(ctx, runId, address, id));
+    peer.link.checkpoint(archive);
+    peer.isSentinelHa = archive.flag(peer.isSentinelHa);
+    peer.infoRequested = archive.flag(peer.infoRequested);
+    peer.infoRequestedAt = archive.number(peer.infoRequestedAt);
+    peer.abstains = archive.flag(peer.abstains);
+    peer.hasNoMemberList = archive.flag(peer.hasNoMemberList);
+    peer.zone = archive.value(String.class, peer.zone);
+    ctx.timers.checkpoint(archive, peer);
+    return peer;
+  }
+
+  void add(PeerState peerState) {
+    peerStates.put(peerState.master().id, peerState);
+  }
+
+  void remove(PeerState peerState) {
+    peerStates.remove(peerState.master().id);
+  }
+
+  boolean isUnused() {
+    return peerStates.isEmpty();
+  }
+
+  /** How many masters share the link. */
+  public int references() {
+    return peerStates.size();
+  }
+
+  public Optional<PeerState> stateOf(long masterId) {
+    return Optional.ofNullable(peerStates.get(masterId));
+  }
+
+  public Collection<PeerState> peerStates() {
+    return peerStates.values();
+  }
+
+  public void connectionRenewed() {
+    infoRequested = false;
+    peerStates.values().forEach(PeerState::connectionRenewed);
+  }
+
+  /** The shortest down-after of the masters that share the link. */
+  public long downAfterMillis() {
+    long downAfter = Long.MAX_VALUE;
+    for (PeerState peerState : peerStates.values()) {
+      downAfter = Math.min(downAfter, peerState.master().settings.downAfterMillis());
+    }
+    return downAfter;
+  }
+
+  /** Sends INFO once per connection, and periodically to Sentinel HA peers, which may abstain. */
+  public void pollInfo(NextDeadline deadline) {
+    long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
+    boolean isRefreshDue = isSentinelHa && deadline.due(ctx.now, infoRequestedAt + infoPeriod);
+    if ((!infoRequested || isRefreshDue) && link.canSend(references())) {
+      infoRequested = true;
+      infoRequestedAt = ctx.now;
+      link.send(ctx, new LinkRequest.Info(), Map.of());
+    }
+  }
+}

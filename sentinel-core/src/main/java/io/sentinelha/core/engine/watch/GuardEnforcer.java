@@ -1,0 +1,96 @@
+package io.sentinelha.core.engine.watch;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import java.util.List;
+
+/**
+ * Enforces the guard: reads the master's min-replicas settings every second, corrects them, and
+ * publishes an event when the master refuses writes for lack of good replicas.
+ */
+public final class GuardEnforcer {
+
+  private static final long PERIOD_MILLIS = 1_000;
+
+  private GuardEnforcer() {}
+
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    for (DataNode node : master.settings.isLossless() ? master.nodes() : List.of(master.node())) {
+      long readAt = node.guardPoll().readAt();
+      long period =
+          node == master.node() ? PERIOD_MILLIS : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
+      if (applies(master, node)
+          && !node.guardPoll().inFlight()
+          && node.link.canSend(1)
+          && (readAt == EngineTime.NEVER || deadline.due(ctx.now, readAt + period))) {
+        node.guardRequested(ctx.now);
+        node.link.send(ctx, new LinkRequest.ReadGuard(), master.settings.renamedCommands());
+      }
+    }
+  }
+
+  /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
+  private static boolean applies(MonitoredMaster master, DataNode node) {
+    return master.settings.enforcedGuard().isOn()
+        && master.isIdle()
+        && (node == master.node()
+            ? node.role().reported() == Role.PRIMARY
+            : master.settings.isLossless()
+                && node.info().report().isPresent()
+                && !master.isAddressReassigned(node));
+  }
+
+  /** Corrects the settings that a node has reported, if they differ from the guard. */
+  public static void read(EngineContext ctx, MonitoredMaster master, DataNode node, Guard found) {
+    Guard wanted = master.settings.enforcedGuard();
+    if (!applies(master, node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
+      return;
+    }
+    if (node.guardPoll().fixedAt() != EngineTime.NEVER
+        && ctx.now < node.guardPoll().fixedAt() + PERIOD_MILLIS) {
+      return; // The last correction had no effect; retry at most once per period.
+    }
+    node.link.send(ctx, new LinkRequest.SetGuard(wanted), master.settings.renamedCommands());
+    node.guardFixed(ctx.now);
+    String change =
+        " min-replicas-to-write "
+            + found.minReplicas()
+            + " -> "
+            + wanted.minReplicas()
+            + " min-replicas-max-lag "
+            + found.maxLagSeconds()
+            + " -> "
+            + wanted.maxLagSeconds()
+            + (wanted.isSynchronous()
+                ? " sync-replicas " + found.syncReplicas() + " -> " + wanted.syncReplicas()
+                : "")
+            + (wanted.syncReads() && !found.syncReads() ? " sync-reads no -> yes" : "");
+    ctx.announce(NoticeFactory.node(Level.WARNING, "+guard-fix", master, node, change));
+  }
+
+  /** Applies the number of good replicas in the master's INFO. */
+  static void infoReceived(EngineContext ctx, MonitoredMaster master) {
+    DataNode node = master.node();
+    Guard guard = master.settings.enforcedGuard();
+    master.writeRefusal = master.writeRefusal.updatedBy(node.info());
+    if (guard.isOn() && node.info().goodReplicas() < 0) {
+      return;
+    }
+    boolean unsatisfied = guard.isOn() && node.info().goodReplicas() < guard.minReplicas();
+    if (unsatisfied != master.guardUnsatisfied) {
+      master.guardUnsatisfied = unsatisfied;
+      String event = unsatisfied ? "+guard-unsatisfied" : "-guard-unsatisfied";
+      String figures = " good-replicas " + node.info().goodReplicas() + "/" + guard.minReplicas();
+      ctx.announce(NoticeFactory.master(Level.WARNING, event, master, figures));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.sentinelha.core.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One failover attempt in the history, rendered as JSON.
+ *
+ * @param summary the fields shown in a list
+ * @param offset wall-clock time minus engine time, fixed when the attempt was first recorded
+ * @param earlier the record loaded from the file, if the attempt predates this process
+ * @param json the whole record, on one line
+ */
+record FailoverHistoryEntry(
+    String id,
+    String master,
+    Map<String, String> summary,
+    long offset,
+    Optional<ObjectNode> earlier,
+    String json) {
+
+  private static final String UNDER_WAY = "under-way";
+
+  FailoverHistoryEntry {
+    summary = Collections.unmodifiableMap(new LinkedHashMap<>(summary));
+  }
+
+  static FailoverHistoryEntry of(ObjectNode json, long offset) {
+    return new FailoverHistoryEntry(
+        json.path("id").asText(),
+        json.path("primary").asText(),
+        summary(json),
+        offset,
+        Optional.empty(),
+        json.toString());
+  }
+
+  /**
+   * An entry loaded from the file. An unfinished attempt is marked as interrupted.
+   *
+   * @throws IOException if it is not a failover record
+   */
+  static FailoverHistoryEntry loaded(ObjectNode json) throws IOException {
+    if (!json.path("id").isTextual() || !json.path("primary").isTextual()) {
+      throw new IOException("a failover record has no id or no master name");
+    }
+    JsonNode timeline = json.path("timeline");
+    if (!timeline.isMissingNode() && !timeline.isArray()) {
+      throw new IOException(
+          "the failover record " + json.path("id").asText() + " has an invalid timeline");
+    }
+    boolean interrupted = json.path("outcome").asText().equals(UNDER_WAY);
+    if (interrupted) {
+      json.put("outcome", "interrupted");
+      json.put("reason", "this supervisor stopped before the failover ended");
+    }
+    return new FailoverHistoryEntry(
+        json.path("id").asText(),
+        json.path("primary").asText(),
+        summary(json),
+        0,
+        Optional.of(json.deepCopy()),
+        json.toString());
+  }
+
+  /** Whether it was loaded from the file. */
+  boolean isLoaded() {
+    return earlier.isPresent();
+  }
+
+  /**
+   * Whether a new record continues this interrupted attempt. An epoch can also recur after a
+   * configuration is restored from a backup; that is a different attempt.
+   */
+  boolean isContinuedBy(ObjectNode update) {
+    return earlier
+        .filter(loaded -> loaded.path("from").equals(update.path("from")))
+        .filter(loaded -> loaded.path("outcome").asText().equals("interrupted"))
+        .isPresent();
+  }
+
+  /** Merges a new record into the loaded one, keeping the loaded votes and replica verdicts. */
+  FailoverHistoryEntry continuedBy(ObjectNode update, long newOffset) {
+    ObjectNode whole = earlier.orElseThrow().deepCopy();
+    // Each new record is complete, so append it to the loaded timeline, not to the last merge.
+    ArrayNode timeline = whole.withArray("timeline").deepCopy();
+    update.withArray("timeline").forEach(timeline::add);
+    for (String field : List.of("outcome", "reason", "to", "loss", "leader")) {
+      JsonNode value = update.path(field);
+      if (value.isTextual() || !value.isEmpty()) {
+        whole.set(field, value);
+      }
+    }
+    whole.set("timeline", timeline);
+    return new FailoverHistoryEntry(
+        id, master, summary(whole), newOffset, earlier, whole.toString());
+  }
+
+  private static Map<String, String> summary(JsonNode json) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("id", json.path("id").asText());
+    fields.put("epoch", json.path("epoch").asText());
+    fields.put("began", began(json.path("timeline")));
+    fields.put("cause", json.path("cause").asText());
+    fields.put("outcome", json.path("outcome").asText());
+    fields.put("reason", json.path("reason").asText());
+    fields.put("old-address", json.path("from").asText());
+    fields.put("new-address", text(json.path("to")));
+    fields.put("standing", json.path("standing").asText());
+    fields.put("leader", text(json.path("leader")));
+    fields.put("outage-ms", text(json.path("outageMillis")));
+    json.path("phaseMillis")
+        .properties()
+        .forEach(phase -> fields.put(phase.getKey() + "-ms", phase.getValue().asText()));
+    fields.put("loss", text(json.path("loss").path("certainty")));
+    fields.put("lost-bytes-at-least", text(json.path("loss").path("atLeastBytes")));
+    return fields;
+  }
+
+  /** Null and missing values become an empty string. */
+  private static String text(JsonNode value) {
+    return value.isNull() || value.isMissingNode() ? "" : value.asText();
+  }
+
+  /** The first attempt begins with the outage, a retry with its election. */
+  private static String began(JsonNode timeline) {
+    boolean followsAnother = false;
+    for (JsonNode moment : timeline) {
+      String what = moment.path("what").asText();
+      if (followsAnother && (what.equals("candidate") || what.equals("voted"))) {
+        return moment.path("at").asText();
+      }
+      followsAnother |= what.equals("aborted");
+    }
+    return timeline.path(0).path("at").asText();
+  }
+}

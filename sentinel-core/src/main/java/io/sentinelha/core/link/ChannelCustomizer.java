@@ -1,0 +1,72 @@
+package io.sentinelha.core.link;
+
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.AttributeKey;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Configures Lettuce's Netty channels: TLS, source address, buffers and early error capture. */
+final class ChannelCustomizer implements NettyCustomizer {
+
+  private static final AttributeKey<EarlyErrorCapture> LISTENER =
+      AttributeKey.valueOf("last-words");
+
+  /** Works because Lettuce sets up a connection on the calling thread, before it returns. */
+  private static final ThreadLocal<EarlyErrorCapture> NEXT = new ThreadLocal<>();
+
+  private final Optional<String> sourceAddress;
+  private final Optional<Supplier<SslContext>> tls;
+  private final Set<EventLoop> loops = ConcurrentHashMap.newKeySet();
+
+  ChannelCustomizer(Optional<String> sourceAddress, Optional<Supplier<SslContext>> tls) {
+    this.sourceAddress = sourceAddress;
+    this.tls = tls;
+  }
+
+  /** Connects with the listener installed before the first byte. */
+  <T> T listening(EarlyErrorCapture listener, Supplier<T> connect) {
+    NEXT.set(listener);
+    try {
+      return connect.get();
+    } finally {
+      NEXT.remove();
+    }
+  }
+
+  @Override
+  public void afterBootstrapInitialized(Bootstrap bootstrap) {
+    if (tls.isEmpty()) { // TLS retries forever if a buffer is smaller than requested.
+      bootstrap.option(ChannelOption.ALLOCATOR, new SmallBufferAllocator(ByteBufAllocator.DEFAULT));
+    }
+    // After a failed write, keep reading: the server may have sent an error before closing.
+    bootstrap.option(ChannelOption.AUTO_CLOSE, false);
+    bootstrap.attr(LISTENER, NEXT.get()); // Null sets no attribute.
+    sourceAddress.ifPresent(host -> bootstrap.localAddress(new InetSocketAddress(host, 0)));
+  }
+
+  /** The event loops that have connections. */
+  Set<EventLoop> loops() {
+    return loops;
+  }
+
+  @Override
+  public void afterChannelInitialized(Channel channel) {
+    loops.add(channel.eventLoop());
+    EarlyErrorCapture listener = channel.attr(LISTENER).get();
+    if (listener != null) {
+      channel.pipeline().addFirst(listener);
+    }
+    // Not Lettuce's TLS, which builds a context for every attempt to connect.
+    tls.ifPresent(
+        context -> channel.pipeline().addFirst(context.get().newHandler(channel.alloc())));
+  }
+}

@@ -1,0 +1,105 @@
+package io.sentinelha.core.link;
+
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.CommandOutput;
+import io.lettuce.core.output.NestedMultiOutput;
+import io.lettuce.core.output.StatusOutput;
+import io.lettuce.core.protocol.AsyncCommand;
+import io.lettuce.core.protocol.Command;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.pubsub.PubSubOutput;
+import io.sentinelha.resp.ByteText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends commands in order on one Lettuce connection, applying rename-command. It writes directly to
+ * the connection, because Lettuce's transaction handling fails with renamed commands.
+ */
+final class CommandSender {
+
+  /** A reply value or an error. */
+  record Answer<T>(Optional<T> value, Optional<String> error) {}
+
+  private static final StringCodec CODEC = StringCodec.UTF8;
+
+  private final CommandBatcher batcher;
+  private final Map<String, String> renamed;
+  private final NodeErrorLog errorLog;
+
+  CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeErrorLog errorLog) {
+    this.batcher = batcher;
+    this.renamed = renamed;
+    this.errorLog = errorLog;
+  }
+
+  /** A command whose reply is one line or one bulk. */
+  void text(Consumer<Answer<String>> then, String name, String... arguments) {
+    write(new StatusOutput<>(CODEC), then, name, arguments);
+  }
+
+  /** A command whose reply is a list. */
+  void list(Consumer<Answer<List<Object>>> then, String name, String... arguments) {
+    write(new NestedMultiOutput<>(CODEC), then, name, arguments);
+  }
+
+  /** Sends EXEC; the reply lists the result or error of each queued command. */
+  void transaction(Consumer<Answer<List<Object>>> then, String name) {
+    write(new ExecOutput(CODEC), then, name);
+  }
+
+  /** Sends a command and ignores its reply. */
+  void sendIgnoringReply(String name, String... arguments) {
+    list(answer -> {}, name, arguments);
+  }
+
+  /** Sends an optional command; an error gives an empty result and is not logged. */
+  void query(List<String> argv, Consumer<Optional<List<String>>> then) {
+    AsyncCommand<String, String, List<String>> command =
+        command(new StringListOutput(), argv.get(0), argv.stream().skip(1).toArray(String[]::new));
+    command.onComplete((value, failure) -> then.accept(Optional.ofNullable(value)));
+    batcher.add(command);
+  }
+
+  /** Messages go to the connection's pub/sub listeners. */
+  void subscribe(String channel) {
+    write(new PubSubOutput<>(CODEC), answer -> {}, "SUBSCRIBE", channel);
+  }
+
+  private <T> void write(
+      CommandOutput<String, String, T> output,
+      Consumer<Answer<T>> then,
+      String name,
+      String... arguments) {
+    AsyncCommand<String, String, T> command = command(output, name, arguments);
+    command.onComplete((value, failure) -> deliver(name, value, failure, then));
+    batcher.add(command);
+  }
+
+  private <T> AsyncCommand<String, String, T> command(
+      CommandOutput<String, String, T> output, String name, String... arguments) {
+    CommandArgs<String, String> args = new CommandArgs<>(CODEC);
+    for (String argument : arguments) {
+      args.add(ByteText.toBytes(argument));
+    }
+    CommandKeyword keyword = new CommandKeyword(renamed.getOrDefault(name, name));
+    return new AsyncCommand<>(new Command<>(keyword, output, args));
+  }
+
+  /** Delivers a value or an error reply; connection failures are reported elsewhere. */
+  private <T> void deliver(
+      String name, @Nullable T value, @Nullable Throwable failure, Consumer<Answer<T>> then) {
+    if (failure == null) {
+      then.accept(new Answer<>(Optional.ofNullable(value), Optional.empty()));
+    } else if (failure instanceof RedisCommandExecutionException) {
+      // Redis echoes the arguments of an unknown command, which may include a password.
+      String error = String.valueOf(failure.getMessage()).split(", with args beginning", 2)[0];
+      errorLog.answered(name, error);
+      then.accept(new Answer<>(Optional.empty(), Optional.of(error)));
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.sentinelha.core.link;
+
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs the errors with which a node or peer refuses this supervisor, such as a wrong password, a
+ * missing permission or maxclients. Without them, the node would simply appear to be down.
+ */
+final class NodeErrorLog {
+
+  private static final Logger log = LoggerFactory.getLogger(NodeErrorLog.class);
+  private static final String LOGIN = "AUTH";
+
+  /** Only the bundled server has this command, so its absence is no error. */
+  private static final String BUNDLED_ONLY = "REPLICATION";
+
+  /** Errors that show a configuration problem. Others are normal replies, or transient. */
+  private static final Pattern REFUSAL =
+      Pattern.compile(
+          "(EXECABORT .* )?(NOAUTH|NOPERM) .*|ERR unknown (sub)?command.*",
+          Pattern.CASE_INSENSITIVE);
+
+  /** The reply to AUTH of a node without a password, which still serves the client. */
+  private static final Pattern NEEDS_NO_PASSWORD =
+      Pattern.compile("ERR (AUTH <password> called without any|Client sent AUTH, but no) .*");
+
+  /**
+   * The errors already logged, by node. Each is logged once per connection and command, and only
+   * once across reconnects while no connection works.
+   */
+  static final class History {
+
+    /** A limit, because hello messages can name arbitrary addresses. */
+    private static final int MAX_NODES = 10_000;
+
+    private final Map<Endpoint, Logged> nodes = new ConcurrentHashMap<>();
+
+    /** Starts a connection; errors are logged again after a success or a change of credentials. */
+    NodeErrorLog connecting(Effect.Open order, Credentials credentials) {
+      Endpoint node = order.address();
+      Logged logged = nodes.get(node);
+      boolean isNews = logged != null && (logged.served || !logged.credentials.equals(credentials));
+      if (isNews && order.kind() == ChannelKind.COMMAND) {
+        nodes.remove(node);
+      }
+      return new NodeErrorLog(this, node, credentials);
+    }
+
+    /** The last error of each node, until a new connection to it works. */
+    Map<Endpoint, String> currentErrors() {
+      Map<Endpoint, String> all = new HashMap<>();
+      nodes.forEach((node, logged) -> logged.last.ifPresent(text -> all.put(node, text)));
+      return all;
+    }
+
+    private Logged of(Endpoint node, Credentials credentials) {
+      if (nodes.size() >= MAX_NODES) {
+        nodes.clear();
+      }
+      return nodes.computeIfAbsent(node, n -> new Logged(credentials));
+    }
+  }
+
+  private static final class Logged {
+    private final Credentials credentials;
+    private final Set<String> what = ConcurrentHashMap.newKeySet();
+    private volatile boolean served;
+    private volatile Optional<String> last = Optional.empty();
+
+    Logged(Credentials credentials) {
+      this.credentials = credentials;
+    }
+  }
+
+  private final History memory;
+  private final Endpoint node;
+  private final Credentials credentials;
+
+  private NodeErrorLog(History memory, Endpoint node, Credentials credentials) {
+    this.memory = memory;
+    this.node = node;
+    this.credentials = credentials;
+  }
+
+  /** The node gave a valid reply to PING. */
+  void served() {
+    Logged logged = memory.nodes.get(node);
+    if (logged != null) {
+      logged.served = true;
+      logged.last =
+          logged.last.filter(text -> text.contains("NOPERM")); // Other errors are resolved.
+    }
+  }
+
+  /** Logs an error reply if it shows a configuration problem. */
+  void answered(String command, String error) {
+    boolean atLogin = command.equals(LOGIN) && !NEEDS_NO_PASSWORD.matcher(error).matches();
+    boolean isOptional = command.equals(BUNDLED_ONLY) && error.startsWith("ERR unknown command");
+    if (atLogin || (REFUSAL.matcher(error).matches() && !isOptional)) {
+      refused(command, error);
+    }
+  }
+
+  /** Logs an error reply that shows that the node does not serve this supervisor. */
+  void refused(String command, String error) {
+    // Without a login every command fails, so log that only once.
+    boolean isLogin = command.equals(LOGIN) || error.startsWith("NOAUTH ");
+    Set<String> logged = memory.of(node, credentials).what;
+    logged.add(error);
+    if (logged.add(isLogin ? LOGIN : command + ' ' + error.split(" ", 2)[0])) {
+      log(error, command);
+    }
+  }
+
+  /** Logs the error that the node sent before it closed the connection. */
+  void closed(String text) {
+    boolean matters = !text.isEmpty() && !NEEDS_NO_PASSWORD.matcher(text).matches();
+    if (matters && memory.of(node, credentials).what.add(text)) {
+      log(text, "");
+    }
+  }
+
+  private void log(String says, String command) {
+    memory.of(node, credentials).last = Optional.of(says);
+    var line = log.atWarn().addKeyValue("node", node).addKeyValue("says", says);
+    if (!command.isEmpty()) {
+      line = line.addKeyValue("to", command);
+    }
+    line.log("-link-refused: the node rejects this supervisor's connection, login or command");
+  }
+}

@@ -1,0 +1,134 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.Ballot;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds weaknesses in a group's quorum, replicas and guard that would matter in a failure. */
+final class SetupFindings {
+
+  private static final int MIN_SUPERVISORS = 3;
+
+  private SetupFindings() {}
+
+  static List<Finding> of(PrimaryView master, int voters) {
+    List<Finding> found = new ArrayList<>();
+    votes(master, voters, found);
+    replicas(master, found);
+    guard(master, found);
+    found.addAll(LosslessFindings.weakSpots(master));
+    return found;
+  }
+
+  private static void votes(PrimaryView master, int voters, List<Finding> found) {
+    int quorum = master.settings().quorum();
+    String toMajority =
+        "sentinel set --all " + master.name() + " quorum " + Ballot.majority(voters);
+    if (voters < MIN_SUPERVISORS) {
+      found.add(
+          Finding.advice(
+              "few-supervisors",
+              "with fewer than three supervisors, losing one disables automatic failover",
+              "run three supervisors on three machines"));
+    } else if (quorum > Ballot.majority(voters)) {
+      found.add(
+          Finding.advice(
+              "quorum-high",
+              "the quorum "
+                  + quorum
+                  + " is above the majority of "
+                  + voters
+                  + " supervisors, so fewer supervisor failures are tolerated",
+              toMajority));
+    } else if (quorum == 1) {
+      found.add(
+          Finding.advice(
+              "quorum-low",
+              "with quorum 1, one supervisor with a bad network can fail over a healthy master",
+              toMajority));
+    }
+  }
+
+  private static void replicas(PrimaryView master, List<Finding> found) {
+    List<NodeView> eligible = master.replicas().stream().filter(r -> r.priority() != 0).toList();
+    if (eligible.isEmpty() && !master.replicas().isEmpty()) {
+      found.add(
+          Finding.advice(
+              "priorities-zero",
+              "every replica has priority 0, so none is ever promoted",
+              "CONFIG SET replica-priority 100 on one of them"));
+    }
+    // Bundled servers copy the last writes from such a replica.
+    if (master.settings().isLossless()
+        && eligible.size() < master.replicas().size()
+        && LosslessFindings.report(master.node()).isEmpty()) {
+      found.add(
+          Finding.advice(
+              "priority-0-confirms",
+              "a replica of priority 0 confirms writes: if it alone has the last write,"
+                  + " nobody is promoted",
+              "CONFIG SET replica-priority 1000 on it; with lossless, the offset outranks"
+                  + " the priority"));
+    }
+    boolean priorityDecides = !master.settings().offsetFirst() && !master.settings().isLossless();
+    if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
+      found.add(
+          Finding.advice(
+              "priorities-differ",
+              "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
+              "if writes matter more: sentinel set --all "
+                  + master.name()
+                  + " promotion-order offset"));
+    }
+    String host = master.address().host();
+    if (!eligible.isEmpty()
+        && eligible.stream().allMatch(r -> r.address().host().equalsIgnoreCase(host))) {
+      found.add(
+          Finding.advice(
+              "one-host",
+              "the master and all replicas that could replace it are on " + host,
+              "move a replica to another machine"));
+    }
+  }
+
+  private static void guard(PrimaryView master, List<Finding> found) {
+    Guard guard = master.settings().enforcedGuard();
+    int replicas = master.replicas().size();
+    long downAfter = master.settings().downAfterMillis();
+    if (!guard.isOn()) {
+      if (replicas > 1 && master.node().goodReplicas() < 0) {
+        found.add(
+            Finding.advice(
+                "no-guard",
+                "a partitioned master keeps accepting writes, which a failover then discards",
+                "sentinel set --all " + master.name() + " write-safety guarded"));
+      }
+      return;
+    }
+    if (guard.minReplicas() >= replicas) {
+      found.add(
+          Finding.advice(
+              "guard-tight",
+              "the guard needs "
+                  + guard.minReplicas()
+                  + " of "
+                  + replicas
+                  + " replicas: after a failover the new master refuses writes",
+              "add a replica, or lower min-replicas-to-write"));
+    }
+    if (!guard.isSynchronous() && guard.maxLagSeconds() * 1_000L > downAfter) {
+      found.add(
+          Finding.advice(
+              "guard-window",
+              "a partitioned master accepts writes for "
+                  + guard.maxLagSeconds()
+                  + " s, but is replaced after "
+                  + downAfter
+                  + " ms",
+              "lower min-replicas-max-lag, or raise down-after-milliseconds"));
+    }
+  }
+}

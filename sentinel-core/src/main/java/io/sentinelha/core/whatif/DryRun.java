@@ -1,0 +1,360 @@
+package io.sentinelha.core.whatif;
+
+import io.sentinelha.core.engine.Account.Verdict;
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.ZoneSettings.NodeZone;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs a copy of the engine through the failure of a master, in simulated time that starts at the
+ * failure. All other nodes and peers behave as they were last seen.
+ *
+ * <p>Nothing is decided until down-after expires, so that time is skipped and the copy connects
+ * just before its end. The cost therefore depends on the number of nodes, not on down-after.
+ */
+final class DryRun {
+
+  /** How far the failover got. */
+  enum Stage {
+    MARKED_DOWN,
+    BLOCKED,
+    ELECTION_STARTED,
+    ELECTED,
+    NO_GOOD_REPLICA,
+    UNSAFE,
+    PROMOTED
+  }
+
+  /**
+   * The result of a dry run.
+   *
+   * @param candidacy the epoch of the election; empty if none was started
+   * @param verdicts the selection result for each replica
+   * @param awaitedMillis how long the election waited for the failed master to return
+   */
+  record End(
+      Stage stage,
+      Optional<Epoch> candidacy,
+      PrimaryView master,
+      Map<Endpoint, Verdict> verdicts,
+      long awaitedMillis) {}
+
+  private record Planned(long moment, long sequence, Event event) {}
+
+  /** The simulated latency of every request and save. */
+  private static final long LATENCY_MILLIS = 1;
+
+  /** How long before down-after expires the other nodes are connected. */
+  private static final long LEAD_MILLIS = 100;
+
+  /** Longer than agreement and an election take among supervisors that answer at once. */
+  private static final long DECIDED_WITHIN_MILLIS = 1_500;
+
+  /** Ten times what a hundred replicas and twenty supervisors take. */
+  private static final int MAX_STEPS = 20_000;
+
+  private static final long NO_TILT_MILLIS = Long.MAX_VALUE / 4;
+  private static final long START = 0;
+
+  private final SupervisorEngine engine;
+  private final String name;
+  private final long downAfter;
+  private final boolean savingFails;
+  private final Map<Endpoint, SimulatedNode> nodes = new HashMap<>();
+  private final Map<Endpoint, SimulatedPeer> peers = new HashMap<>();
+  private final Map<LinkId, SimulatedParty> actorOf = new HashMap<>();
+  private final List<Effect.Open> deferredOpens = new ArrayList<>();
+  private final PriorityQueue<Planned> queue =
+      new PriorityQueue<>(
+          (a, b) ->
+              a.moment != b.moment
+                  ? Long.compare(a.moment, b.moment)
+                  : Long.compare(a.sequence, b.sequence));
+
+  private long now = START;
+  private long sequence;
+  private boolean connected;
+  private Stage stage = Stage.MARKED_DOWN;
+  private Map<Endpoint, Verdict> verdicts = Map.of();
+  private boolean ended;
+  private final boolean isPaused;
+
+  /** The time after which no election can succeed any more. */
+  private long undecided;
+
+  private long awaitedMillis;
+
+  /** Prepares the copy; the {@code lost} nodes and peers fail together with the master. */
+  DryRun(SupervisorView view, PrimaryView master, Set<Endpoint> lost, long liveNow) {
+    this.name = master.name();
+    this.downAfter = master.settings().downAfterMillis();
+    this.savingFails = view.savingFails();
+    // Randomness affects only the timing, not which replica is chosen.
+    RandomGenerator fixedRandom = () -> 0L;
+    this.engine = new SupervisorEngine(state(view, master), 0, fixedRandom, START);
+    long infoPeriod = view.periods().getOrDefault(TunablePeriod.INFO_PERIOD.wireName(), 10_000L);
+    Endpoint dead = master.node().address();
+    OffsetEstimator furthest = OffsetEstimator.among(master);
+    Event.Cause end = lost.contains(dead) ? Event.Cause.UNREACHABLE : Event.Cause.REFUSED;
+    nodes.put(dead, SimulatedNode.dead(master, end));
+    for (NodeView replica : master.replicas()) {
+      SimulatedNode actor =
+          lost.contains(replica.address())
+              ? SimulatedNode.lost(replica, dead)
+              : SimulatedNode.asSeen(
+                  replica,
+                  master.eligibilityOf(replica),
+                  dead,
+                  furthest,
+                  master.settings(),
+                  infoPeriod,
+                  liveNow);
+      nodes.put(replica.address(), actor);
+    }
+    master
+        .peers()
+        .forEach(
+            peer ->
+                peers.put(peer.address(), SimulatedPeer.asSeen(peer, master.settings(), liveNow)));
+    peers.replaceAll(
+        (address, peer) -> lost.contains(address) ? new SimulatedPeer(false, false) : peer);
+    perform(engine.step(START, new Event.Retune(0, periods(view))));
+    view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
+    Optional<Restraint> restraint =
+        master
+            .restraint()
+            .filter(r -> r.until() > liveNow)
+            .filter(r -> !r.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES));
+    this.isPaused = restraint.isPresent();
+    restraint.ifPresent(r -> perform(engine.step(START, pause(r, liveNow))));
+  }
+
+  private Event pause(Restraint restraint, long liveNow) {
+    long left = restraint.until() - liveNow;
+    return new Event.PauseFailovers(0, name, left, 0, 1, restraint.reason());
+  }
+
+  private static DurableState state(SupervisorView view, PrimaryView master) {
+    return new DurableState(
+        view.myId(),
+        view.currentEpoch(),
+        view.identity(),
+        List.of(
+            new DurableState.Primary(
+                master.name(),
+                master.node().address(),
+                master.configEpoch(),
+                view.currentEpoch(), // The copy must not vote again in a past epoch.
+                withKnownZones(master),
+                master.replicas().stream().map(NodeView::address).toList(),
+                master.peers().stream()
+                    .map(p -> new DurableState.Peer(p.runId(), p.address()))
+                    .toList())));
+  }
+
+  private static PrimarySettings withKnownZones(PrimaryView master) {
+    List<NodeZone> known =
+        master.zones().entrySet().stream()
+            .map(e -> new NodeZone(e.getKey(), e.getValue()))
+            .toList();
+    return master.settings().withZones(master.settings().zones().withNodes(known));
+  }
+
+  /** Disables tilt mode, which the jump in simulated time would trigger. */
+  private static Map<TunablePeriod, Long> periods(SupervisorView view) {
+    Map<TunablePeriod, Long> periods = new EnumMap<>(TunablePeriod.class);
+    view.periods()
+        .forEach(
+            (word, millis) -> TunablePeriod.named(word).ifPresent(p -> periods.put(p, millis)));
+    periods.put(TunablePeriod.TILT_TRIGGER, NO_TILT_MILLIS);
+    return periods;
+  }
+
+  /** Runs until the outcome is clear. */
+  End run() {
+    advanceTo(START); // Replays the last INFO of the unreachable nodes.
+    now = Math.max(START, downAfter - Math.min(LEAD_MILLIS, downAfter / 2));
+    connected = true;
+    List.copyOf(deferredOpens).forEach(this::connect);
+    undecided = downAfter + DECIDED_WITHIN_MILLIS;
+    for (int steps = 0; steps < MAX_STEPS && !ended; steps++) {
+      Planned next = queue.peek();
+      long moment = next == null ? engine.nextWake() : Math.min(next.moment, engine.nextWake());
+      boolean hopeless = stage.compareTo(Stage.ELECTED) < 0 && moment > undecided;
+      if (hopeless) {
+        break;
+      }
+      advanceTo(Math.max(now, moment));
+    }
+    PrimaryView after = after();
+    if (verdicts.isEmpty()) {
+      verdicts = rankReplicas();
+    }
+    return new End(stage, candidacy(), after, verdicts, awaitedMillis);
+  }
+
+  private PrimaryView after() {
+    return Optional.ofNullable(engine.view().primaries().get(name)).orElseThrow();
+  }
+
+  /** The epoch of the election, if one was started. */
+  private Optional<Epoch> candidacy() {
+    return stage.compareTo(Stage.ELECTION_STARTED) < 0
+        ? Optional.empty()
+        : Optional.of(engine.view().currentEpoch());
+  }
+
+  /** Delivers all events that are due at this time. */
+  private void advanceTo(long moment) {
+    now = moment;
+    perform(engine.step(now, new Event.Tick()));
+    while (!queue.isEmpty() && queue.peek().moment <= now) {
+      perform(engine.step(now, queue.remove().event));
+    }
+  }
+
+  private void plan(long delay, Event event) {
+    queue.add(new Planned(now + delay, sequence++, event));
+  }
+
+  private void perform(List<Effect> effects) {
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Open open) {
+        open(open);
+      } else if (effect instanceof Effect.Send send) {
+        Optional.ofNullable(actorOf.get(send.link()))
+            .flatMap(actor -> actor.answer(send, now))
+            .ifPresent(answer -> plan(LATENCY_MILLIS, answer));
+      } else if (effect instanceof Effect.Save save) {
+        plan(
+            LATENCY_MILLIS,
+            savingFails
+                ? new Event.SaveFailed(save.version(), "")
+                : new Event.Saved(save.version()));
+      } else if (effect instanceof Effect.Announce announce) {
+        note(announce.notice().event());
+      }
+      // Other effects do not influence the outcome.
+    }
+  }
+
+  private void open(Effect.Open request) {
+    if (request.kind() != ChannelKind.COMMAND) {
+      return; // Hellos are not simulated.
+    }
+    Optional<SimulatedParty> actor = actorAt(request);
+    if (actor.isEmpty()) {
+      return;
+    }
+    actorOf.put(request.link(), actor.get());
+    if (!actor.get().isAlive()) {
+      if (now == START) {
+        replayLastInfo(request, actor.get());
+      }
+    } else if (connected) {
+      connect(request);
+    } else {
+      deferredOpens.add(request);
+    }
+  }
+
+  private Optional<SimulatedParty> actorAt(Effect.Open request) {
+    return request.audience() == Effect.Audience.PEER
+        ? Optional.ofNullable(peers.get(request.address()))
+        : Optional.ofNullable(nodes.get(request.address()));
+  }
+
+  /** Gives the engine an unreachable node's last INFO, then closes the connection. */
+  private void replayLastInfo(Effect.Open request, SimulatedParty actor) {
+    if (actor instanceof SimulatedNode node) {
+      plan(0, new Event.ChannelOpened(request.link(), request.kind(), request.attempt(), ""));
+      Stream.concat(node.earlierInfoReply().stream(), node.lastInfoReply().stream())
+          .forEach(
+              info ->
+                  plan(
+                      0,
+                      new Event.InfoAnswered(
+                          request.link(), request.attempt(), Optional.of(info))));
+      plan(0, new Event.PingAnswered(request.link(), request.attempt(), Event.PingReply.PONG));
+      plan(
+          0,
+          new Event.ChannelClosed(request.link(), request.kind(), request.attempt(), node.end()));
+    }
+  }
+
+  private void connect(Effect.Open request) {
+    plan(0, new Event.ChannelOpened(request.link(), request.kind(), request.attempt(), ""));
+    if (actorOf.get(request.link()) instanceof SimulatedNode node
+        && node.earlierInfoReply().isPresent()) {
+      plan(0, new Event.InfoAnswered(request.link(), request.attempt(), node.earlierInfoReply()));
+    }
+  }
+
+  /** Follows the failover's progress by the published events. */
+  private void note(String event) {
+    switch (event) {
+      case "+failover-held-back" -> {
+        stage = Stage.BLOCKED;
+        awaitFailedMaster();
+      }
+      case "+try-failover" -> stage = Stage.ELECTION_STARTED;
+      case "+elected-leader" -> stage = Stage.ELECTED;
+      case "-failover-abort-not-elected", "-failover-abort-slave-timeout" -> ended = true;
+      case "-failover-abort-no-good-slave" -> {
+        stage = Stage.NO_GOOD_REPLICA;
+        ended = true;
+      }
+      case "-failover-abort-unsafe" -> {
+        stage = Stage.UNSAFE;
+        ended = true;
+      }
+      case "+selected-slave" -> verdicts = rankReplicas();
+      case "+promoted-slave" -> {
+        stage = Stage.PROMOTED;
+        ended = true;
+      }
+      default -> {}
+    }
+  }
+
+  /** Without a pause, the failover is blocked only while it waits for the master to return. */
+  private void awaitFailedMaster() {
+    Optional<Restraint> restraint = after().restraint();
+    if (!isPaused && restraint.isPresent()) {
+      awaitedMillis = restraint.get().until() - now;
+      undecided = restraint.get().until() + DECIDED_WITHIN_MILLIS;
+    }
+  }
+
+  private Map<Endpoint, Verdict> rankReplicas() {
+    return engine.rankReplicas(name).stream()
+        .collect(
+            Collectors.toMap(
+                Verdict::replica, Function.identity(), (a, b) -> a, LinkedHashMap::new));
+  }
+}

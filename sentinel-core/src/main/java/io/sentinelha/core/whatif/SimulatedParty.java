@@ -1,0 +1,26 @@
+package io.sentinelha.core.whatif;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkView;
+import java.util.Optional;
+
+/** A simulated data node or peer that answers the engine during a dry run. */
+interface SimulatedParty {
+
+  /** Whether it accepts connections and replies. */
+  boolean isAlive();
+
+  /** The reply to a request; empty if it sends none. */
+  Optional<Event> answer(Effect.Send send, long now);
+
+  /**
+   * Whether a node or peer in this state is expected to reply. Like the real link, this gives up
+   * when a ping is unanswered for half of down-after.
+   */
+  static boolean answers(LinkView link, boolean down, long downAfterMillis, long now) {
+    boolean silent =
+        link.unansweredSince() >= 0 && now - link.unansweredSince() > downAfterMillis / 2;
+    return link.connected() && !down && !silent;
+  }
+}

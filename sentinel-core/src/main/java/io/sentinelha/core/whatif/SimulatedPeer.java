@@ -1,0 +1,58 @@
+package io.sentinelha.core.whatif;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import java.util.Optional;
+
+/**
+ * A simulated peer. If it is reachable, it agrees that the master is down and votes for the first
+ * candidate, unless it has reported that it cannot vote.
+ */
+record SimulatedPeer(boolean isAlive, boolean abstains) implements SimulatedParty {
+
+  private static final String NO_VOTE = "*";
+
+  static SimulatedPeer asSeen(PeerView peer, PrimarySettings settings, long liveNow) {
+    return new SimulatedPeer(
+        SimulatedParty.answers(peer.link(), peer.isDown(), settings.downAfterMillis(), liveNow),
+        peer.abstains());
+  }
+
+  @Override
+  public Optional<Event> answer(Effect.Send send, long now) {
+    if (!isAlive) {
+      return Optional.empty();
+    }
+    if (send.request() instanceof LinkRequest.Ping) {
+      return Optional.of(new Event.PingAnswered(send.link(), send.attempt(), Event.PingReply.PONG));
+    }
+    if (send.request() instanceof LinkRequest.Info) {
+      Optional<NodeInfo> info = Optional.of(NodeInfo.parse("sentinelha_version:"));
+      return Optional.of(new Event.InfoAnswered(send.link(), send.attempt(), info));
+    }
+    if (send.request() instanceof LinkRequest.Hello hello) {
+      return Optional.of(
+          new Event.HelloAnswered(send.link(), send.attempt(), hello.masterId(), true));
+    }
+    if (send.request() instanceof LinkRequest.PauseFailovers pause) {
+      return Optional.of(
+          new Event.FailoversPaused(
+              send.link(), send.attempt(), pause.masterId(), pause.stamp(), true));
+    }
+    if (send.request() instanceof LinkRequest.IsDown question) {
+      return Optional.of(
+          new Event.IsDownAnswered(
+              send.link(),
+              send.attempt(),
+              question.masterId(),
+              true,
+              abstains ? NO_VOTE : question.candidate().orElse(NO_VOTE),
+              question.candidate().isPresent() && !abstains ? question.epoch() : 0));
+    }
+    throw new AssertionError("unexpected request to a peer: " + send.request());
+  }
+}

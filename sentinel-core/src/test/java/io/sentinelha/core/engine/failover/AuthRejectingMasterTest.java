@@ -1,0 +1,49 @@
+package io.sentinelha.core.engine.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Event.PingReply;
+import io.sentinelha.core.engine.machine.EngineFixture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A master that rejects the login is replaced only if it is dead or has no connected replica. */
+final class AuthRejectingMasterTest {
+
+  private final ThreeNodeFixture trio = new ThreeNodeFixture("none");
+
+  @BeforeEach
+  void itIsKeptWhileItAnswersAndHasAReplica() {
+    trio.advance(20_000, ThreeNodeFixture.LINKED, this::refuse);
+
+    assertThat(trio.events())
+        .containsOnlyOnce("+odown", "+failover-held-back")
+        .doesNotContain("+try-failover");
+  }
+
+  @Test
+  void itIsReplacedWhenItFallsSilentBeforeTheReplicasNotice() {
+    trio.advance(3_500, ThreeNodeFixture.LINKED, () -> {});
+
+    assertThat(trio.events()).contains("+selected-slave");
+  }
+
+  @Test
+  void itIsReplacedWhenNoReplicaIsLinkedToIt() {
+    trio.advance(500, ThreeNodeFixture.UNLINKED, this::refuse);
+
+    assertThat(trio.events()).contains("+selected-slave");
+  }
+
+  @Test
+  void itIsUpAgainWhenItAcceptsTheLogin() {
+    trio.advance(
+        5_000, ThreeNodeFixture.LINKED, () -> trio.pong(EngineFixture.MASTER, PingReply.PONG));
+
+    assertThat(trio.events()).contains("-odown").doesNotContain("+try-failover");
+  }
+
+  private void refuse() {
+    trio.pong(EngineFixture.MASTER, PingReply.LOCKED_OUT);
+  }
+}

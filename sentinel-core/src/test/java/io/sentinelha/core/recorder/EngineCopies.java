@@ -1,0 +1,23 @@
+package io.sentinelha.core.recorder;
+
+import io.sentinelha.core.engine.machine.SupervisorEngine;
+import java.util.random.RandomGenerator;
+
+/** Copies of engines, made by saving and loading. */
+public final class EngineCopies {
+
+  private EngineCopies() {}
+
+  public static SupervisorEngine of(SupervisorEngine engine, RandomGenerator random) {
+    TypeCodecs shapes = new TypeCodecs();
+    RecordOutput out = new RecordOutput(Redaction.done());
+    engine.save(new CheckpointWriter(shapes, out));
+    RecordInput in = new RecordInput();
+    in.open(out.copy(), 0, out.size());
+    SupervisorEngine copy = SupervisorEngine.load(new CheckpointReader(shapes, in), random);
+    if (in.remaining() > 0) {
+      throw new AssertionError(in.remaining() + " bytes are left over");
+    }
+    return copy;
+  }
+}

@@ -1,0 +1,22 @@
+package io.sentinelha.core.sim;
+
+/**
+ * Thrown when a simulation run violates an invariant. The message has the seed and the virtual
+ * time.
+ */
+public final class InvariantViolation extends AssertionError {
+
+  private static final long serialVersionUID = 1;
+
+  private final String rule;
+
+  public InvariantViolation(SimulationRun world, String rule, String how) {
+    super("seed " + world.seed + ", t=" + world.scheduler.now() + " ms: " + rule + ": " + how);
+    this.rule = rule;
+  }
+
+  /** The name of the invariant. */
+  public String rule() {
+    return rule;
+  }
+}

@@ -1,0 +1,134 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests a master that restarts quickly without its data, before its replicas resynchronize from it.
+ */
+final class QuickMasterRestartTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(5_000);
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, 20);
+  }
+
+  private static SimulationRun restarted(long seed, StartupData with) {
+    SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS);
+    world.configureReplication(6_000, 3_000, 1_000);
+    world.addClient(MASTER, true, 20);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    world.run(12_000 + seed * 100);
+    world.data(1).kill();
+    world.run(100);
+    world.data(1).restart(with);
+    world.run(10_000);
+    return world;
+  }
+
+  /** This races with the replicas' full sync, which starts within a second and may be instant. */
+  @Test
+  void aReplicaThatStillHasTheDataTakesOver() {
+    long saved =
+        seeds()
+            .mapToObj(seed -> restarted(seed, StartupData.EMPTY))
+            .filter(world -> world.dataOf(MASTER).stream().allMatch(s -> s.data().writes() > 500))
+            .count();
+
+    assertThat(saved).isGreaterThanOrEqualTo(18);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void masterThatRestartsWithItsDataStaysMaster(long seed) {
+    SimulationRun world = restarted(seed, StartupData.DATA);
+
+    assertThat(world.data(1).isMaster()).isTrue();
+  }
+
+  @Test
+  void aMasterThatComesBackEmptyAsAReplicaIsNotRestoredOverTheData() {
+    SimulationRun small =
+        SimulationRun.of(3, 3, 1, PrimarySettings.defaults(2).withDownAfterMillis(1_000));
+    small.addClient(SimulationRun.MASTER, true, 100);
+    small.run(25_000);
+    small.data(2).pause();
+    small.data(1).kill();
+    small.data(1).restart(SimulatedDataServer.StartupData.EMPTY);
+    small.data(1).replicaOf(Optional.of(small.data(2).address));
+    small.run(60_000);
+    assertThat(small.data(1).isMaster()).isFalse();
+    small.data(2).resume();
+    small.runUntil("the replica takes over", () -> small.data(2).isMaster(), 400_000);
+    assertThat(small.data(2).data().writes()).isGreaterThan(100);
+  }
+
+  @Test
+  void anEarlierRestartDoesNotUseUpTheProtection() {
+    long saved =
+        seeds()
+            .mapToObj(seed -> restarted(seed, StartupData.DATA))
+            .filter(
+                world -> {
+                  world.run(12_000);
+                  world.data(1).kill();
+                  world.run(100);
+                  world.data(1).restart(StartupData.EMPTY);
+                  world.run(10_000);
+                  return !world.data(1).isMaster();
+                })
+            .count();
+    assertThat(saved).isGreaterThanOrEqualTo(16);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aReplicaThatReturnsLongAfterwardsDoesNotTakeOver(long seed) {
+    SimulationRun world = SimulationRun.of(seed, 3, 1, SETTINGS);
+    world.configureReplication(6_000, 3_000, 1_000);
+    world.addClient(MASTER, true, 100);
+    world.run(25_000);
+    world.data(2).pause();
+    world.data(1).kill();
+    world.data(1).restart(StartupData.OLD);
+    world.run(100_000);
+    long written = world.data(1).data().writes();
+
+    world.data(2).resume();
+    world.run(30_000);
+
+    assertThat(world.data(1).isMaster()).isTrue();
+    assertThat(world.data(2).data().writes()).isGreaterThan(written);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void formerMasterIsNotPreferredAfterAPowerCut(long seed) {
+    SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS.withFailoverTimeoutMillis(10_000));
+    world.data(2).setPriority(1);
+    world.addClient(MASTER, true, 100);
+    world.run(15_000);
+    world.data(1).kill();
+    world.run(30_000);
+    world.supervisors().forEach(SimulatedSupervisor::kill);
+    world.data(2).kill();
+    world.data(3).kill();
+
+    world.data(1).restart();
+    world.data(3).restart();
+    world.supervisors().forEach(SimulatedSupervisor::restart);
+    world.run(40_000);
+
+    assertThat(world.allAgreeOn(world.data(3))).isTrue();
+  }
+}

@@ -1,0 +1,597 @@
+package io.sentinelha.core.sim;
+
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Event.PingReply;
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.HandoverRequest;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Role;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A simulated Redis server, modelled as far as supervisors and clients can observe it. */
+public final class SimulatedDataServer extends SimulatedHost {
+
+  private static final long CRON_MILLIS = 1_000;
+  private static final int SNAPSHOT_CRONS = 5;
+
+  /** The name of the monitored master whose group it belongs to. */
+  public final String group;
+
+  private final SimulatedReplication replication = new SimulatedReplication(this);
+  final ReplicaFence fence = new ReplicaFence(this);
+  final SimulatedProtocolServer participant = new SimulatedProtocolServer(this);
+  final List<SimulatedClient> clients = new ArrayList<>();
+  private String runId;
+  private boolean wasRestarted;
+  private long startedAt;
+  private boolean lacksData;
+  private boolean isFlushed;
+  private boolean wasReconfigured;
+  SyncFault syncFault = SyncFault.NONE;
+  private final Set<String> forgottenStreams = new HashSet<>();
+  private Optional<Endpoint> follows;
+  private Dataset data;
+  private Dataset file;
+  private int priority = 100;
+  private Guard guard = Guard.OFF;
+  private long promotedAt = -1;
+  private boolean isPromotedByHand;
+  private long pausedUntil = -1;
+  private long loadingUntil = -1;
+
+  /** The number of role change commands received. */
+  int roleChanges;
+
+  /** A FAILOVER command waits for a replica: writes and PUBLISH block, and REPLICAOF is refused. */
+  private boolean isFailingOver;
+
+  private final Set<SimulatedConnection> blocked = new HashSet<>();
+
+  private int crons;
+  private boolean wasSynchronous;
+  public boolean refusesTransactions;
+
+  /** Saving fails, so it answers PING with an error (MISCONF) but accepts other commands. */
+  public boolean cannotSave;
+
+  /** What INFO reports as availability_zone. */
+  String zone = "";
+
+  /** It started from a file without a replication ID, such as redis-server's append-only file. */
+  boolean lacksReplicationId;
+
+  public int promotions;
+
+  /** Extra time that REPLICATION FETCH takes. */
+  long fetchMillis;
+
+  SimulatedDataServer(
+      SimulationRun world,
+      String group,
+      String name,
+      Endpoint address,
+      Optional<Endpoint> follows) {
+    super(world, name, address);
+    world.add(this);
+    this.group = group;
+    this.follows = follows;
+    this.runId = world.newId();
+    this.data = Dataset.empty(world.newId(), 0);
+    this.file = data.copy();
+    world.scheduler.in(1 + 37L * index % CRON_MILLIS, this::cron);
+    follows.ifPresent(at -> world.scheduler.in(1, replication::connect));
+  }
+
+  public boolean isMaster() {
+    return follows.isEmpty();
+  }
+
+  public Optional<Endpoint> follows() {
+    return follows;
+  }
+
+  /** Whether this is a replica whose replication link is up. */
+  public boolean isLinked() {
+    return replication.isUp();
+  }
+
+  /** The time of its last REPLICAOF NO ONE, or -1. */
+  public long promotedAt() {
+    return promotedAt;
+  }
+
+  public Dataset data() {
+    return data;
+  }
+
+  public Guard guard() {
+    return guard;
+  }
+
+  public void setGuard(Guard value) {
+    wasSynchronous |= guard.isSynchronous();
+    guard = value;
+  }
+
+  public void setPriority(int value) {
+    priority = value;
+  }
+
+  /** Gives it unrelated data and an unreachable master, so that it has never synchronized. */
+  public void makeForeign() {
+    replication.forget();
+    data = Dataset.foreign(world.newId());
+    follows = Optional.of(new Endpoint("10.9.9.9", 1));
+  }
+
+  /** What goes wrong with a replica's full syncs. */
+  public enum SyncFault {
+    NONE,
+    /** The transfer never ends; the replica keeps its old data. */
+    ENDLESS,
+    /**
+     * The replica flushes its data and then cannot load the RDB, as if it came from a newer Redis.
+     */
+    UNLOADABLE
+  }
+
+  /** With a fault, the link breaks and only a full sync could restore it. */
+  public void failSyncs(SyncFault fault) {
+    syncFault = fault;
+    if (fault != SyncFault.NONE && !isMaster()) {
+      replication.stopFollowing();
+    }
+  }
+
+  /** Like Redis, it goes on reporting the replication ID and offset of the data that it dropped. */
+  void flush() {
+    replace(Dataset.empty(data.stream(), data.offset()));
+    isFlushed = true;
+  }
+
+  /** Whether it flushed for a full sync that it has not completed since. */
+  public boolean isFlushed() {
+    return isFlushed;
+  }
+
+  /** Whether its role or its master was ever changed. */
+  public boolean wasReconfigured() {
+    return wasReconfigured;
+  }
+
+  /** The data that a server finds on disk when it restarts. */
+  public enum StartupData {
+    /** All its data. */
+    DATA,
+    /** A snapshot from some seconds before the crash. */
+    OLD,
+    /** No data. */
+    EMPTY,
+    /** The data of an unrelated server. */
+    FOREIGN
+  }
+
+  /** Whether it has ever restarted. */
+  public boolean wasRestarted() {
+    return wasRestarted;
+  }
+
+  /** Whether it lost part of this replication history in a restart. */
+  public boolean hasForgotten(History stream) {
+    return forgottenStreams.contains(stream.id());
+  }
+
+  public boolean hasEverLostData() {
+    return !forgottenStreams.isEmpty();
+  }
+
+  /** Whether this is a master that restarted without data that its replicas may still have. */
+  public boolean lacksData() {
+    return lacksData;
+  }
+
+  @Override
+  public void restart() {
+    restart(StartupData.DATA);
+  }
+
+  /** Restarts in the role that it had when it died. */
+  public void restart(StartupData wanted) {
+    StartupData with =
+        isFlushed && wanted == StartupData.DATA ? StartupData.OLD : wanted; // A flush is not saved.
+    isFlushed = false;
+    start();
+    world.journal.note(this, "has " + with);
+    runId = world.newId();
+    wasRestarted = true;
+    startedAt = world.scheduler.now();
+    lacksData = with != StartupData.DATA && isMaster();
+    if (with != StartupData.DATA) {
+      forgottenStreams.add(data.history().id());
+      forgottenStreams.add(data.history().previousId()); // A restart may have forked it.
+    }
+    Dataset before = data;
+    switch (with) {
+      case DATA -> {}
+      case OLD -> data = file.copy();
+      case EMPTY -> data = Dataset.empty(world.newId(), 0);
+      case FOREIGN -> data = Dataset.foreign(world.newId());
+    }
+    if (with == StartupData.DATA || with == StartupData.OLD) {
+      participant.restart(with == StartupData.DATA); // A reboot can leave an old file.
+    } else {
+      participant.loseDisk();
+    }
+    if (isMaster()) {
+      participant.leaveHistory();
+      data.fork(world.newId()); // A restarted master takes a new replication ID.
+    }
+    replication.begin();
+
+    switch (with) {
+      case DATA -> {}
+      case OLD -> replaced(before, SimulationObserver.Discard.OLD_FILE);
+      case EMPTY -> replaced(before, SimulationObserver.Discard.EMPTY_START);
+      case FOREIGN -> replaced(before, SimulationObserver.Discard.FOREIGN_FILE);
+    }
+    if (!isMaster()) {
+      replication.connect();
+    }
+  }
+
+  void replace(Dataset by) {
+    Dataset before = data;
+    participant.leaveHistory();
+    data = by;
+    isFlushed = false;
+    replaced(before, SimulationObserver.Discard.RESYNC);
+  }
+
+  private void replaced(Dataset before, SimulationObserver.Discard why) {
+    for (SimulationObserver observer : world.observers()) {
+      observer.replaced(this, before, why);
+    }
+  }
+
+  @Override
+  protected void died() {
+    replication.forget();
+    clients.clear();
+    isFailingOver = false;
+  }
+
+  SimulatedReplication replication() {
+    return replication;
+  }
+
+  private void cron() {
+    world.scheduler.in(CRON_MILLIS, this::cron);
+    if (!isRunning()) {
+      return;
+    }
+    crons++;
+    if (crons % SNAPSHOT_CRONS == 0 && !isFlushed) {
+      file = data.copy();
+    }
+    replication.cron(crons);
+  }
+
+  /** The result of a write. */
+  enum WriteResult {
+    TAKEN,
+    READONLY,
+    NOREPLICAS,
+    /** The write is blocked. */
+    WAITS
+  }
+
+  /** Handles a client's write. */
+  WriteResult write(int id) {
+    if (!isMaster()) {
+      return WriteResult.READONLY;
+    }
+    if (isFailingOver || world.scheduler.now() < pausedUntil) {
+      return WriteResult.WAITS;
+    }
+    if (guard.isOn() && goodReplicas() < guard.minReplicas()) {
+      return WriteResult.NOREPLICAS;
+    }
+    for (SimulationObserver observer : world.observers()) {
+      observer.accepted(id, this);
+    }
+    append(id);
+    return WriteResult.TAKEN;
+  }
+
+  /** Calls back once {@code sync-replicas} replicas have acknowledged all current data. */
+  void whenConfirmed(Runnable then) {
+    if (guard.isSynchronous()) {
+      replication.whenConfirmed(guard.syncReplicas(), then);
+    } else {
+      then.run();
+    }
+  }
+
+  /** Enables {@code sync-replicas}, as a promise does. */
+  void requireSyncReplicas() {
+    guard = guard.isSynchronous() ? guard : guard.withSyncReplicas(1);
+  }
+
+  /** Whether it is a bundled server; redis-server is modelled without sync-replicas. */
+  private boolean isBundled() {
+    return wasSynchronous || guard.isSynchronous();
+  }
+
+  /** Whether it is the master of a term of the failover protocol. */
+  public boolean isLeading() {
+    return participant.state().leading();
+  }
+
+  boolean isSynchronous() {
+    return guard.isSynchronous();
+  }
+
+  void append(int entry) {
+    data.append(entry);
+    replication.propagate();
+  }
+
+  private int goodReplicas() {
+    return replication.goodReplicas(1_000L * guard.maxLagSeconds());
+  }
+
+  @Override
+  protected void handle(SimulatedConnection from, LinkRequest request) {
+    long attempt = from.attempt();
+    if (isFailingOver && (request instanceof LinkRequest.Hello || blocked.contains(from))) {
+      blocked.add(from);
+      return;
+    }
+    if (request instanceof LinkRequest.Ping) {
+      PingReply reply = replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
+      reply = cannotSave ? PingReply.OTHER : reply;
+      from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
+    } else if (request instanceof LinkRequest.Info) {
+      from.toClient(new Event.InfoAnswered(from.link(), attempt, Optional.of(info())));
+    } else if (request instanceof LinkRequest.Hello hello) {
+      publish(hello.payload());
+      from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
+    } else if (request instanceof LinkRequest.ChangeRole change) {
+      changeRole(from, change);
+    } else if (request instanceof LinkRequest.ReadGuard) {
+      from.toClient(new Event.GuardRead(from.link(), attempt, Optional.of(guard)));
+    } else if (request instanceof LinkRequest.SetGuard set) {
+      guard = set.guard();
+      from.toClient(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
+    } else if (request instanceof LinkRequest.PauseWrites pause) {
+      pausedUntil = world.scheduler.now() + pause.millis();
+      if (pause.disconnectsClients()) {
+        killClients();
+      }
+      from.toClient(new Event.WritesPaused(from.link(), attempt, Optional.empty()));
+    } else if (request instanceof LinkRequest.FenceReplica command) {
+      answer(from, command.fenced() ? command.epoch() : 0, fence.apply(command));
+    } else if (request instanceof LinkRequest.Demote command) {
+      answer(from, command.epoch(), fence.demote(command));
+    } else if (request instanceof LinkRequest.FetchStream fetch) {
+      answer(from, fetch.epoch(), replication.fetch(fetch));
+    } else if (request instanceof LinkRequest.Promise promise) {
+      answer(from, promise.term().epoch(), participant.promise(promise.term()));
+    } else if (request instanceof LinkRequest.Lead lead) {
+      answer(from, lead.view().term().epoch(), participant.lead(lead, runId));
+    } else if (request instanceof LinkRequest.RemoveMember remove) {
+      from.toClient(new Event.MemberRemoved(from.link(), attempt, participant.remove(remove.id())));
+    } else if (request instanceof LinkRequest.AddMember add) {
+      answer(from, 0, participant.add(add));
+    } else {
+      throw new AssertionError("unexpected request to a data server:  " + request);
+    }
+  }
+
+  private static void answer(SimulatedConnection to, long epoch, Optional<String> error) {
+    to.toClient(new Event.ProtocolAnswered(to.link(), to.attempt(), epoch, error));
+  }
+
+  /** Publishes a handover request, as a bundled master does when it shuts down. */
+  void requestHandover(HandoverRequest farewell) {
+    publish(client -> new Event.PrimaryLeaves(client.link(), client.attempt(), farewell));
+  }
+
+  /** Publishes on the hello channel. */
+  public void publish(String payload) {
+    publish(client -> new Event.HelloHeard(client.link(), client.attempt(), payload));
+  }
+
+  private void publish(Function<SimulatedConnection, Event> message) {
+    for (SimulatedConnection client : new ArrayList<>(inboundConnections)) {
+      if (client.kind() == ChannelKind.PUBSUB) {
+        Event heard = message.apply(client);
+        client.toClient(heard);
+        if (world.network.isDuplicated()) {
+          world.scheduler.in(world.network.duplicateDelay(), () -> client.toClient(heard));
+        }
+      }
+    }
+  }
+
+  /** Simulates loading the data set, during which commands fail with LOADING. */
+  void loadFor(long millis) {
+    loadingUntil = world.scheduler.now() + millis;
+  }
+
+  boolean isLoading() {
+    return world.scheduler.now() < loadingUntil;
+  }
+
+  private void changeRole(SimulatedConnection from, LinkRequest.ChangeRole change) {
+    roleChanges++;
+    if (isLoading()) {
+      Optional<String> error = Optional.of("LOADING Redis is loading the dataset in memory");
+      from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
+      return;
+    }
+    if (change.abortsFailover()) {
+      abortFailover();
+    }
+    if (isFailingOver) {
+      Optional<String> error = Optional.of("ERR REPLICAOF not allowed while failing over.");
+      from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
+      return;
+    }
+    if (refusesTransactions && !change.withoutTransaction()) {
+      Optional<String> error = Optional.of("EXECABORT Transaction discarded");
+      from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
+      return;
+    }
+    if (change.guard().isOn()) {
+      guard = change.guard();
+    }
+    isPromotedByHand = false;
+    long promised = participant.state().promised().epoch();
+    Optional<String> refusal =
+        change.epoch().orElse(promised) < promised
+            ? Optional.of("STALEEPOCH")
+            : fence.rejection(change);
+    boolean isByHand = change.withoutTransaction() && change.epoch().isEmpty();
+    if (refusal.isEmpty() && (isByHand || isMaster() || !change.master().equals(follows))) {
+      replicaOf(change.master()); // A supervisor naming the current master does not lift a fence.
+    }
+    from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), refusal));
+    for (SimulatedConnection other : new ArrayList<>(inboundConnections)) {
+      if (other != from) {
+        other.reset();
+      }
+    }
+    killClients();
+  }
+
+  /** FAILOVER TO a replica that never catches up. */
+  public void beginFailover() {
+    isFailingOver = true;
+  }
+
+  /** FAILOVER ABORT by an operator. The model drops the blocked connections. */
+  public void abortFailover() {
+    isFailingOver = false;
+    new ArrayList<>(inboundConnections)
+        .stream().filter(blocked::remove).forEach(SimulatedConnection::reset);
+  }
+
+  /** Promotes it by hand, without a supervisor. */
+  public void promoteByHand() {
+    isPromotedByHand = true;
+    replicaOf(Optional.empty());
+  }
+
+  /** Whether it was promoted by hand and no supervisor has reconfigured it since. */
+  public boolean isPromotedByHand() {
+    return isPromotedByHand;
+  }
+
+  /** REPLICAOF. */
+  public void replicaOf(Optional<Endpoint> master) {
+    boolean promoted = master.isEmpty();
+    if (promoted) {
+      promotedAt = world.scheduler.now(); // This also counts for a server that is already a master.
+    }
+    boolean wasFenced = fence.isUp();
+
+    fence.lift();
+    if (master.equals(follows)) {
+      if (wasFenced) {
+        replication.connect();
+      }
+      return;
+    }
+    follows = master;
+    wasReconfigured = true;
+    isFlushed &= !promoted;
+    lacksData = false;
+    participant.stepDown();
+    if (promoted) {
+      world.journal.note(this, "becomes a primary");
+      participant.leaveHistory();
+      data.fork(world.newId());
+      replication.endFollowing();
+      promotions++;
+      for (SimulationObserver observer : world.observers()) {
+        observer.promoted(this);
+      }
+    } else {
+      world.journal.note(this, "follows another");
+      replication.beginFollowing();
+      replication.connect();
+    }
+  }
+
+  private void killClients() {
+    List<SimulatedClient> attached = new ArrayList<>(clients);
+    clients.clear();
+    attached.forEach(client -> client.closedBy(this));
+  }
+
+  /** Its role, data and fence, for failure messages. */
+  public String describe() {
+    History own = data.history();
+    return String.format(
+        Locale.ROOT,
+        "%s follows %s, has %.4s:%d after %.4s:%d, %s%s",
+        this,
+        follows.map(Endpoint::host).orElse("nobody"),
+        own.id(),
+        own.offset(),
+        own.previousId(),
+        own.forkedAt() - 1,
+        participant.report(),
+        fence.isUp() ? ", fenced in " + fence.epoch() : "");
+  }
+
+  /** Its INFO reply. */
+  NodeInfo info() {
+    List<Endpoint> replicas = isMaster() ? replication.attached() : List.of();
+    boolean replica = follows.isPresent();
+    History history = lacksReplicationId ? new History(runId, "", 0, -1) : data.history();
+    return new NodeInfo(
+        Optional.of(runId),
+        zone,
+        Optional.of(replica ? Role.REPLICA : Role.PRIMARY),
+        replicas,
+        replica ? replication.linkDownSeconds() : 0,
+        follows,
+        replica ? Optional.of(replication.isUp()) : Optional.empty(),
+        replica ? OptionalInt.of(priority) : OptionalInt.empty(),
+        replica
+            ? OptionalLong.of(lacksReplicationId || isFlushed ? 0 : data.offset())
+            : OptionalLong.empty(),
+        Optional.empty(),
+        false,
+        Optional.of(history),
+        guard.isOn() ? OptionalInt.of(goodReplicas()) : OptionalInt.empty(),
+        isBundled() && world.writesInfoText ? participant.infoText() : "",
+        false,
+        replica && replication.refusesMaster(),
+        isLoading(),
+        replica && replication.isLoading(),
+        false,
+        OptionalLong.of(data.writes()),
+        false,
+        false,
+        fence.isUp() ? fence.epoch() : 0,
+        world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
+        isBundled() ? Optional.of(participant.report()) : Optional.empty(),
+        data.changes(),
+        isFailingOver);
+  }
+}

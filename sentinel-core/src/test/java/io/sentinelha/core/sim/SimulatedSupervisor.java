@@ -1,0 +1,456 @@
+package io.sentinelha.core.sim;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
+import io.sentinelha.core.recorder.Recorder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/** A simulated supervisor: the production engine with a simulated network, disk and timers. */
+public final class SimulatedSupervisor extends SimulatedSentinel {
+
+  /** Runs one engine step, so that tests can record it. */
+  @FunctionalInterface
+  interface Stepper {
+    List<Effect> step(SupervisorEngine engine, long now, Event event);
+  }
+
+  final List<Account> failoverRecords = new ArrayList<>();
+  private static final int LAG_PROBE_MILLIS = 90;
+
+  private RandomGenerator random;
+  private final Map<Long, SimulatedConnection> connections = new HashMap<>();
+  private final Map<Long, Consumer<EngineReply>> pendingRequests = new HashMap<>();
+
+  /** The last INFO from each server since the engine started, by host index. */
+  private final Map<Integer, NodeInfo> lastInfos = new HashMap<>();
+
+  private final DurableState firstState;
+  private DurableState disk;
+  private Map<TunablePeriod, Long> periods = Map.of();
+  private SupervisorEngine engine;
+  private long lastRequest;
+  private long wakePlanned = Long.MAX_VALUE;
+  private long probedAt;
+  private boolean isProbing;
+  private boolean diskBusy;
+  private Optional<Effect.Save> waitingSave = Optional.empty();
+  private UnaryOperator<SupervisorEngine> beforeStep = UnaryOperator.identity();
+  private Stepper stepper = SupervisorEngine::step;
+
+  public SimulatedSupervisor(
+      SimulationRun world,
+      String name,
+      Endpoint address,
+      DurableState initial,
+      RandomGenerator random) {
+    super(world, name, address);
+    world.add(this);
+    this.firstState = initial;
+    this.disk = initial;
+    this.random = random;
+    this.engine = boot();
+  }
+
+  private SupervisorEngine boot() {
+    return new SupervisorEngine(disk, address.port(), random, localNow());
+  }
+
+  /** Sets timing overrides that are applied at every start. */
+  public void tune(Map<TunablePeriod, Long> wanted) {
+    periods = wanted;
+  }
+
+  /** Sets a hook that may replace the engine before each step. */
+  void replaceEngineWith(UnaryOperator<SupervisorEngine> replaceEngineWith) {
+    beforeStep = replaceEngineWith;
+  }
+
+  RandomGenerator random() {
+    return random;
+  }
+
+  /** Records all steps. Call before the supervisor starts. */
+  void recordWith(Recorder recorder) {
+    random = recorder.random();
+    stepper = recorder::step;
+    engine = boot();
+  }
+
+  SupervisorEngine engine() {
+    return engine;
+  }
+
+  @Override
+  public void begin() {
+    for (SimulationObserver observer : world.observers()) {
+      observer.started(this, disk);
+    }
+    disk.primaries().forEach(master -> master.pause().ifPresent(p -> restore(master, p)));
+    feed(new Event.Started());
+    if (!periods.isEmpty()) {
+      ask(id -> new Event.Retune(id, periods), reply -> {});
+    }
+  }
+
+  /** Restores a saved pause, using simulated time as the wall clock. */
+  private void restore(DurableState.Primary master, DurableState.Pause pause) {
+    long left = pause.until() - world.scheduler.now();
+    feed(
+        new Event.PauseFailovers(
+            0, master.name(), left, world.scheduler.now(), pause.stamp(), pause.reason()));
+  }
+
+  public SupervisorView view() {
+    return engine.view();
+  }
+
+  public SupervisorView.PrimaryView master(String masterName) {
+    return Optional.ofNullable(view().primaries().get(masterName)).orElseThrow();
+  }
+
+  public DurableState disk() {
+    return disk;
+  }
+
+  /** The last INFO from a server since the engine started. */
+  public Optional<NodeInfo> lastInfoOf(SimulatedDataServer node) {
+    return Optional.ofNullable(lastInfos.get(node.index));
+  }
+
+  @Override
+  public String runId() {
+    return disk.myId();
+  }
+
+  @Override
+  public Optional<Endpoint> addressOf(String masterName) {
+    return Optional.ofNullable(view().primaries().get(masterName))
+        .map(SupervisorView.PrimaryView::address);
+  }
+
+  @Override
+  public boolean isFailingOver(String masterName) {
+    return master(masterName).isFailingOver();
+  }
+
+  @Override
+  public int peersOf(String masterName) {
+    return master(masterName).peers().size();
+  }
+
+  @Override
+  public int replicasOf(String masterName) {
+    return master(masterName).replicas().size();
+  }
+
+  @Override
+  public PersistedElectionState persistedState(String masterName) {
+    for (DurableState.Primary p : disk.primaries()) {
+      if (p.name().equals(masterName)) {
+        return new PersistedElectionState(
+            disk.currentEpoch().value(),
+            p.leaderEpoch().value(),
+            p.configEpoch().value(),
+            p.address(),
+            p.peers().size() + 1);
+      }
+    }
+    throw new AssertionError(name + " does not watch " + masterName);
+  }
+
+  /** Submits a request from an operator or a peer. The reply may come later or never. */
+  public void ask(LongFunction<Event> question, Consumer<EngineReply> then) {
+    long id = ++lastRequest;
+    pendingRequests.put(id, then);
+    feed(question.apply(id));
+  }
+
+  @Override
+  protected void died() {
+    connections.values().forEach(SimulatedConnection::closedByClient);
+    connections.clear();
+    pendingRequests.clear();
+    lastInfos.clear();
+    wakePlanned = Long.MAX_VALUE;
+    isProbing = false;
+    diskBusy = false;
+    waitingSave = Optional.empty();
+  }
+
+  /** Restarts from the state on disk. */
+  @Override
+  public void restart() {
+    start();
+    engine = boot();
+    begin();
+  }
+
+  /** Restarts from its initial configuration, as if the saved state were lost. */
+  void restartWithFirstState() {
+    disk = firstState;
+    restart();
+  }
+
+  @Override
+  public void resume() {
+    super.resume();
+    feed(new Event.Tick());
+  }
+
+  @Override
+  protected void onEvent(SimulatedConnection connection, Event event) {
+    if (event instanceof Event.ChannelClosed) {
+      connection.markCloseDelivered();
+    }
+    // The engine ignores replies that arrive after the connection has closed.
+    if (event instanceof Event.InfoAnswered answer
+        && answer.info().isPresent()
+        && !connection.isCloseDelivered()) {
+      lastInfos.put(connection.server.index, answer.info().get());
+    }
+    feed(event);
+  }
+
+  void feed(Event event) {
+    if (!isRunning()) {
+      return;
+    }
+    DecisionHash.of(event, world.journal);
+    engine = beforeStep.apply(engine);
+    List<Effect> effects = stepper.step(engine, localNow(), event);
+    int incarnationAtStart = incarnation();
+    for (int i = 0; i < effects.size() && incarnationAtStart == incarnation(); i++) {
+      Effect effect = effects.get(i);
+      DecisionHash.of(effect, world.journal);
+      perform(effect);
+    }
+    if (incarnationAtStart == incarnation()) {
+      probeLag();
+      planWake();
+    }
+  }
+
+  /** Probes the event loop's lag, as the production shell does. */
+  private void probeLag() {
+    long now = localNow();
+    if (!isProbing && now - probedAt >= LAG_PROBE_MILLIS) {
+      isProbing = true;
+      probedAt = now;
+      int incarnationAtStart = incarnation();
+      world.scheduler.in(
+          1,
+          () -> {
+            if (incarnationAtStart == incarnation()) {
+              receive(
+                  () -> {
+                    isProbing = false;
+                    feed(new Event.Heard(now));
+                  });
+            }
+          });
+    }
+  }
+
+  private void planWake() {
+    long wake = engine.nextWake();
+    if (wake < wakePlanned) {
+      wakePlanned = wake;
+      int incarnationAtStart = incarnation();
+      world.scheduler.in(untilLocal(wake), () -> wake(incarnationAtStart, wake));
+    }
+  }
+
+  /** Sends the engine a tick, unless its deadline has moved meanwhile. */
+  private void wake(int plannedIncarnation, long planned) {
+    if (plannedIncarnation != incarnation() || wakePlanned != planned) {
+      return;
+    }
+    wakePlanned = Long.MAX_VALUE;
+    if (isPaused()) {
+      return; // Resuming sends a tick.
+    }
+    if (engine.nextWake() > localNow()) {
+      planWake();
+    } else {
+      feed(new Event.Tick());
+    }
+  }
+
+  private static long key(LinkId link, ChannelKind kind) {
+    return 2 * link.value() + (kind == ChannelKind.COMMAND ? 0 : 1);
+  }
+
+  private void perform(Effect effect) {
+    if (effect instanceof Effect.Send send) {
+      SimulatedConnection connection = connections.get(key(send.link(), ChannelKind.COMMAND));
+      if (connection != null && connection.attempt() == send.attempt()) {
+        send(connection, send.request());
+      }
+    } else if (effect instanceof Effect.Save save) {
+      for (SimulationObserver observer : world.observers()) {
+        observer.saveRequested(this, save.state());
+      }
+      save(save);
+    } else if (effect instanceof Effect.Answer answer) {
+      Consumer<EngineReply> then = pendingRequests.remove(answer.requestId());
+      if (then != null) {
+        then.accept(answer.reply());
+      }
+    } else if (effect instanceof Effect.Announce announcement) {
+      announce(announcement.notice());
+    } else {
+      performLink(effect);
+    }
+  }
+
+  private void performLink(Effect effect) {
+    if (effect instanceof Effect.Open open) {
+      SimulatedConnection opening =
+          connect(open.link(), open.kind(), open.attempt(), open.address(), open.timeoutMillis());
+      SimulatedConnection former = connections.put(key(open.link(), open.kind()), opening);
+      if (former != null) {
+        former.closedByClient();
+      }
+    } else if (effect instanceof Effect.Close close) {
+      SimulatedConnection connection = connections.get(key(close.link(), close.kind()));
+      if (connection != null && connection.attempt() == close.attempt()) {
+        connections.remove(key(close.link(), close.kind()));
+        connection.closedByClient();
+      }
+    } else if (effect instanceof Effect.RecordFailover chronicle) {
+      failoverRecords.add(chronicle.account());
+    } else if (effect instanceof Effect.Exit) {
+      kill();
+    } else {
+      throw new AssertionError("unhandled effect  " + effect);
+    }
+  }
+
+  /** Runs one save at a time. A newer pending save replaces an older one. */
+  private void save(Effect.Save order) {
+    if (diskBusy) {
+      waitingSave = Optional.of(order);
+      return;
+    }
+    diskBusy = true;
+    int incarnationAtStart = incarnation();
+    world.scheduler.in(
+        diskLatency(),
+        () -> {
+          if (incarnationAtStart == incarnation()) {
+            // A crash loses a save in progress, but a paused process still completes it.
+            boolean failed = diskFails();
+            if (!failed) {
+              write(order.state());
+            }
+            receive(() -> saved(order, failed));
+          }
+        });
+  }
+
+  private void write(DurableState state) {
+    DurableState before = disk;
+    disk = state;
+    for (SimulationObserver observer : world.observers()) {
+      observer.saved(this, before, state);
+    }
+  }
+
+  private void saved(Effect.Save order, boolean failed) {
+    diskBusy = false;
+    Optional<Effect.Save> next = waitingSave;
+    waitingSave = Optional.empty();
+    next.ifPresent(this::save);
+    feed(
+        failed
+            ? new Event.SaveFailed(order.version(), "disk full")
+            : new Event.Saved(order.version()));
+  }
+
+  @Override
+  protected void handle(SimulatedConnection from, LinkRequest request) {
+    long attempt = from.attempt();
+    if (request instanceof LinkRequest.Ping) {
+      from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
+    } else if (request instanceof LinkRequest.Info) {
+      Optional<NodeInfo> info =
+          Optional.of(
+              NodeInfo.parse(
+                  "sentinelha_version:1\nsentinelha_votes:"
+                      + (engine.view().canVote() ? 1 : 0)
+                      + "\navailability_zone:"
+                      + disk.identity().zone()));
+      from.toClient(new Event.InfoAnswered(from.link(), attempt, info));
+    } else if (request instanceof LinkRequest.Hello hello) {
+      feed(new Event.HelloTold(hello.payload()));
+      from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
+    } else if (request instanceof LinkRequest.IsDown question) {
+      String candidate = question.candidate().orElse("*");
+      ask(
+          id ->
+              new Event.IsDownAsked(
+                  id,
+                  question.address().host(),
+                  question.address().port(),
+                  question.epoch(),
+                  candidate,
+                  question.electorate(),
+                  question.ordered()),
+          reply -> {
+            if (reply instanceof EngineReply.DownState state) {
+              answer(from, question, state);
+            }
+          });
+    } else if (request instanceof LinkRequest.SendRemovals tell) {
+      ask(
+          id -> new Event.RemovalsTold(id, tell.name(), tell.removals()),
+          reply ->
+              from.toClient(
+                  new Event.RemovalsAnswered(
+                      from.link(),
+                      attempt,
+                      tell.masterId(),
+                      tell.revision(),
+                      reply == EngineReply.OK)));
+    } else if (request instanceof LinkRequest.PauseFailovers pause) {
+      ask(
+          id ->
+              new Event.PauseFailovers(
+                  id,
+                  pause.name(),
+                  pause.millis(),
+                  world.scheduler.now(),
+                  pause.stamp(),
+                  pause.reason()),
+          reply ->
+              from.toClient(
+                  new Event.FailoversPaused(
+                      from.link(),
+                      attempt,
+                      pause.masterId(),
+                      pause.stamp(),
+                      reply == EngineReply.OK)));
+    } else {
+      throw new AssertionError("unexpected request to a supervisor:  " + request);
+    }
+  }
+}

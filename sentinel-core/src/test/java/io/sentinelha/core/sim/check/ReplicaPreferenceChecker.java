@@ -1,0 +1,133 @@
+package io.sentinelha.core.sim.check;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.History.Kinship;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.sim.InvariantViolation;
+import io.sentinelha.core.sim.SimulatedDataServer;
+import io.sentinelha.core.sim.SimulatedSentinel;
+import io.sentinelha.core.sim.SimulatedSupervisor;
+import io.sentinelha.core.sim.SimulationObserver;
+import io.sentinelha.core.sim.SimulationRun;
+import java.util.Optional;
+
+/**
+ * Checks the choice among replicas with the same history: the lower priority value wins, then the
+ * higher offset. It uses the INFO replies that the leader received.
+ *
+ * @see ReplicationHistoryChecker
+ */
+public final class ReplicaPreferenceChecker implements SimulationObserver {
+
+  /** The limit on link downtime, in down-after periods. The engine adds the master's downtime. */
+  private static final long MAX_LINK_DOWN_PERIODS = 10;
+
+  /** The criteria that rank above priority. Only replicas that are equal in them are compared. */
+  private record Data(Optional<Kinship> kinship, Optional<String> stream, boolean neverSynced) {}
+
+  private record Report(Data data, int priority, long offset) {}
+
+  private final SimulationRun world;
+
+  public ReplicaPreferenceChecker(SimulationRun world) {
+    this.world = world;
+  }
+
+  @Override
+  public void announced(SimulatedSentinel who, Notice notice) {
+    if (notice.event().equals("+selected-slave") && who instanceof SimulatedSupervisor leader) {
+      PrimaryView master = leader.master(EventPayloads.group(notice));
+      SimulatedDataServer chosen = world.server(EventPayloads.node(notice)).orElseThrow();
+      report(leader, master, chosen).ifPresent(r -> selected(leader, master, chosen, r));
+    }
+  }
+
+  private void selected(
+      SimulatedSupervisor leader,
+      PrimaryView master,
+      SimulatedDataServer chosen,
+      Report chosenReport) {
+    if (chosenReport.priority == 0) {
+      throw new InvariantViolation(
+          world, "a replica of priority 0 is not promoted", leader + " chose " + chosen);
+    }
+    boolean isRankedByData = // In these cases the most complete data wins.
+        master.settings().isLossless()
+            || world
+                .server(master.node().address())
+                .filter(SimulatedDataServer::lacksData)
+                .isPresent();
+    if (isRankedByData) {
+      return;
+    }
+    for (NodeView other : master.replicas()) {
+      if (!other.address().equals(chosen.address)
+          && ReplicationHistoryChecker.isUsable(leader, master, other)) {
+        world
+            .server(other.address())
+            .filter(node -> isLinkedLately(leader, master, node))
+            .flatMap(node -> report(leader, master, node))
+            .filter(r -> r.data.equals(chosenReport.data))
+            // The loss window checker limits how far priority may outweigh an offset.
+            .filter(
+                r -> r.offset >= chosenReport.offset || !master.eligibilityOf(other).isLagging())
+            // A planned failover does not give up writes for a priority.
+            .filter(r -> r.offset >= chosenReport.offset || !(master.forced() || mayCatchUp(other)))
+            .ifPresent(r -> compare(leader + " chose " + chosen, chosenReport, other, r));
+      }
+    }
+  }
+
+  /** A restarted replica that is behind another is not promoted while it catches up. */
+  private boolean mayCatchUp(NodeView node) {
+    return world.server(node.address()).filter(SimulatedDataServer::wasRestarted).isPresent();
+  }
+
+  private void compare(String choice, Report chosen, NodeView other, Report report) {
+    String how =
+        choice + ": " + chosen + ", although " + other.address() + " is eligible: " + report;
+    if (report.priority > 0 && report.priority < chosen.priority) {
+      throw new InvariantViolation(world, "among equal data the smaller priority is promoted", how);
+    }
+    if (report.priority == chosen.priority && report.offset > chosen.offset) {
+      throw new InvariantViolation(
+          world, "among equal priorities the greater offset is promoted", how);
+    }
+  }
+
+  private static boolean isLinkedLately(
+      SimulatedSupervisor leader, PrimaryView master, SimulatedDataServer node) {
+    long longest = MAX_LINK_DOWN_PERIODS * master.settings().downAfterMillis();
+    return leader.lastInfoOf(node).filter(r -> 1_000 * r.linkDownSeconds() <= longest).isPresent();
+  }
+
+  /** The node's last INFO as a replica; empty if there is none or it reported another role. */
+  private Optional<Report> report(
+      SimulatedSupervisor leader, PrimaryView master, SimulatedDataServer node) {
+    return leader
+        .lastInfoOf(node)
+        .filter(info -> info.role().equals(Optional.of(Role.REPLICA)))
+        .map(
+            info ->
+                new Report(
+                    new Data(
+                        kinship(leader, master, info),
+                        info.history().map(History::id),
+                        info.linkDownSeconds() < 0),
+                    info.priority().orElseThrow(),
+                    info.replicaOffset().orElseThrow()));
+  }
+
+  private Optional<Kinship> kinship(SimulatedSupervisor leader, PrimaryView master, NodeInfo info) {
+    Optional<History> lost =
+        world
+            .server(master.node().address())
+            .flatMap(leader::lastInfoOf)
+            .flatMap(NodeInfo::history);
+    return lost.flatMap(l -> info.history().map(l::kinshipOf));
+  }
+}

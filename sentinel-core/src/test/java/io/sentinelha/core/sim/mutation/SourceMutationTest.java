@@ -1,0 +1,43 @@
+package io.sentinelha.core.sim.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.testkit.Slow;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks that the simulation detects every mutation. A mutation that no longer matches its source
+ * fails the test.
+ */
+@Slow
+final class SourceMutationTest {
+
+  /** Seeds from "make mutations" that are tried first. One that is outdated only costs time. */
+  private static final Map<String, Integer> LATE =
+      Map.ofEntries(
+          Map.entry("vote given although saving failed", 82),
+          Map.entry("votes of other epochs counted", 166),
+          Map.entry("candidate does not stand down", 87),
+          Map.entry("vote told with another epoch", 45),
+          Map.entry("clients told before it is saved", 45),
+          Map.entry("a pause is not ended", 172),
+          Map.entry("a master is chosen without a quorum of promises", 132),
+          Map.entry("a server that lacks writes may lead", 77),
+          Map.entry("a master without a term is left alone", 17),
+          Map.entry("a pause outlives its switchover", 252),
+          Map.entry("dead voters ignored", 86),
+          Map.entry("no abort on timeout", 239),
+          Map.entry("lineage forgotten", 155),
+          Map.entry("never synchronised replica eligible", 155),
+          Map.entry("empty replica eligible", 210),
+          Map.entry("replica in a full sync eligible", 75),
+          Map.entry("smallest offset wins", 96));
+
+  @Test
+  void everyMutationIsFound() {
+    assertThat(MutationRunner.detectAll(LATE, one -> {}))
+        .hasSizeGreaterThanOrEqualTo(15)
+        .allSatisfy(one -> assertThat(one.seed()).as(one.mutation().name()).isPresent());
+  }
+}

@@ -1,0 +1,66 @@
+package io.sentinelha.core.sim.run;
+
+import io.sentinelha.core.sim.InvariantViolation;
+import io.sentinelha.core.sim.SimulationRun;
+import io.sentinelha.core.sim.check.ElectionSafetyChecker;
+import io.sentinelha.core.sim.check.WriteLedger;
+import io.sentinelha.core.sim.fault.FaultKind;
+import io.sentinelha.core.sim.fault.FaultPlan;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of one simulation run.
+ *
+ * @param hash the hash of its history
+ * @param millis its duration in virtual time
+ * @param lost the number of lost acknowledged writes, by {@link WriteLedger.Cause}
+ * @param settledAfter milliseconds from the end of the faults until convergence; -1 for never
+ * @param rule the violated invariant, if any
+ * @param lines the transcript, if one was asked for
+ */
+public record RunOutcome(
+    long seed,
+    long hash,
+    long millis,
+    int writes,
+    int acknowledged,
+    Map<WriteLedger.Cause, Integer> lost,
+    int promotions,
+    long settledAfter,
+    List<FaultKind> faults,
+    Optional<String> rule,
+    String message,
+    List<String> lines) {
+
+  static RunOutcome of(
+      SimulationRun world,
+      FaultPlan plan,
+      WriteLedger ledger,
+      List<WriteLedger.Lost> losses,
+      ElectionSafetyChecker leadership,
+      long settledAfter,
+      Optional<InvariantViolation> violation) {
+    Map<WriteLedger.Cause, Integer> lost = new EnumMap<>(WriteLedger.Cause.class);
+    losses.forEach(loss -> lost.merge(loss.cause(), 1, Integer::sum));
+    return new RunOutcome(
+        world.seed,
+        world.journal.hash(),
+        world.scheduler.now(),
+        world.writes(),
+        ledger.acknowledged(),
+        lost,
+        leadership.promotions(),
+        settledAfter,
+        plan.faults().stream().map(FaultPlan.Fault::kind).toList(),
+        violation.map(InvariantViolation::rule),
+        violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
+        world.journal.lines());
+  }
+
+  public boolean hasPassed() {
+    return rule.isEmpty();
+  }
+}
