@@ -9,7 +9,7 @@ import java.util.Arrays;
  * upper three bits are the length minus 2 (7 means that the next byte is added), and its lower five
  * bits with the following byte are the distance minus 1.
  */
-public final class Lzf {
+final class Lzf {
 
   private static final int HASH_BITS = 14;
   private static final int MAX_LITERALS = 32;
@@ -29,7 +29,7 @@ public final class Lzf {
    *
    * @return the compressed length, or 0 if it would exceed {@code maxLength}
    */
-  public int compress(byte[] in, int from, int length, byte[] to, int maxLength) {
+  int compress(byte[] in, int from, int length, byte[] to, int maxLength) {
     if (length < 4 || maxLength < 4) {
       return 0;
     }
@@ -123,7 +123,7 @@ public final class Lzf {
   }
 
   /** Decompresses into {@code to}. Returns whether the input was valid and filled it exactly. */
-  public static boolean decompress(byte[] in, int from, int length, byte[] to) {
+  static boolean decompress(byte[] in, int from, int length, byte[] to) {
     return decompress(in, from, length, to, to.length);
   }
 

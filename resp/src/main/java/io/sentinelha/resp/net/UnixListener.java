@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens on a Unix domain socket and manages its file. */
-public final class UnixListener {
+final class UnixListener {
 
   private static final Logger log = LoggerFactory.getLogger(UnixListener.class);
 
@@ -41,8 +41,7 @@ public final class UnixListener {
    *
    * @param mode permission bits from 0 to 0777; 0 leaves the choice to the umask
    */
-  public static UnixListener open(
-      IoEventLoopGroup group, ServerBootstrap bootstrap, Path file, int mode)
+  static UnixListener open(IoEventLoopGroup group, ServerBootstrap bootstrap, Path file, int mode)
       throws ListenException {
     int bytes = file.toString().getBytes(UTF_8).length;
     if (bytes >= MAX_PATH_BYTES) {
@@ -108,7 +107,7 @@ public final class UnixListener {
   }
 
   /** Stops listening and removes the file. */
-  public void close(long millis) {
+  void close(long millis) {
     channel.close().awaitUninterruptibly(millis);
     try {
       Files.deleteIfExists(file);

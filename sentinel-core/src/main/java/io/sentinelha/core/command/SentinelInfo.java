@@ -17,10 +17,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Builds a supervisor's INFO reply, with the section and field names of Redis Sentinel. */
-public final class SentinelInfo {
+final class SentinelInfo {
 
   /** The Redis Sentinel version to report; clients select features by it. */
-  public static final String COMPATIBLE_VERSION = "7.2.0";
+  static final String COMPATIBLE_VERSION = "7.2.0";
 
   private static final List<String> SECTIONS =
       List.of("server", "clients", "stats", "cpu", "sentinel");

@@ -2,7 +2,7 @@ package io.sentinelha.core.runtime;
 
 /** A millisecond clock that is not affected by changes to the time of day. */
 @FunctionalInterface
-public interface MonotonicClock {
+interface MonotonicClock {
 
   long millis();
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param first the index of the first key
  * @param end the index after the last key
  */
-public record KeyList(int first, int end) {
+record KeyList(int first, int end) {
 
   private static final CommandError NO_KEYS =
       CommandError.of("ERR numkeys should be greater than 0");
@@ -23,7 +23,7 @@ public record KeyList(int first, int end) {
       CommandError.of("ERR count should be greater than 0");
 
   /** Reads the key count from the argument at this index. */
-  public static KeyList counted(Args args, int number) {
+  static KeyList counted(Args args, int number) {
     long count = CommandArguments.atLeast(1, args, number, NO_KEYS);
     if (count > args.count()) {
       throw CommandError.SYNTAX;
@@ -32,7 +32,7 @@ public record KeyList(int first, int end) {
   }
 
   /** Returns the index after the keys; a syntax error if no argument follows them. */
-  public int requireArgumentAfterKeys(Args args) {
+  int requireArgumentAfterKeys(Args args) {
     if (end >= args.count()) {
       throw CommandError.SYNTAX;
     }
@@ -40,7 +40,7 @@ public record KeyList(int first, int end) {
   }
 
   /** Parses the COUNT option after the direction argument; 1 by default. */
-  public long count(Args args) {
+  long count(Args args) {
     long count = 1;
     boolean isGiven = false;
     for (int i = end + 1; i < args.count(); i += 2) {
@@ -53,16 +53,16 @@ public record KeyList(int first, int end) {
     return count;
   }
 
-  public List<Bytes> names(Args args) {
+  List<Bytes> names(Args args) {
     return between(args, first, end);
   }
 
-  public static List<Bytes> between(Args args, int from, int to) {
+  static List<Bytes> between(Args args, int from, int to) {
     return IntStream.range(from, to).mapToObj(args::value).toList();
   }
 
   /** Blocks the client on these keys, or replies nil where blocking is not allowed. */
-  public static void block(DataCall call, List<Bytes> keys, ValueType type, long millis) {
+  static void block(DataCall call, List<Bytes> keys, ValueType type, long millis) {
     if (call.mayBlock()) {
       call.block(keys, type, false, millis, ReplyBuffer::nilArray);
     } else {
