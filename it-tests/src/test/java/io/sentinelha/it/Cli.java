@@ -14,29 +14,29 @@ public final class Cli {
   /** The exit status and the lines of standard output and standard error. */
   public record Outcome(int status, List<String> out, List<String> err) {}
 
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int WAIT_SECONDS = 60;
 
   private Cli() {}
 
   /**
    * Runs one command.
    *
-   * @param folder the working directory; also receives the captured output
+   * @param directory the working directory; also receives the captured output
    */
-  public static Outcome run(Path folder, String... arguments)
+  public static Outcome run(Path directory, String... arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(Product.launcher()));
     command.addAll(List.of(arguments));
-    Path out = folder.resolve("stdout");
-    Path err = folder.resolve("stderr");
+    Path out = directory.resolve("stdout");
+    Path err = directory.resolve("stderr");
     Process process =
         new ProcessBuilder(command)
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectInput(new File("/dev/null"))
             .redirectOutput(out.toFile())
             .redirectError(err.toFile())
             .start();
-    if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)) {
       process.destroyForcibly();
       throw new IllegalStateException("the command did not exit in time: " + command);
     }

@@ -15,7 +15,7 @@ public enum DataServers {
     BUNDLED,
     REDIS;
 
-    private Stream<String> words() {
+    private Stream<String> arguments() {
       return this == REDIS
           ? Stream.of("redis-server", "{conf}")
           : Stream.of(Product.launcher(), "server", "{conf}");
@@ -38,7 +38,7 @@ public enum DataServers {
   public List<List<String>> commands(String... directives) {
     List<List<String>> commands = new ArrayList<>();
     for (Program program : programs()) {
-      commands.add(Stream.concat(program.words(), Stream.of(directives)).toList());
+      commands.add(Stream.concat(program.arguments(), Stream.of(directives)).toList());
     }
     return List.copyOf(commands);
   }

@@ -35,10 +35,10 @@ public final class Product {
   /** Retries once: the archive only speeds up starts, and a failure here would fail every test. */
   private static void makeArchive(String kind) throws IOException {
     try {
-      Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
+      CheckedCommand.run(CheckedCommand.ROOT, LAUNCHER.toString(), "--make-archive", kind);
     } catch (IOException first) {
       System.err.println("retrying after: " + first.getMessage());
-      Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
+      CheckedCommand.run(CheckedCommand.ROOT, LAUNCHER.toString(), "--make-archive", kind);
     }
   }
 

@@ -15,22 +15,22 @@ public final class SmallDisk {
       "this test fills a file system of its own: it needs root and the right to mount a tmpfs";
   private static final int PAGE = 4_096;
 
-  private final Path folder;
+  private final Path directory;
   private final Path filler;
   private final int pages;
   private boolean isMounted;
 
   /**
-   * @param folder the mount point; created if missing
+   * @param directory the mount point; created if missing
    */
-  public SmallDisk(Path folder) {
-    this(folder, 16);
+  public SmallDisk(Path directory) {
+    this(directory, 16);
   }
 
-  public SmallDisk(Path folder, int pages) {
+  public SmallDisk(Path directory, int pages) {
     this.pages = pages;
-    this.folder = folder;
-    this.filler = folder.resolve("filler");
+    this.directory = directory;
+    this.filler = directory.resolve("filler");
   }
 
   /**
@@ -39,22 +39,22 @@ public final class SmallDisk {
    * @throws AssertionError if the test lacks the right to mount
    */
   public void mount() throws IOException, InterruptedException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     try {
-      run("mount", "-t", "tmpfs", "-o", "size=" + pages * PAGE, "tmpfs", folder.toString());
+      run("mount", "-t", "tmpfs", "-o", "size=" + pages * PAGE, "tmpfs", directory.toString());
       isMounted = true;
     } catch (IOException e) {
       throw new AssertionError(NEEDS + ": " + e.getMessage(), e);
     }
   }
 
-  public Path folder() {
-    return folder;
+  public Path directory() {
+    return directory;
   }
 
   /** Like {@link #fill}, but also takes the space that a supervisor reserves for its state. */
   public void fillAll() throws IOException {
-    try (DirectoryStream<Path> kept = Files.newDirectoryStream(folder, "*.tmp-*")) {
+    try (DirectoryStream<Path> kept = Files.newDirectoryStream(directory, "*.tmp-*")) {
       for (Path file : kept) {
         Files.deleteIfExists(file);
       }
@@ -82,15 +82,15 @@ public final class SmallDisk {
   /** Call after every process that uses the file system has exited. */
   public void unmount() throws IOException, InterruptedException {
     if (isMounted) {
-      run("umount", folder.toString());
+      run("umount", directory.toString());
     }
   }
 
   private static void run(String... command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", List.of(command)) + ": " + said.strip());
+      throw new IOException(String.join(" ", List.of(command)) + ": " + output.strip());
     }
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** All data servers were down, and the one with the newest data comes back last. */
 final class AllDownTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @EnumSource(names = {"BUNDLED", "REDIS"})
@@ -26,12 +26,12 @@ final class AllDownTest {
     List<List<String>> servers =
         kind.commands(
             "--appendonly", "yes", "--appendfsync", "always", "--enable-debug-command", "yes");
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000, servers), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000, servers), directory)) {
       ServerProcess oldest = group.primary();
       write(group, "first");
-      Bundled.awaitSameData(group); // Replication is asynchronous.
+      GroupWorkload.awaitSameData(group); // Replication is asynchronous.
       oldest.kill();
-      ServerProcess newest = group.server(group.awaitSwitch(Bundled.PATIENCE_MILLIS));
+      ServerProcess newest = group.server(group.awaitSwitch(GroupWorkload.WAIT_MILLIS));
       ServerProcess other =
           group.servers().stream()
               .filter(s -> s != oldest && s != newest)
@@ -39,26 +39,27 @@ final class AllDownTest {
               .orElseThrow();
       Await.until(
           "the other replica follows",
-          Bundled.PATIENCE_MILLIS,
+          GroupWorkload.WAIT_MILLIS,
           () -> group.follows(other.port, newest.port));
       write(group, "second");
       other.kill();
       write(group, "last");
-      Await.until("the AOF rewrite has finished", Bundled.PATIENCE_MILLIS, () -> isWritten(group));
+      Await.until(
+          "the AOF rewrite has finished", GroupWorkload.WAIT_MILLIS, () -> isWritten(group));
       newest.kill();
 
       oldest.restart();
       other.restart();
       Await.until(
           "a supervisor waits for the server with the newest data",
-          Bundled.PATIENCE_MILLIS,
+          GroupWorkload.WAIT_MILLIS,
           () -> isMasterAwaited(group));
       newest.restart();
 
-      group.awaitHealthy(Bundled.PATIENCE_MILLIS);
+      group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
       assertThat(group.primary()).isSameAs(newest);
-      Bundled.awaitSameData(group);
-      assertThat(Bundled.keys(group, newest.port)).isEqualTo(3);
+      GroupWorkload.awaitSameData(group);
+      assertThat(GroupWorkload.keys(group, newest.port)).isEqualTo(3);
     }
   }
 

@@ -19,12 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class DemotedReplicaTest {
 
   @Test
-  void bothKindsOfServerForgetTheirLinkWhenPromoted(@TempDir Path folder) throws Exception {
+  void bothKindsOfServerForgetTheirLinkWhenPromoted(@TempDir Path directory) throws Exception {
     List<String> redis = ProcessGroup.REDIS_SERVERS.get(0);
     List<List<String>> servers =
         List.of(redis, redis, List.of(Product.launcher(), "server", "{conf}"));
     try (ProcessGroup group =
-        ProcessGroup.start(new ProcessGroup.Setup(List.of(), servers, 1, 1, List.of()), folder)) {
+        ProcessGroup.start(
+            new ProcessGroup.Setup(List.of(), servers, 1, 1, List.of()), directory)) {
       group.primary().kill();
       for (ServerProcess replica : group.servers().subList(1, 3)) {
         try (RespClient client = group.connect(replica)) {

@@ -33,7 +33,7 @@ final class EmptyMasterTest {
     }
   }
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @EnumSource
@@ -42,10 +42,10 @@ final class EmptyMasterTest {
         DataServers.BUNDLED.commands(
             "--enable-debug-command", "yes", "--rdb-del-sync-files", "yes");
     try (ProcessGroup group =
-        ProcessGroup.start(Product.group(when.downAfterMillis, servers), folder)) {
+        ProcessGroup.start(Product.group(when.downAfterMillis, servers), directory)) {
       fill(group);
-      for (int round = 1; round <= Bundled.rounds(ROUNDS, 1); round++) {
-        bornAgain(group, when);
+      for (int round = 1; round <= GroupWorkload.rounds(ROUNDS, 1); round++) {
+        restartEmpty(group, when);
       }
     }
   }
@@ -57,10 +57,10 @@ final class EmptyMasterTest {
         client.call("SET", "key" + i, Integer.toString(i));
       }
     }
-    Bundled.awaitSameData(group);
+    GroupWorkload.awaitSameData(group);
   }
 
-  private static void bornAgain(ProcessGroup group, Return when)
+  private static void restartEmpty(ProcessGroup group, Return when)
       throws IOException, InterruptedException {
     ServerProcess failing = group.primary();
     failing.kill();
@@ -71,16 +71,16 @@ final class EmptyMasterTest {
 
     int master = awaitSwitchWithoutLoss(group);
 
-    assertThat(Bundled.keys(group, master)).isEqualTo(KEYS);
-    group.awaitHealthy(Bundled.PATIENCE_MILLIS);
-    Bundled.awaitSameData(group);
+    assertThat(GroupWorkload.keys(group, master)).isEqualTo(KEYS);
+    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+    GroupWorkload.awaitSameData(group);
   }
 
   private static void awaitDown(ProcessGroup group, int failing) {
     ServerProcess supervisor = group.supervisors().get(0);
     Await.until(
         "the master is marked as down",
-        Bundled.PATIENCE_MILLIS,
+        GroupWorkload.WAIT_MILLIS,
         () -> {
           try (RespClient client = group.supervisorAt(supervisor.port)) {
             // The failover may finish between two polls, so a new master also counts.
@@ -100,15 +100,17 @@ final class EmptyMasterTest {
     ServerProcess supervisor = group.supervisors().get(0);
     Await.until(
         "the supervisor reports a master other than " + former,
-        Bundled.PATIENCE_MILLIS,
+        GroupWorkload.WAIT_MILLIS,
         () -> {
           for (int replica : replicas) {
-            assertThat(Bundled.keys(group, replica)).as("keys of %s", replica).isEqualTo(KEYS);
+            assertThat(GroupWorkload.keys(group, replica))
+                .as("keys of %s", replica)
+                .isEqualTo(KEYS);
           }
           try (RespClient client = group.supervisorAt(supervisor.port)) {
             return ProcessGroup.primaryAt(client).filter(port -> port != former).isPresent();
           }
         });
-    return group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+    return group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
   }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A bundled server with a small heap and no {@code maxmemory} replies OOM instead of crashing. */
 final class FullHeapTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private ServerProcess server;
   private RespClient client;
 
@@ -100,7 +100,7 @@ final class FullHeapTest {
       assertThat(ask("EXISTS", "bits"))
           .as("the key that was migrated before the error")
           .isEqualTo("0");
-      try (RespClient there = new RespClient(other.port, Bundled.PATIENCE_MILLIS)) {
+      try (RespClient there = new RespClient(other.port, GroupWorkload.WAIT_MILLIS)) {
         assertThat(RespClient.text(there.call("GETBIT", "bits", "10000000"))).isEqualTo("1");
       }
     }
@@ -180,7 +180,7 @@ final class FullHeapTest {
 
   private boolean delivers(String... words) throws IOException {
     client.send(words);
-    return !RespClient.elements(client.receive(Bundled.PATIENCE_MILLIS)).isEmpty();
+    return !RespClient.elements(client.receive(GroupWorkload.WAIT_MILLIS)).isEmpty();
   }
 
   @Test
@@ -234,7 +234,7 @@ final class FullHeapTest {
     assertThat(ask("EXEC")).startsWith("EXECABORT");
     assertThatThrownBy(() -> client.send("SET", "k", value.repeat(600)))
         .isInstanceOf(IOException.class);
-    try (RespClient next = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+    try (RespClient next = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
       assertThat(RespClient.text(next.call("GET", "k"))).isEqualTo(value);
     }
   }
@@ -252,24 +252,24 @@ final class FullHeapTest {
             "--save",
             "",
             "--dir",
-            folder.toString(),
+            directory.toString(),
             "--appendonly",
             appends);
-    server = ServerProcess.start(command, folder, "server", port);
+    server = ServerProcess.start(command, directory, "server", port);
     Await.ready(port);
-    client = new RespClient(port, Bundled.PATIENCE_MILLIS);
+    client = new RespClient(port, GroupWorkload.WAIT_MILLIS);
   }
 
   private ServerProcess otherServer() throws IOException {
     int port = Ports.free(1).get(0);
     List<String> command = List.of("redis-server", "--port", "" + port, "--save", "");
-    ServerProcess other = ServerProcess.start(command, folder, "other", port);
+    ServerProcess other = ServerProcess.start(command, directory, "other", port);
     Await.ready(port);
     return other;
   }
 
   private String ask(String... words) throws IOException {
     client.send(words);
-    return RespClient.text(client.receive(Bundled.PATIENCE_MILLIS));
+    return RespClient.text(client.receive(GroupWorkload.WAIT_MILLIS));
   }
 }

@@ -28,7 +28,7 @@ final class GroupKillsTest {
   private static final int DOWN_AFTER_MILLIS = 1_000;
   private static final int STEADY_WRITES = 100;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @FirstTier
@@ -44,10 +44,10 @@ final class GroupKillsTest {
   }
 
   private void failOver(DataServers kind) throws IOException, InterruptedException {
-    int rounds = Bundled.rounds(ROUNDS, usualRounds(kind));
+    int rounds = GroupWorkload.rounds(ROUNDS, usualRounds(kind));
     List<List<String>> servers = kind.commands("--enable-debug-command", "yes");
     try (ProcessGroup group =
-        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), folder)) {
+        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), directory)) {
       for (int round = 1; round <= rounds; round++) {
         killMaster(group, "round" + round);
       }
@@ -68,22 +68,22 @@ final class GroupKillsTest {
       throws IOException, InterruptedException {
     ServerProcess failing = group.primary();
     int master;
-    try (SentinelWriter writer = Bundled.calmWriter(group, round)) {
-      Bundled.awaitWrites(List.of(writer), STEADY_WRITES);
+    try (SentinelWriter writer = GroupWorkload.rateLimitedWriter(group, round)) {
+      GroupWorkload.awaitWrites(List.of(writer), STEADY_WRITES);
 
       long struck = System.nanoTime();
       failing.kill();
 
-      master = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
-      Bundled.awaitWritesElsewhere(List.of(writer), failing.port, struck);
+      master = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      GroupWorkload.awaitWritesElsewhere(List.of(writer), failing.port, struck);
       failing.restart();
       Await.until(
           round + ": the former master follows the new one",
-          Bundled.PATIENCE_MILLIS,
+          GroupWorkload.WAIT_MILLIS,
           () -> group.follows(failing.port, master));
     }
-    group.awaitHealthy(Bundled.PATIENCE_MILLIS);
-    Bundled.awaitSameData(group);
-    assertThat(Bundled.keys(group, master)).as(round).isGreaterThan(STEADY_WRITES / 2);
+    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+    GroupWorkload.awaitSameData(group);
+    assertThat(GroupWorkload.keys(group, master)).as(round).isGreaterThan(STEADY_WRITES / 2);
   }
 }

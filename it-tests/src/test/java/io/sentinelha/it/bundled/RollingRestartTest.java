@@ -22,16 +22,16 @@ final class RollingRestartTest {
   private static final int END_SECONDS = 30;
   private static final int STEADY_WRITES = 100;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void masterHandsOverBeforeItShutsDown() throws IOException, InterruptedException {
     ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, DataServers.BUNDLED.commands());
-    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
-      SentinelWriter all = Bundled.calmWriter(group, "all");
+    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
+      SentinelWriter all = GroupWorkload.rateLimitedWriter(group, "all");
       try (SentinelWriter writer = all) {
         for (ServerProcess server : group.servers()) {
-          Bundled.awaitWrites(List.of(writer), writer.acknowledged().size() + STEADY_WRITES);
+          GroupWorkload.awaitWrites(List.of(writer), writer.acknowledged().size() + STEADY_WRITES);
           restart(group, server, writer);
         }
       }
@@ -45,10 +45,10 @@ final class RollingRestartTest {
     long told = System.nanoTime();
     assertThat(server.terminate(END_SECONDS)).as(server.output()).isZero();
     if (leads) {
-      group.awaitSwitch(Bundled.PATIENCE_MILLIS);
-      Bundled.awaitWritesElsewhere(List.of(writer), server.port, told);
+      group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      GroupWorkload.awaitWritesElsewhere(List.of(writer), server.port, told);
     }
     server.restart();
-    group.awaitHealthy(Bundled.PATIENCE_MILLIS);
+    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The master of a lossless group dies, and a second failure follows before the group recovers. */
 final class SecondFailureTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theFirstMasterCompletesTheQuorumWhenItReturnsAndTheLastReplicaTakesOver()
@@ -31,23 +31,23 @@ final class SecondFailureTest {
       ServerProcess first = group.primary();
       write(group, "first");
       first.kill();
-      ServerProcess second = group.server(group.awaitSwitch(Bundled.PATIENCE_MILLIS));
+      ServerProcess second = group.server(group.awaitSwitch(GroupWorkload.WAIT_MILLIS));
       write(group, "second");
       second.pause();
       Await.until(
           "the failover is aborted because the first master may have the latest writes",
-          Bundled.PATIENCE_MILLIS,
-          () -> hasSaid(group, "-failover-abort-unsafe"));
+          GroupWorkload.WAIT_MILLIS,
+          () -> hasLogged(group, "-failover-abort-unsafe"));
 
       first.restart();
 
-      int third = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      int third = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
       assertThat(third).isNotIn(first.port, second.port);
 
       write(group, "third");
-      assertThat(Bundled.keys(group, third)).isEqualTo(3);
+      assertThat(GroupWorkload.keys(group, third)).isEqualTo(3);
       second.resume();
-      Bundled.awaitSameData(group);
+      GroupWorkload.awaitSameData(group);
     }
   }
 
@@ -59,14 +59,14 @@ final class SecondFailureTest {
       ServerProcess first = group.primary();
       Path files = folderOf(group, first).resolve("appendonlydir");
       List<ServerProcess> replicas = group.servers().stream().filter(s -> s != first).toList();
-      Bundled.awaitSameData(group);
+      GroupWorkload.awaitSameData(group);
       for (ServerProcess supervisor : group.supervisors()) {
         supervisor.pause(); // Prevents a failover until all servers are killed.
       }
       for (ServerProcess server : group.servers()) {
         server.kill();
       }
-      Files.move(files, folder.resolve("lost"));
+      Files.move(files, directory.resolve("lost"));
       first.restart();
       for (ServerProcess supervisor : group.supervisors()) {
         supervisor.kill();
@@ -75,18 +75,18 @@ final class SecondFailureTest {
 
       String port = Integer.toString(group.supervisors().get(0).port);
       await()
-          .atMost(Duration.ofMillis(Bundled.PATIENCE_MILLIS))
+          .atMost(Duration.ofMillis(GroupWorkload.WAIT_MILLIS))
           .untilAsserted(
               () ->
-                  assertThat(Cli.run(folder, "status", "-p", port).toString())
+                  assertThat(Cli.run(directory, "status", "-p", port).toString())
                       .contains("confirms no write"));
 
       for (ServerProcess replica : replicas) {
         replica.restart();
       }
-      int heir = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      int promoted = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
       write(group, "second");
-      assertThat(Bundled.keys(group, heir)).isEqualTo(2);
+      assertThat(GroupWorkload.keys(group, promoted)).isEqualTo(2);
     }
   }
 
@@ -94,22 +94,22 @@ final class SecondFailureTest {
     List<List<String>> servers =
         DataServers.BUNDLED.commands(
             "--appendonly", "yes", "--sync-replicas", "1", "--enable-debug-command", "yes");
-    return ProcessGroup.start(Product.group(2_000, servers), folder);
+    return ProcessGroup.start(Product.group(2_000, servers), directory);
   }
 
   private static void makeLossless(ProcessGroup group) throws IOException {
     for (ServerProcess supervisor : group.supervisors()) {
       try (RespClient client = group.connect(supervisor)) {
         client.send("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
-        client.receive(Bundled.PATIENCE_MILLIS); // The reply waits for a save.
+        client.receive(GroupWorkload.WAIT_MILLIS); // The reply waits for a save.
       }
     }
     Await.until(
         "all servers are members of the first view",
-        Bundled.PATIENCE_MILLIS,
+        GroupWorkload.WAIT_MILLIS,
         () -> {
           for (ServerProcess server : group.servers()) {
-            if (!Bundled.replication(group, server.port).containsKey("replication_view")) {
+            if (!GroupWorkload.replication(group, server.port).containsKey("replication_view")) {
               return false;
             }
           }
@@ -123,7 +123,7 @@ final class SecondFailureTest {
     }
   }
 
-  private static boolean hasSaid(ProcessGroup group, String event) throws IOException {
+  private static boolean hasLogged(ProcessGroup group, String event) throws IOException {
     for (ServerProcess supervisor : group.supervisors()) {
       if (supervisor.output().contains(event)) {
         return true;
@@ -135,7 +135,7 @@ final class SecondFailureTest {
   private static void write(ProcessGroup group, String key) {
     Await.until(
         key + " is acknowledged",
-        Bundled.PATIENCE_MILLIS,
+        GroupWorkload.WAIT_MILLIS,
         () -> {
           try (RespClient client = group.serverAt(group.primary().port)) {
             return RespClient.text(client.call("SET", key, "written")).equals("OK");

@@ -3,8 +3,8 @@ package io.sentinelha.it.bundled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.bundled.Ordeal.Fault;
-import io.sentinelha.it.bundled.Ordeal.Outcome;
+import io.sentinelha.it.bundled.SyncFaultRunner.Fault;
+import io.sentinelha.it.bundled.SyncFaultRunner.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class SyncFaultsTest {
   /** By default only a sample of the faults runs; all of them take 15 minutes. */
   private static final boolean IS_THOROUGH = System.getProperty("sync.faults") != null;
 
-  private static final int ROUNDS = Bundled.rounds("sync.faults", 1);
+  private static final int ROUNDS = GroupWorkload.rounds("sync.faults", 1);
   private static final long SEED = Long.getLong("sync.faults.seed", System.nanoTime());
 
   private static final int SHORTEST_HANG_MILLIS = 1_200;
@@ -45,55 +45,55 @@ final class SyncFaultsTest {
   enum One implements Fault {
     PRIMARY_KILLED {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
-        Outage outage = strikes.kill(strikes.master).get(0);
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
+        ServerOutage outage = strikes.kill(strikes.master).get(0);
         strikes.awaitReplacement(outage);
         strikes.start(outage);
       }
     },
     REPLICA_KILLED {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
-        Outage outage = strikes.kill(strikes.replicas.get(0)).get(0);
-        strikes.pass(0, ABSENCE_MILLIS);
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
+        ServerOutage outage = strikes.kill(strikes.replicas.get(0)).get(0);
+        strikes.sleepRandomly(0, ABSENCE_MILLIS);
         strikes.start(outage);
       }
     },
     PRIMARY_HUNG {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
         strikes.hang(strikes.master, SHORTEST_HANG_MILLIS, LONGEST_HANG_MILLIS);
       }
     },
     REPLICA_HUNG {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
         strikes.hang(strikes.replicas.get(0), SHORTEST_HANG_MILLIS, LONGEST_HANG_MILLIS);
       }
     },
     PRIMARY_RESTARTED {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
         restart(strikes, strikes.master);
       }
     },
     REPLICA_RESTARTED {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
         restart(strikes, strikes.replicas.get(0));
       }
     },
     PRIMARY_SHUT_DOWN_AND_STARTED {
       @Override
-      public void strike(Strikes strikes) throws IOException, InterruptedException {
+      public void inject(ServerFaults strikes) throws IOException, InterruptedException {
         strikes.start(strikes.shutDown(strikes.master));
       }
     };
 
-    private static void restart(Strikes strikes, ServerProcess server)
+    private static void restart(ServerFaults strikes, ServerProcess server)
         throws IOException, InterruptedException {
-      Outage outage = strikes.kill(server).get(0);
-      strikes.pass(0, AT_ONCE_MILLIS);
+      ServerOutage outage = strikes.kill(server).get(0);
+      strikes.sleepRandomly(0, AT_ONCE_MILLIS);
       strikes.start(outage);
     }
   }
@@ -113,7 +113,7 @@ final class SyncFaultsTest {
   }
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  private Path folder;
+  private Path directory;
 
   static Stream<One> faults() {
     return IS_THOROUGH ? Stream.of(One.values()) : Stream.of(One.PRIMARY_KILLED, One.PRIMARY_HUNG);
@@ -152,7 +152,7 @@ final class SyncFaultsTest {
     List<Outcome> bad = new ArrayList<>();
     // Similar seeds would give Random almost the same first value.
     Random random = new Random(new SplittableRandom(SEED).nextLong());
-    try (Ordeal ordeal = Ordeal.begin(folder, directives)) {
+    try (SyncFaultRunner ordeal = SyncFaultRunner.begin(directory, directives)) {
       for (int round = 1; round <= ROUNDS; round++) {
         for (Map.Entry<String, Fault> fault : faults.entrySet()) {
           Outcome outcome = ordeal.round(fault.getKey() + "_" + round, random, fault.getValue());
@@ -166,15 +166,15 @@ final class SyncFaultsTest {
       throw new IllegalStateException(
           "seed " + SEED + ", so far " + bad + ": " + e.getMessage(), e);
     }
-    assertThat(bad).as("seed %d, logs in %s", SEED, folder).isEmpty();
+    assertThat(bad).as("seed %d, logs in %s", SEED, directory).isEmpty();
   }
 
-  private static void killTwo(Strikes strikes, Two victims, Return order)
+  private static void killTwo(ServerFaults strikes, Two victims, Return order)
       throws IOException, InterruptedException {
     ServerProcess furthest = strikes.replicas.get(0);
     ServerProcess lagging = strikes.replicas.get(1);
-    strikes.holdBack(lagging);
-    List<Outage> outages =
+    strikes.makeLag(lagging);
+    List<ServerOutage> outages =
         switch (victims) {
           case BOTH_REPLICAS -> strikes.kill(furthest, lagging);
           case PRIMARY_AND_FURTHEST -> strikes.kill(strikes.master, furthest);
@@ -184,27 +184,28 @@ final class SyncFaultsTest {
       lagging.resume();
     }
     if (victims != Two.BOTH_REPLICAS) {
-      strikes.askSurvivor(outages.get(0), victims == Two.PRIMARY_AND_OTHER ? furthest : lagging);
+      strikes.recordSurvivorWrites(
+          outages.get(0), victims == Two.PRIMARY_AND_OTHER ? furthest : lagging);
     }
-    strikes.pass(0, ABSENCE_MILLIS);
+    strikes.sleepRandomly(0, ABSENCE_MILLIS);
     strikes.start(outages.get(order == Return.IN_REVERSE ? 1 : 0));
     if (order != Return.TOGETHER) {
-      strikes.pass(0, ABSENCE_MILLIS);
+      strikes.sleepRandomly(0, ABSENCE_MILLIS);
     }
     strikes.start(outages.get(order == Return.IN_REVERSE ? 0 : 1));
   }
 
   /** The master stays down until a replica has replaced it. */
-  private static void killAll(Strikes strikes) throws IOException, InterruptedException {
+  private static void killAll(ServerFaults strikes) throws IOException, InterruptedException {
     ServerProcess furthest = strikes.replicas.get(0);
     ServerProcess lagging = strikes.replicas.get(1);
-    strikes.holdBack(lagging);
-    List<Outage> outages = strikes.kill(strikes.master, lagging, furthest);
-    List<Outage> returning = outages.subList(1, outages.size());
-    for (Outage outage : returning) {
+    strikes.makeLag(lagging);
+    List<ServerOutage> outages = strikes.kill(strikes.master, lagging, furthest);
+    List<ServerOutage> returning = outages.subList(1, outages.size());
+    for (ServerOutage outage : returning) {
       strikes.start(outage);
     }
-    strikes.askReturned(outages.get(0), returning);
+    strikes.recordRestartedWrites(outages.get(0), returning);
     strikes.awaitReplacement(outages.get(0));
     strikes.start(outages.get(0));
   }

@@ -25,13 +25,13 @@ final class SyncReplicasTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theReplicaWithTheHighestOffsetHasEveryAcknowledgedWrite()
       throws IOException, InterruptedException {
     try (ProcessGroup group = start()) {
-      for (int round = 1; round <= Bundled.rounds(ROUNDS, 1); round++) {
+      for (int round = 1; round <= GroupWorkload.rounds(ROUNDS, 1); round++) {
         killUnderWriters(group, "round" + round);
       }
     }
@@ -44,18 +44,18 @@ final class SyncReplicasTest {
       ServerProcess failing = group.primary();
       List<ServerProcess> replicas = group.servers().stream().filter(s -> s != failing).toList();
       try (RespClient spare = group.serverAt(replicas.get(0).port);
-          RespClient heir = group.serverAt(replicas.get(1).port)) {
+          RespClient candidate = group.serverAt(replicas.get(1).port)) {
         spare.call("CONFIG", "SET", "replica-priority", "0");
-        heir.call("CONFIG", "SET", "masteruser", "nobody", "masterauth", "wrong");
-        heir.call("CLIENT", "KILL", "TYPE", "master");
-        List<SentinelWriter> writers = Bundled.writers(group, WRITERS, "late");
+        candidate.call("CONFIG", "SET", "masteruser", "nobody", "masterauth", "wrong");
+        candidate.call("CLIENT", "KILL", "TYPE", "master");
+        List<SentinelWriter> writers = GroupWorkload.writers(group, WRITERS, "late");
         try {
-          Bundled.awaitWrites(writers, STEADY_WRITES);
+          GroupWorkload.awaitWrites(writers, STEADY_WRITES);
           failing.kill();
-          assertThat(Bundled.keys(group, replicas.get(1).port)).isLessThan(STEADY_WRITES);
-          heir.call("CONFIG", "SET", "masteruser", "", "masterauth", "");
+          assertThat(GroupWorkload.keys(group, replicas.get(1).port)).isLessThan(STEADY_WRITES);
+          candidate.call("CONFIG", "SET", "masteruser", "", "masterauth", "");
 
-          assertThat(group.awaitSwitch(Bundled.PATIENCE_MILLIS)).isEqualTo(replicas.get(1).port);
+          assertThat(group.awaitSwitch(GroupWorkload.WAIT_MILLIS)).isEqualTo(replicas.get(1).port);
         } finally {
           writers.forEach(SentinelWriter::close);
         }
@@ -71,24 +71,24 @@ final class SyncReplicasTest {
     // Otherwise the leader waits only 100 ms for current offsets, and may select by stale ones.
     List<String> lossless = List.of("sentinel write-safety " + ProcessGroup.NAME + " lossless");
     return ProcessGroup.start(
-        Product.group(DOWN_AFTER_MILLIS, servers, lossless, Optional.empty()), folder);
+        Product.group(DOWN_AFTER_MILLIS, servers, lossless, Optional.empty()), directory);
   }
 
   private static void killUnderWriters(ProcessGroup group, String round)
       throws IOException, InterruptedException {
-    List<SentinelWriter> writers = Bundled.writers(group, WRITERS, round);
+    List<SentinelWriter> writers = GroupWorkload.writers(group, WRITERS, round);
     ServerProcess failing = group.primary();
     try {
-      Bundled.awaitWrites(writers, STEADY_WRITES);
+      GroupWorkload.awaitWrites(writers, STEADY_WRITES);
 
       long struck = System.nanoTime();
       failing.kill();
 
-      int master = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      int master = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
       assertThat(offsetOfTheOther(group, failing.port, master))
           .as("%s: offset of the other replica, -1 after a full sync", round)
           .isBetween(1L, lastOffset(group, master));
-      Bundled.awaitWritesElsewhere(writers, failing.port, struck);
+      GroupWorkload.awaitWritesElsewhere(writers, failing.port, struck);
       writers.forEach(SentinelWriter::close);
       for (SentinelWriter writer : writers) {
         assertThat(writer.missingOn(master)).as("%s: lost writes", round).isEmpty();
@@ -97,7 +97,7 @@ final class SyncReplicasTest {
       writers.forEach(SentinelWriter::close);
     }
     failing.restart();
-    group.awaitHealthy(Bundled.PATIENCE_MILLIS);
+    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
   }
 
   private static long offsetOfTheOther(ProcessGroup group, int killed, int master)
@@ -110,7 +110,7 @@ final class SyncReplicasTest {
             .orElseThrow();
     Await.until(
         "replica " + other + " follows " + master,
-        Bundled.PATIENCE_MILLIS,
+        GroupWorkload.WAIT_MILLIS,
         () -> group.follows(other, master));
     return lastOffset(group, other);
   }
@@ -121,6 +121,6 @@ final class SyncReplicasTest {
    */
   private static long lastOffset(ProcessGroup group, int port) throws IOException {
     return Long.parseLong(
-        Bundled.replication(group, port).getOrDefault("second_repl_offset", "-1"));
+        GroupWorkload.replication(group, port).getOrDefault("second_repl_offset", "-1"));
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A bundled replica of redis-server copes with an unreachable address and an unwritable AOF. */
 final class TroubledReplicaTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private ServerProcess master;
   private RespClient writer;
 
@@ -29,9 +29,9 @@ final class TroubledReplicaTest {
     int port = Ports.free(1).get(0);
     String line = "redis-server --bind 127.0.0.1 --repl-diskless-sync-delay 0 --port " + port;
     master =
-        ServerProcess.start(List.of(line.split(" ")), folder.resolve("master"), "master", port);
+        ServerProcess.start(List.of(line.split(" ")), directory.resolve("master"), "master", port);
     Await.ready(port);
-    writer = new RespClient(port, Bundled.PATIENCE_MILLIS);
+    writer = new RespClient(port, GroupWorkload.WAIT_MILLIS);
   }
 
   @AfterEach
@@ -48,19 +48,19 @@ final class TroubledReplicaTest {
         "server --appendonly yes --port %d --replicaof %s %d"
             .formatted(port, masterHost, master.port);
     command.addAll(List.of(words.split(" ")));
-    return ServerProcess.start(command, folder.resolve("replica"), "replica", port);
+    return ServerProcess.start(command, directory.resolve("replica"), "replica", port);
   }
 
   private void awaitCopy() {
     Await.until(
         "the replica has everything",
-        Bundled.PATIENCE_MILLIS,
+        GroupWorkload.WAIT_MILLIS,
         () -> RespClient.text(writer.call("WAIT", "1", "100")).equals("1"));
   }
 
   @Test
   void replicaFindsTheMasterAtTheSecondAddressOfAHostName() throws Exception {
-    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 two\n127.0.0.1 two\n");
+    Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 two\n127.0.0.1 two\n");
     try (ServerProcess replica = replica("-Djdk.net.hosts.file=" + hosts, "two")) {
       awaitCopy();
 

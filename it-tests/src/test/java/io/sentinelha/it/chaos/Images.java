@@ -109,9 +109,9 @@ public record Images(String supervisor, String redis, String network) {
   /** The JDK that runs this test, and the other programs that the Dockerfile calls. */
   private static Rootfs developmentKit() throws IOException {
     Rootfs kit = system("cp mv chmod ldd");
-    for (String folder : List.of("bin", "conf", "jmods", "legal", "lib")) {
-      if (Files.isDirectory(JAVA_HOME.resolve(folder))) {
-        kit.tree(JAVA_HOME.resolve(folder), "/usr/local/" + folder);
+    for (String directory : List.of("bin", "conf", "jmods", "legal", "lib")) {
+      if (Files.isDirectory(JAVA_HOME.resolve(directory))) {
+        kit.tree(JAVA_HOME.resolve(directory), "/usr/local/" + directory);
       }
     }
     return withJavaLibraries(kit);
@@ -127,9 +127,9 @@ public record Images(String supervisor, String redis, String network) {
   /** The directory of the system libraries for this architecture. */
   static Path libraryFolder() throws IOException {
     for (Path library : Rootfs.librariesOf(Path.of("/bin/sh"))) {
-      Path folder = library.getParent();
-      if (folder != null && library.endsWith("libc.so.6")) {
-        return folder.toRealPath();
+      Path directory = library.getParent();
+      if (directory != null && library.endsWith("libc.so.6")) {
+        return directory.toRealPath();
       }
     }
     throw new IOException("libc.so.6 was not found; building these images needs Linux with glibc");

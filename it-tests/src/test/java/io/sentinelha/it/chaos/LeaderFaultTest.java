@@ -17,7 +17,7 @@ final class LeaderFaultTest {
   @ParameterizedTest
   @ValueSource(strings = {"crash-after-election", "crash-after-promotion"})
   void anotherSupervisorCompletesTheFailoverOfALeaderThatDies(String moment) throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
@@ -25,14 +25,16 @@ final class LeaderFaultTest {
           List<ContainerNode> others = group.supervisors().subList(1, 3);
           // With an unreachable quorum, the other supervisors vote but never start an election.
           for (ContainerNode other : others) {
-            Chaos.order(other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "4");
+            ContainerScenarios.sendExpectingOk(
+                other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "4");
           }
-          Chaos.order(leader, "SENTINEL", "SIMULATE-FAILURE", moment);
+          ContainerScenarios.sendExpectingOk(leader, "SENTINEL", "SIMULATE-FAILURE", moment);
 
           old.kill();
           leader.awaitEnd();
           for (ContainerNode other : others) {
-            Chaos.order(other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "2");
+            ContainerScenarios.sendExpectingOk(
+                other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "2");
           }
           ContainerNode master =
               group.awaitOtherPrimary(old, FAILOVER_MILLIS, others.toArray(ContainerNode[]::new));

@@ -16,7 +16,7 @@ final class MasterFaultTest {
 
   @Test
   void aKilledMasterIsReplacedAndComesBackAsAReplica() throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
@@ -29,7 +29,7 @@ final class MasterFaultTest {
 
   @Test
   void anUnpluggedMasterIsReplacedAndComesBackAsAReplica() throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
@@ -42,7 +42,7 @@ final class MasterFaultTest {
 
   @Test
   void aResumedMasterIsNeverReportedAgainAndRefusesWritesAsAReplica() throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);

@@ -12,7 +12,7 @@ final class NewAddressTest {
 
   @Test
   void serversAreRediscoveredByHostName() throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
@@ -31,7 +31,7 @@ final class NewAddressTest {
 
   @Test
   void aReplacedSupervisorRejoinsWhileTheOldMasterIsDown() throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
@@ -43,6 +43,6 @@ final class NewAddressTest {
           group.replace(old);
           group.awaitHealthy(master);
         },
-        Chaos.MEMBERS);
+        ContainerScenarios.MEMBERS);
   }
 }

@@ -20,7 +20,7 @@ final class PacketLossTest {
 
   @Test
   void lostPacketsAmongSupervisorsCauseNoFailoverAndDoNotPreventOne() throws Exception {
-    Chaos.with(
+    ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode[] all = group.supervisors().toArray(ContainerNode[]::new);
@@ -51,7 +51,7 @@ final class PacketLossTest {
   private static void assertUndisturbed(ContainerGroup group, ContainerNode master)
       throws IOException {
     for (ContainerNode supervisor : group.supervisors()) {
-      Map<String, String> view = Chaos.masterView(supervisor);
+      Map<String, String> view = ContainerScenarios.masterView(supervisor);
       assertThat(view)
           .as(supervisor.name)
           .containsEntry("ip", master.address)

@@ -30,8 +30,8 @@ final class Rootfs {
 
   /** Adds an installed program and its libraries. */
   Rootfs program(String name) throws IOException {
-    for (String folder : FOLDERS) {
-      Path candidate = Path.of(folder, name);
+    for (String directory : FOLDERS) {
+      Path candidate = Path.of(directory, name);
       if (Files.isExecutable(candidate)) {
         return file(candidate).libraries(candidate);
       }
@@ -63,18 +63,18 @@ final class Rootfs {
   }
 
   /** Adds a directory tree at another path, following symbolic links. */
-  Rootfs tree(Path folder, String target) throws IOException {
-    try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+  Rootfs tree(Path directory, String target) throws IOException {
+    try (Stream<Path> all = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
-        files.put(target + "/" + folder.relativize(file), file.toRealPath());
+        files.put(target + "/" + directory.relativize(file), file.toRealPath());
       }
     }
     return this;
   }
 
   /** Removes everything below a directory. */
-  Rootfs without(Path folder) {
-    files.keySet().removeIf(name -> Path.of(name).startsWith(folder));
+  Rootfs without(Path directory) {
+    files.keySet().removeIf(name -> Path.of(name).startsWith(directory));
     return this;
   }
 

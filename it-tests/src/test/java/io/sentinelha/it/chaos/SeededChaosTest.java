@@ -30,13 +30,13 @@ final class SeededChaosTest {
           .withSupervisorLines("sentinel write-safety " + ContainerGroup.NAME + " lossless")
           .withServerLines("appendonly yes");
 
-  @TempDir private Path folder;
-  private final Invariants invariants = new Invariants();
+  @TempDir private Path directory;
+  private final ElectionInvariants invariants = new ElectionInvariants();
 
   @Test
   void noFaultLosesAWriteOrMakesTwoLeaders() throws Exception {
     Images images = Images.make();
-    Machines machines = new Machines(folder);
+    SupervisorMounts machines = new SupervisorMounts(directory);
     try (ContainerGroup group =
         ContainerGroup.start(
             new ContainerGroup.Images(images.supervisor(), images.supervisor(), images.network()),
@@ -56,10 +56,10 @@ final class SeededChaosTest {
     }
   }
 
-  private void live(ContainerGroup group, Machines machines) throws Exception {
+  private void live(ContainerGroup group, SupervisorMounts machines) throws Exception {
     SentinelWriter writer = new SentinelWriter(group, "chaos", Duration.ofMillis(20));
     try (writer) {
-      strike(new Faults(group, machines, writer, new Random(SEED)));
+      strike(new ContainerFaults(group, machines, writer, new Random(SEED)));
     }
     assertThat(writer.missingOn(group.master())).isEmpty();
     for (ContainerNode supervisor : group.supervisors()) {
@@ -73,20 +73,20 @@ final class SeededChaosTest {
   }
 
   /** Injects every kind of fault once before repeating any. */
-  private void strike(Faults faults) throws Exception {
-    List<Faults.Kind> deck = new ArrayList<>();
+  private void strike(ContainerFaults faults) throws Exception {
+    List<ContainerFaults.Kind> deck = new ArrayList<>();
     long began = System.nanoTime();
     while (System.nanoTime() - began < LENGTH.toNanos()) {
       if (deck.isEmpty()) {
-        deck.addAll(List.of(Faults.Kind.values()));
+        deck.addAll(List.of(ContainerFaults.Kind.values()));
         Collections.shuffle(deck, faults.random());
       }
-      Faults.Kind kind = deck.remove(0);
+      ContainerFaults.Kind kind = deck.remove(0);
       System.out.printf(
           "chaos: %4d s %s%n", Duration.ofNanos(System.nanoTime() - began).toSeconds(), kind);
-      Chaos.shortenTilt(faults.group());
+      ContainerScenarios.shortenTilt(faults.group());
       faults.awaitWrite();
-      faults.inflict(kind);
+      faults.inject(kind);
       faults.group().heal();
       for (ContainerNode supervisor : faults.group().supervisors()) {
         invariants.checkHistory(supervisor);

@@ -5,7 +5,7 @@ import static io.sentinelha.group.LocalGroup.NAME;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.Programs;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.File;
@@ -47,7 +47,7 @@ final class ServerUpgrade implements AutoCloseable {
   private static final int KEYS_PER_STEP = 200;
   private static final int DOWN_AFTER_MILLIS = 1_000;
   private static final int FAILOVER_TIMEOUT_MILLIS = 5_000;
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
 
   /** How long a crashed master stays down unless it is replaced; enough for several elections. */
   private static final long OUTAGE_NANOS = 5_000_000_000L;
@@ -124,7 +124,7 @@ final class ServerUpgrade implements AutoCloseable {
       // Without the pause, a failover during the restart would turn this into another order.
       order("PAUSE");
       upgrade(master);
-      settle();
+      awaitSync();
       order("RESUME");
     } else if (isMasterOld && order == Order.EARLY_SWITCHOVER && !upgraded.isEmpty()) {
       int port = replicas(master).filter(upgraded::contains).findFirst().orElseThrow().port;
@@ -134,20 +134,20 @@ final class ServerUpgrade implements AutoCloseable {
     } else {
       switchover(master, "--upgrade");
     }
-    settle();
+    awaitSync();
   }
 
   private void upgrade(ServerProcess node) throws IOException, InterruptedException {
     // Redis refuses to shut down while it writes the append-only file that follows a full sync.
     Await.until(
         node.name() + " has written its append-only file",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> {
           Map<String, String> info = info(node);
           return "0".equals(info.get("aof_rewrite_in_progress"))
               && "0".equals(info.get("aof_rewrite_scheduled"));
         });
-    node.terminate(PATIENCE_MILLIS / 1_000);
+    node.terminate(WAIT_MILLIS / 1_000);
     Path link = program(folder, group.servers().indexOf(node));
     Files.delete(link);
     Files.createSymbolicLink(link, newer);
@@ -159,7 +159,7 @@ final class ServerUpgrade implements AutoCloseable {
   private void switchover(ServerProcess master, String... options) throws IOException {
     group.awaitHealthy(master);
     String port = Integer.toString(group.supervisors().get(0).port);
-    Programs.run(
+    CheckedCommand.run(
         folder,
         Stream.concat(
                 Stream.of(launcher.toString(), "switchover", NAME, "--yes", "-p", port),
@@ -171,7 +171,7 @@ final class ServerUpgrade implements AutoCloseable {
   private void order(String command) throws IOException {
     try (RespClient supervisor = group.connect(group.supervisors().get(0))) {
       supervisor.send("SENTINEL", command, NAME);
-      if (supervisor.receive(PATIENCE_MILLIS) instanceof RespValue.ErrorReply error) {
+      if (supervisor.receive(WAIT_MILLIS) instanceof RespValue.ErrorReply error) {
         throw new IllegalStateException("SENTINEL " + command + ": " + error.message());
       }
     }
@@ -187,12 +187,12 @@ final class ServerUpgrade implements AutoCloseable {
     long begin = System.nanoTime();
     Await.until(
         "the outage ends",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> !group.master().equals(master) || System.nanoTime() - begin > OUTAGE_NANOS);
     ServerProcess successor = group.master();
     master.restart();
     Await.ready(master.port);
-    settle();
+    awaitSync();
     return "the replicas had "
         + survivors
         + " of "
@@ -211,21 +211,21 @@ final class ServerUpgrade implements AutoCloseable {
     String[] command = Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
     Await.until(
         "the master takes a write",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> {
           try (RespClient master = group.connect(group.master())) {
             return RespClient.text(master.call(command)).equals("OK");
           }
         });
     written += KEYS_PER_STEP;
-    settle();
+    awaitSync();
   }
 
   /** Waits until each replica has every key, or has lost its data to a dump that it cannot load. */
-  private void settle() {
+  private void awaitSync() {
     Await.until(
         "every replica is in sync or cannot sync",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> {
           ServerProcess master = group.master();
           long keys = keys(master);

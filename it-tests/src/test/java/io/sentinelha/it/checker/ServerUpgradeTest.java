@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
-import io.sentinelha.it.Programs;
 import io.sentinelha.it.checker.ServerUpgrade.Order;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,13 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual's procedure for upgrading data servers. Every step also checks the keys. */
 final class ServerUpgradeTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theDocumentedOrderWorksAndAnEarlySwitchoverIsRefused() throws Exception {
     Path newer = newerServer();
     String[] versions = {version(ServerUpgrade.redisServer()), version(newer)};
-    try (ServerUpgrade upgrade = ServerUpgrade.start(Path.of(Product.launcher()), newer, folder)) {
+    try (ServerUpgrade upgrade =
+        ServerUpgrade.start(Path.of(Product.launcher()), newer, directory)) {
       List<ServerProcess> nodes = upgrade.group.servers();
       List<String> at = nodes.stream().map(node -> node.host() + ":" + node.port).toList();
 
@@ -56,7 +57,7 @@ final class ServerUpgradeTest {
 
   private Cli.Outcome run(ServerUpgrade upgrade, String... words) throws Exception {
     String line = String.join(" ", words) + " -p " + upgrade.group.supervisors().get(0).port;
-    return Cli.run(folder, line.split(" "));
+    return Cli.run(directory, line.split(" "));
   }
 
   /** NEWER_SERVER, or else a copy of redis-server that reports major version 9. */
@@ -67,7 +68,7 @@ final class ServerUpgradeTest {
     }
     Path original = ServerUpgrade.redisServer();
     String version = version(original);
-    Path copy = Files.copy(original, folder.resolve("newer-server"));
+    Path copy = Files.copy(original, directory.resolve("newer-server"));
     Files.writeString(
         copy,
         Files.readString(copy, ISO_8859_1).replace(version, "9" + version.substring(1)),
@@ -76,7 +77,7 @@ final class ServerUpgradeTest {
   }
 
   private String version(Path server) throws IOException {
-    return Programs.run(folder, server.toString(), "--version")
+    return CheckedCommand.run(directory, server.toString(), "--version")
         .replaceFirst("(?s).* v=(\\S+).*", "$1");
   }
 }

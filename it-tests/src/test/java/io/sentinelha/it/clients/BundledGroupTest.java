@@ -18,8 +18,8 @@ final class BundledGroupTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000, DataServers.BUNDLED.commands()), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(1_000, DataServers.BUNDLED.commands()), directory);
   }
 
   @Test
@@ -52,7 +52,7 @@ final class BundledGroupTest {
 
   private void readsComeFromReplicasBeforeAndAfterAFailover(SentinelClient client)
       throws IOException, InterruptedException {
-    Story story = new Story(group, client);
+    ClientScenarios story = new ClientScenarios(group, client);
     story.readsComeFromReplicas();
     story.masterIsKilled();
     story.readsComeFromReplicas();

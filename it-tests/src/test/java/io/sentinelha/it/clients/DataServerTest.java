@@ -29,12 +29,12 @@ final class DataServerTest {
   @AutoClose private ServerProcess server;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
+  void start(@TempDir Path directory) throws IOException {
     int port = Ports.free(1).get(0);
     server =
         ServerProcess.start(
             List.of(Product.launcher(), "server", "--port", Integer.toString(port)),
-            folder,
+            directory,
             "data",
             port);
     await()

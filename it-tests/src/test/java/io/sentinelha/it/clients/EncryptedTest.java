@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class EncryptedTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
   private static final int SERVERS = 2;
   private static final int SUPERVISORS = 3;
   private static final GroupSettings.Secrets SECRETS =
@@ -37,7 +37,7 @@ final class EncryptedTest {
           + " +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas"
           + " +sentinel|slaves";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final List<ServerProcess> processes = new ArrayList<>();
   private List<Integer> ports = List.of();
 
@@ -84,9 +84,9 @@ final class EncryptedTest {
 
   /** A self-signed certificate, which also serves as the CA. */
   private void makeCertificate() throws IOException, InterruptedException {
-    Tool.Outcome made =
-        Tool.run(
-            folder,
+    ExternalTool.Outcome made =
+        ExternalTool.run(
+            directory,
             "openssl",
             "req",
             "-x509",
@@ -113,14 +113,14 @@ final class EncryptedTest {
             "tls-port " + port,
             "bind 127.0.0.1",
             "tls-replication yes",
-            "tls-cert-file " + folder.resolve("node.crt"),
-            "tls-key-file " + folder.resolve("node.key"),
-            "tls-ca-cert-file " + folder.resolve("node.crt")));
+            "tls-cert-file " + directory.resolve("node.crt"),
+            "tls-key-file " + directory.resolve("node.key"),
+            "tls-ca-cert-file " + directory.resolve("node.crt")));
   }
 
   private void run(String name, List<String> program, List<String> lines, int port)
       throws IOException {
-    Path home = Files.createDirectories(folder.resolve(name));
+    Path home = Files.createDirectories(directory.resolve(name));
     lines.add("dir " + home);
     Path conf = Files.write(home.resolve("node.conf"), lines);
     List<String> command = new ArrayList<>(program);
@@ -139,7 +139,7 @@ final class EncryptedTest {
         ports.subList(SERVERS, ports.size()),
         ReadFrom.PRIMARY,
         Optional.of(SECRETS),
-        Optional.of(new ClientSetup.Encryption(USER, folder.resolve("node.crt"))));
+        Optional.of(new ClientSetup.Encryption(USER, directory.resolve("node.crt"))));
   }
 
   /** Connects a client of one library. */
@@ -162,10 +162,10 @@ final class EncryptedTest {
     for (ServerProcess supervisor : processes.subList(SERVERS, processes.size())) {
       Await.until(
           "the supervisors know the replica and each other",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> {
-            String told = supervisor.output();
-            return told.contains("+slave ") && told.split("\\+sentinel ", -1).length >= SUPERVISORS;
+            String log = supervisor.output();
+            return log.contains("+slave ") && log.split("\\+sentinel ", -1).length >= SUPERVISORS;
           });
     }
   }
@@ -173,7 +173,7 @@ final class EncryptedTest {
   private static void write(SentinelClient client, String key) {
     Await.until(
         "the client writes and reads",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> {
           client.write(key, key);
           return client.read(key).equals(Optional.of(key));

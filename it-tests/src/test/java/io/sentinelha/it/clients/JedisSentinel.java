@@ -47,7 +47,7 @@ final class JedisSentinel implements SentinelClient {
         .build();
   }
 
-  int believedMaster() {
+  int cachedMasterPort() {
     return client.getCurrentMaster().getPort();
   }
 

@@ -17,24 +17,24 @@ final class JedisTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(1_000), directory);
   }
 
   @Test
   void poolFollowsTheMaster() throws IOException, InterruptedException {
     try (JedisSentinel client = new JedisSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
-      Story story = new Story(group, client);
+      ClientScenarios story = new ClientScenarios(group, client);
       story.masterIsKilled();
-      story.operatorOrdersASwitch();
+      story.operatorRequestsFailover();
     }
   }
 
   @Test
   void subscribedPoolIsToldOfASwitch() throws IOException {
     try (JedisSentinel client = new JedisSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
-      new Story(group, client)
-          .unusedClientIsToldOfASwitch(master -> client.believedMaster() == master);
+      new ClientScenarios(group, client)
+          .idleClientLearnsOfFailover(master -> client.cachedMasterPort() == master);
     }
   }
 }

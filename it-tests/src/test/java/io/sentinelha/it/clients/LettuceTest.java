@@ -17,27 +17,27 @@ final class LettuceTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(1_000), directory);
   }
 
   @Test
   void reconnectsToTheNewMaster() throws IOException, InterruptedException {
     try (SentinelClient client = new LettuceSentinel(ClientSetup.of(group, ReadFrom.PRIMARY))) {
-      Story story = new Story(group, client);
+      ClientScenarios story = new ClientScenarios(group, client);
       story.masterIsKilled();
-      story.operatorOrdersASwitch();
+      story.operatorRequestsFailover();
     }
   }
 
   @Test
   void masterReplicaConnectionFollowsTheRoles() throws IOException, InterruptedException {
     try (SentinelClient client = new LettuceSentinel(ClientSetup.of(group, ReadFrom.REPLICAS))) {
-      Story story = new Story(group, client);
+      ClientScenarios story = new ClientScenarios(group, client);
       story.readsComeFromReplicas();
       story.masterIsKilled();
       story.readsComeFromReplicas();
-      story.operatorOrdersASwitch();
+      story.operatorRequestsFailover();
       story.readsComeFromReplicas();
     }
   }

@@ -24,34 +24,36 @@ final class NodeProgram {
   /** Written last, so that an interrupted installation is repeated. */
   private static final Path INSTALLED = FOLDER.resolve("installed-" + LOCK_FILE);
 
-  private static final Path TURN = FOLDER.resolve("turn");
+  private static final Path INSTALL_LOCK = FOLDER.resolve("turn");
 
   private NodeProgram() {}
 
-  static Scripted start(String script, ClientSetup setup) throws IOException, InterruptedException {
+  static SubprocessClient start(String script, ClientSetup setup)
+      throws IOException, InterruptedException {
     install();
-    return Scripted.start(List.of("node", script), FOLDER, setup);
+    return SubprocessClient.start(List.of("node", script), FOLDER, setup);
   }
 
   /** Runs a script to completion. */
-  static Tool.Outcome run(String script, String argument) throws IOException, InterruptedException {
+  static ExternalTool.Outcome run(String script, String argument)
+      throws IOException, InterruptedException {
     install();
-    return Tool.run(FOLDER, "node", script, argument);
+    return ExternalTool.run(FOLDER, "node", script, argument);
   }
 
   private static void install() throws IOException, InterruptedException {
     Files.createDirectories(FOLDER);
     require(
-        Tool.run(FOLDER, "node", "--version"),
+        ExternalTool.run(FOLDER, "node", "--version"),
         "this test needs Node.js 18 or later (Debian: apt-get install nodejs npm)");
     // Tests run in parallel JVMs.
-    try (FileChannel turn = FileChannel.open(TURN, CREATE, WRITE)) {
+    try (FileChannel turn = FileChannel.open(INSTALL_LOCK, CREATE, WRITE)) {
       turn.lock(); // Until it is closed.
-      installInTurn();
+      installLocked();
     }
   }
 
-  private static void installInTurn() throws IOException, InterruptedException {
+  private static void installLocked() throws IOException, InterruptedException {
     try (Stream<Path> files = Files.list(SOURCE)) {
       for (Path file : files.toList()) {
         Path copy = FOLDER.resolve(file.getFileName());
@@ -66,7 +68,7 @@ final class NodeProgram {
       return;
     }
     require(
-        Tool.run(FOLDER, "npm", "ci"),
+        ExternalTool.run(FOLDER, "npm", "ci"),
         "'npm ci' failed in "
             + FOLDER.toAbsolutePath()
             + "; it needs npm (Debian: apt-get install npm) and a reachable npm registry");
@@ -77,7 +79,7 @@ final class NodeProgram {
     return Files.exists(other) && Files.mismatch(file, other) < 0;
   }
 
-  private static void require(Tool.Outcome outcome, String otherwise) {
+  private static void require(ExternalTool.Outcome outcome, String otherwise) {
     if (!outcome.isSuccess()) {
       throw new AssertionError(otherwise + "; output:\n" + outcome.output());
     }

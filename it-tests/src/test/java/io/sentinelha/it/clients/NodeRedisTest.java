@@ -19,24 +19,26 @@ final class NodeRedisTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(1_000), directory);
   }
 
   @Test
   void rereadsTheTopologyAfterASwitch() throws IOException, InterruptedException {
-    try (Scripted client = NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.PRIMARY))) {
-      Story story = new Story(group, client);
+    try (SubprocessClient client =
+        NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.PRIMARY))) {
+      ClientScenarios story = new ClientScenarios(group, client);
       story.masterIsKilled();
-      story.unusedClientIsToldOfASwitch(client::believesIn);
-      story.operatorOrdersASwitch();
+      story.idleClientLearnsOfFailover(client::hasCachedMaster);
+      story.operatorRequestsFailover();
     }
   }
 
   @Test
   void replicaPoolFollowsTheRoles() throws IOException, InterruptedException {
-    try (Scripted client = NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.REPLICAS))) {
-      Story story = new Story(group, client);
+    try (SubprocessClient client =
+        NodeProgram.start(PROGRAM, ClientSetup.of(group, ReadFrom.REPLICAS))) {
+      ClientScenarios story = new ClientScenarios(group, client);
       story.readsComeFromReplicas();
       story.masterIsKilled();
       story.readsComeFromReplicas();

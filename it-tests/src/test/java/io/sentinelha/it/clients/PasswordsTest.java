@@ -27,10 +27,10 @@ final class PasswordsTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
+  void start(@TempDir Path directory) throws IOException {
     List<String> login =
         List.of("sentinel auth-pass " + ProcessGroup.NAME + " " + SECRETS.server());
-    group = ProcessGroup.start(Product.group(1_000, login, Optional.of(SECRETS)), folder);
+    group = ProcessGroup.start(Product.group(1_000, login, Optional.of(SECRETS)), directory);
   }
 
   private ClientSetup setup() {
@@ -40,8 +40,9 @@ final class PasswordsTest {
   @Test
   void supervisorRefusesUnauthenticatedClients() throws IOException {
     int port = group.supervisors().get(0).port;
-    try (RespClient stranger = new RespClient(port, 1_000)) {
-      RespValue reply = stranger.call("SENTINEL", "get-master-addr-by-name", ProcessGroup.NAME);
+    try (RespClient unauthenticated = new RespClient(port, 1_000)) {
+      RespValue reply =
+          unauthenticated.call("SENTINEL", "get-master-addr-by-name", ProcessGroup.NAME);
       assertThat(reply).isInstanceOf(RespValue.ErrorReply.class);
     }
   }
@@ -49,42 +50,42 @@ final class PasswordsTest {
   @Test
   void lettuceLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = new LettuceSentinel(setup())) {
-      new Story(group, client).masterIsKilled();
+      new ClientScenarios(group, client).masterIsKilled();
     }
   }
 
   @Test
   void jedisLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = new JedisSentinel(setup())) {
-      new Story(group, client).masterIsKilled();
+      new ClientScenarios(group, client).masterIsKilled();
     }
   }
 
   @Test
   void redissonLogsInEverywhere() throws IOException {
     try (SentinelClient client = new RedissonSentinel(setup())) {
-      new Story(group, client).operatorOrdersASwitch();
+      new ClientScenarios(group, client).operatorRequestsFailover();
     }
   }
 
   @Test
   void redisPyLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = PythonProgram.start(setup())) {
-      new Story(group, client).masterIsKilled();
+      new ClientScenarios(group, client).masterIsKilled();
     }
   }
 
   @Test
   void ioredisLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = NodeProgram.start("ioredis.js", setup())) {
-      new Story(group, client).operatorOrdersASwitch();
+      new ClientScenarios(group, client).operatorRequestsFailover();
     }
   }
 
   @Test
   void nodeRedisLogsInEverywhere() throws IOException, InterruptedException {
     try (SentinelClient client = NodeProgram.start("node-redis.js", setup())) {
-      new Story(group, client).operatorOrdersASwitch();
+      new ClientScenarios(group, client).operatorRequestsFailover();
     }
   }
 }

@@ -16,18 +16,19 @@ final class PythonProgram {
 
   private PythonProgram() {}
 
-  static Scripted start(ClientSetup setup) throws IOException, InterruptedException {
-    return Scripted.start(List.of(interpreter(), "client.py"), FOLDER, setup);
+  static SubprocessClient start(ClientSetup setup) throws IOException, InterruptedException {
+    return SubprocessClient.start(List.of(interpreter(), "client.py"), FOLDER, setup);
   }
 
   /** Runs a script to completion. */
-  static Tool.Outcome run(String script, String argument) throws IOException, InterruptedException {
-    return Tool.run(FOLDER, interpreter(), script, argument);
+  static ExternalTool.Outcome run(String script, String argument)
+      throws IOException, InterruptedException {
+    return ExternalTool.run(FOLDER, interpreter(), script, argument);
   }
 
   private static String interpreter() throws IOException, InterruptedException {
     for (String python : INTERPRETERS) {
-      if (Tool.run(FOLDER, python, "-c", "import redis.sentinel").isSuccess()) {
+      if (ExternalTool.run(FOLDER, python, "-c", "import redis.sentinel").isSuccess()) {
         return python;
       }
     }

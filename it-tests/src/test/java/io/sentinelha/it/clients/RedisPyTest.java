@@ -17,23 +17,23 @@ final class RedisPyTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(1_000), directory);
   }
 
   @Test
   void masterForRediscoversTheMaster() throws IOException, InterruptedException {
-    try (Scripted client = PythonProgram.start(ClientSetup.of(group, ReadFrom.PRIMARY))) {
-      Story story = new Story(group, client);
+    try (SubprocessClient client = PythonProgram.start(ClientSetup.of(group, ReadFrom.PRIMARY))) {
+      ClientScenarios story = new ClientScenarios(group, client);
       story.masterIsKilled();
-      story.operatorOrdersASwitch();
+      story.operatorRequestsFailover();
     }
   }
 
   @Test
   void slaveForReadsFromReplicas() throws IOException, InterruptedException {
-    try (Scripted client = PythonProgram.start(ClientSetup.of(group, ReadFrom.REPLICAS))) {
-      Story story = new Story(group, client);
+    try (SubprocessClient client = PythonProgram.start(ClientSetup.of(group, ReadFrom.REPLICAS))) {
+      ClientScenarios story = new ClientScenarios(group, client);
       story.readsComeFromReplicas();
       story.masterIsKilled();
       story.readsComeFromReplicas();

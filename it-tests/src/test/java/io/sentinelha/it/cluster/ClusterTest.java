@@ -16,31 +16,31 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClusterTest {
 
   @Test
-  void oneMonitorCommandConfiguresAClusterThatFailsOver(@TempDir Path folder)
+  void oneMonitorCommandConfiguresAClusterThatFailsOver(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (Seeds seeds = new Seeds(folder, 3)) {
-      seeds.awaitTogether();
-      seeds.watch();
+    try (StaticSeedCluster seeds = new StaticSeedCluster(directory, 3)) {
+      seeds.awaitFormed();
+      seeds.monitorMaster();
       for (ServerProcess supervisor : seeds.supervisors) {
         Await.until(
             "the replica and the others are known",
-            Seeds.PATIENCE_MILLIS,
+            StaticSeedCluster.WAIT_MILLIS,
             () -> isReady(supervisor));
       }
       seeds.master.kill();
       seeds.awaitReplicaPromoted();
 
-      memberThatLostItsDiskRejoins(seeds, folder);
-      memberCannotRestartUnderAnotherName(seeds, folder);
+      memberThatLostItsDiskRejoins(seeds, directory);
+      memberCannotRestartUnderAnotherName(seeds, directory);
     }
   }
 
   /** With the default setting, a member would have to be down for a day. */
   @Test
-  void autocleanEnabledByACommandTakesEffectAtOnce(@TempDir Path folder)
+  void autocleanEnabledByACommandTakesEffectAtOnce(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (Seeds seeds = new Seeds(folder, 3)) {
-      seeds.awaitTogether();
+    try (StaticSeedCluster seeds = new StaticSeedCluster(directory, 3)) {
+      seeds.awaitFormed();
       seeds.supervisors.get(2).kill();
       for (ServerProcess supervisor : seeds.supervisors.subList(0, 2)) {
         assertThat(set(supervisor, "cluster.name", "other"))
@@ -51,42 +51,45 @@ final class ClusterTest {
         assertThat(set(supervisor, "cluster.autoclean", "1s")).isEqualTo("OK");
         assertThat(
                 RespClient.toMap(
-                    Seeds.ask(supervisor, "SENTINEL", "CONFIG", "GET", "cluster.autoclean")))
+                    StaticSeedCluster.ask(
+                        supervisor, "SENTINEL", "CONFIG", "GET", "cluster.autoclean")))
             .containsEntry("cluster.autoclean", "1s");
       }
       for (ServerProcess supervisor : seeds.supervisors.subList(0, 2)) {
         Await.until(
             "the dead member is removed",
-            Seeds.PATIENCE_MILLIS,
-            () -> "2".equals(Seeds.status(supervisor).get("members")));
+            StaticSeedCluster.WAIT_MILLIS,
+            () -> "2".equals(StaticSeedCluster.status(supervisor).get("members")));
       }
     }
   }
 
   @Test
-  void pausedMembersStillVoteForASwitchover(@TempDir Path folder) throws IOException {
-    try (Seeds seeds = new Seeds(folder, 3)) {
-      seeds.awaitTogether();
-      seeds.watch();
+  void pausedMembersStillVoteForASwitchover(@TempDir Path directory) throws IOException {
+    try (StaticSeedCluster seeds = new StaticSeedCluster(directory, 3)) {
+      seeds.awaitFormed();
+      seeds.monitorMaster();
       for (ServerProcess supervisor : seeds.supervisors) {
         Await.until(
             "the replica and the peers are known",
-            Seeds.PATIENCE_MILLIS,
+            StaticSeedCluster.WAIT_MILLIS,
             () -> isReady(supervisor));
       }
       ServerProcess first = seeds.supervisors.get(0);
-      assertThat(Seeds.answer(first, "SENTINEL", "SET", "m", "quorum", "1", "colour", "blue"))
+      assertThat(
+              StaticSeedCluster.answer(
+                  first, "SENTINEL", "SET", "m", "quorum", "1", "colour", "blue"))
           .contains("colour");
-      assertThat(RespClient.toMap(Seeds.ask(first, "SENTINEL", "MASTER", "m")))
+      assertThat(RespClient.toMap(StaticSeedCluster.ask(first, "SENTINEL", "MASTER", "m")))
           .as("a refused SET changes nothing")
           .containsEntry("quorum", "2");
       Await.until(
           "all supervisors are paused",
-          Seeds.PATIENCE_MILLIS,
+          StaticSeedCluster.WAIT_MILLIS,
           () ->
-              Seeds.answer(seeds.supervisors.get(0), "SENTINEL", "PAUSE", "m")
+              StaticSeedCluster.answer(seeds.supervisors.get(0), "SENTINEL", "PAUSE", "m")
                   .equals("Paused at 3 of 3 supervisors"));
-      assertThat(Seeds.answer(seeds.supervisors.get(1), "SENTINEL", "SWITCHOVER", "m"))
+      assertThat(StaticSeedCluster.answer(seeds.supervisors.get(1), "SENTINEL", "SWITCHOVER", "m"))
           .isEqualTo("OK");
       seeds.awaitReplicaPromoted();
     }
@@ -94,13 +97,14 @@ final class ClusterTest {
 
   private static String set(ServerProcess supervisor, String name, String value)
       throws IOException {
-    return Seeds.answer(supervisor, "SENTINEL", "CONFIG", "SET", name, value);
+    return StaticSeedCluster.answer(supervisor, "SENTINEL", "CONFIG", "SET", name, value);
   }
 
   private static boolean isReady(ServerProcess supervisor) throws IOException {
-    Map<String, String> m = RespClient.toMap(Seeds.ask(supervisor, "SENTINEL", "MASTER", "m"));
+    Map<String, String> m =
+        RespClient.toMap(StaticSeedCluster.ask(supervisor, "SENTINEL", "MASTER", "m"));
     boolean isLinked =
-        RespClient.elements(Seeds.ask(supervisor, "SENTINEL", "REPLICAS", "m")).stream()
+        RespClient.elements(StaticSeedCluster.ask(supervisor, "SENTINEL", "REPLICAS", "m")).stream()
             .anyMatch(replica -> "ok".equals(RespClient.toMap(replica).get("master-link-status")));
     return isLinked
         && "1".equals(m.get("num-slaves"))
@@ -109,12 +113,12 @@ final class ClusterTest {
   }
 
   /** A supervisor that lost its files rejoins automatically and monitors the cluster's masters. */
-  private static void memberThatLostItsDiskRejoins(Seeds seeds, Path folder)
+  private static void memberThatLostItsDiskRejoins(StaticSeedCluster seeds, Path directory)
       throws IOException, InterruptedException {
     ServerProcess lost = seeds.supervisors.get(2);
-    String before = Seeds.status(lost).get("id");
+    String before = StaticSeedCluster.status(lost).get("id");
     lost.kill();
-    Path own = folder.resolve("s2");
+    Path own = directory.resolve("s2");
     Files.delete(own.resolve("sentinel.conf"));
     Files.delete(own.resolve("sentinel.conf.cluster.json"));
     ServerProcess again = seeds.start(2, lost.port, seeds.name(2));
@@ -122,18 +126,18 @@ final class ClusterTest {
 
     Await.until(
         "it knows the master",
-        Seeds.PATIENCE_MILLIS,
-        () -> Seeds.masterPort(again) == seeds.replica.port);
-    assertThat(Seeds.status(again)).containsEntry("members", "3");
-    assertThat(Seeds.status(again).get("id")).isNotEqualTo(before);
+        StaticSeedCluster.WAIT_MILLIS,
+        () -> StaticSeedCluster.masterPort(again) == seeds.replica.port);
+    assertThat(StaticSeedCluster.status(again)).containsEntry("members", "3");
+    assertThat(StaticSeedCluster.status(again).get("id")).isNotEqualTo(before);
   }
 
   /** A member refuses to start under a different node name. */
-  private static void memberCannotRestartUnderAnotherName(Seeds seeds, Path folder)
+  private static void memberCannotRestartUnderAnotherName(StaticSeedCluster seeds, Path directory)
       throws IOException, InterruptedException {
     ServerProcess renamed = seeds.supervisors.get(0);
     renamed.kill();
-    Path conf = folder.resolve("s0").resolve("sentinel.conf");
+    Path conf = directory.resolve("s0").resolve("sentinel.conf");
     String text = Files.readString(conf);
     Files.writeString(conf, text.replace("node.name sup1@", "node.name other@"));
     renamed.restart();

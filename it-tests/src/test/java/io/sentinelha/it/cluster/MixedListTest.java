@@ -16,16 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class MixedListTest {
 
   @Test
-  void theVoteOfRedisSentinelCompletesTheMajority(@TempDir Path folder)
+  void theVoteOfRedisSentinelCompletesTheMajority(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (Seeds seeds = new Seeds(folder, 2)) {
-      seeds.awaitTogether();
-      seeds.watch();
-      try (ServerProcess plain = redisSentinel(folder, seeds.master.port)) {
+    try (StaticSeedCluster seeds = new StaticSeedCluster(directory, 2)) {
+      seeds.awaitFormed();
+      seeds.monitorMaster();
+      try (ServerProcess plain = redisSentinel(directory, seeds.master.port)) {
         for (ServerProcess supervisor : seeds.supervisors) {
           Await.until(
               "three voters are usable",
-              Seeds.PATIENCE_MILLIS,
+              StaticSeedCluster.WAIT_MILLIS,
               () -> quorum(supervisor).startsWith("OK 3"));
         }
         seeds.supervisors.remove(1).kill();
@@ -33,29 +33,30 @@ final class MixedListTest {
         seeds.awaitReplicaPromoted();
         Await.until(
             "redis-sentinel follows",
-            Seeds.PATIENCE_MILLIS,
-            () -> Seeds.masterPort(plain) == seeds.replica.port);
+            StaticSeedCluster.WAIT_MILLIS,
+            () -> StaticSeedCluster.masterPort(plain) == seeds.replica.port);
       }
       ServerProcess last = seeds.supervisors.get(0);
       Await.until(
           "the last supervisor reports NOQUORUM",
-          Seeds.PATIENCE_MILLIS,
+          StaticSeedCluster.WAIT_MILLIS,
           () -> quorum(last).startsWith("NOQUORUM"));
       Await.until(
           "the cluster has lost its quorum",
-          Seeds.PATIENCE_MILLIS,
-          () -> "lost".equals(Seeds.status(last).get("quorum")));
-      assertThat(Seeds.answer(last, "SENTINEL", "CLUSTER", "LEAVE")).startsWith("NOQUORUM");
+          StaticSeedCluster.WAIT_MILLIS,
+          () -> "lost".equals(StaticSeedCluster.status(last).get("quorum")));
+      assertThat(StaticSeedCluster.answer(last, "SENTINEL", "CLUSTER", "LEAVE"))
+          .startsWith("NOQUORUM");
     }
   }
 
   private static String quorum(ServerProcess supervisor) throws IOException {
-    return Seeds.answer(supervisor, "SENTINEL", "CKQUORUM", "m");
+    return StaticSeedCluster.answer(supervisor, "SENTINEL", "CKQUORUM", "m");
   }
 
-  private static ServerProcess redisSentinel(Path folder, int master) throws IOException {
+  private static ServerProcess redisSentinel(Path directory, int master) throws IOException {
     int port = Ports.free(1).get(0);
-    Path own = Files.createDirectories(folder.resolve("plain"));
+    Path own = Files.createDirectories(directory.resolve("plain"));
     Path conf = own.resolve("sentinel.conf");
     Files.write(
         conf,

@@ -41,13 +41,13 @@ final class CommandListTest {
           "sentinel|get-primary-addr-by-name",
           "sentinel|is-primary-down-by-addr");
 
-  private static final int PATIENCE_MILLIS = 30_000;
+  private static final int WAIT_MILLIS = 30_000;
 
-  private Twins twins;
+  private SharedGroup twins;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    twins = Twins.start(folder);
+  void start(@TempDir Path directory) throws IOException {
+    twins = SharedGroup.start(directory);
   }
 
   @AfterAll
@@ -79,8 +79,8 @@ final class CommandListTest {
     assertThat(ours).isEqualTo(theirs);
   }
 
-  private static Set<String> list(Side side, String request) throws IOException {
-    try (RespClient client = new RespClient(side.port(), PATIENCE_MILLIS)) {
+  private static Set<String> list(ComparedSupervisor side, String request) throws IOException {
+    try (RespClient client = new RespClient(side.port(), WAIT_MILLIS)) {
       return RespClient.elements(client.call(request.split(" "))).stream()
           .map(RespClient::text)
           .collect(Collectors.toCollection(TreeSet::new));

@@ -15,16 +15,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Sentinel HA and redis-sentinel reply to the same requests with the same bytes, except for what
- * {@link Masking} removes and {@link Deviation} lists.
+ * {@link ReplyMasking} removes and {@link Deviation} lists.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ContractTest {
 
-  private Twins twins;
+  private SharedGroup twins;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    twins = Twins.start(folder);
+  void start(@TempDir Path directory) throws IOException {
+    twins = SharedGroup.start(directory);
   }
 
   @AfterAll
@@ -35,43 +35,43 @@ final class ContractTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void inspectionAnswersTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.INSPECTION);
+    assertSame(protocol, ContractRequests.INSPECTION);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void globalSettingsAnswerTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.CONFIG);
+    assertSame(protocol, ContractRequests.CONFIG);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void debuggingAnswersTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.DEBUG);
+    assertSame(protocol, ContractRequests.DEBUG);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void peerQueriesAreAnsweredTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.QUESTIONS);
+    assertSame(protocol, ContractRequests.PEER_QUERIES);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void mastersAreAddedResetAndRemovedTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.MONITORING);
+    assertSame(protocol, ContractRequests.MONITORING);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void settingsOfAMasterAnswerTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.SETTINGS);
+    assertSame(protocol, ContractRequests.SETTINGS);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void otherCommandsAnswerTheSame(int protocol) throws IOException {
-    assertSame(protocol, Requests.OTHERS);
+    assertSame(protocol, ContractRequests.OTHERS);
   }
 
   @Test
@@ -90,8 +90,8 @@ final class ContractTest {
 
   private void assertSame(int protocol, List<String> steps) throws IOException {
     twins.awaitHealthy();
-    try (Wire their = twins.real.open();
-        Wire our = twins.ours.open()) {
+    try (RawConnection their = twins.real.open();
+        RawConnection our = twins.ours.open()) {
       their.ask("hello " + protocol);
       our.ask("hello " + protocol);
       for (String step : steps) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class ConversationTest {
 
-  private static final int PATIENCE_MILLIS = 30_000;
+  private static final int WAIT_MILLIS = 30_000;
 
   /** Requests that Sentinel HA deliberately answers differently, and the start of its reply. */
   private static final Map<String, String> DIFFERENT =
@@ -44,34 +44,35 @@ final class ConversationTest {
           "acl help",
           "*27|+ACL <subcommand> [<arg> [value] [opt] ...]. Subcommands are:|+CAT [");
 
-  private record Sides(Side real, Side ours) implements AutoCloseable {
+  private record Sides(ComparedSupervisor real, ComparedSupervisor ours) implements AutoCloseable {
 
-    static Sides start(Path folder, String... lines) throws IOException {
-      Side real = side("redis", Side.REDIS, folder, lines);
+    static Sides start(Path directory, String... lines) throws IOException {
+      ComparedSupervisor real = side("redis", ComparedSupervisor.REDIS, directory, lines);
       try {
-        return new Sides(real, side("ours", Side.OURS, folder, lines));
+        return new Sides(real, side("ours", ComparedSupervisor.OURS, directory, lines));
       } catch (IOException | RuntimeException e) {
         real.supervisor().close();
         throw e;
       }
     }
 
-    private static Side side(String kind, List<String> program, Path folder, String... lines)
-        throws IOException {
+    private static ComparedSupervisor side(
+        String kind, List<String> program, Path directory, String... lines) throws IOException {
       int port = Ports.free(1).get(0);
-      Path home = Files.createDirectories(folder.resolve(kind));
+      Path home = Files.createDirectories(directory.resolve(kind));
       List<String> all = new ArrayList<>(List.of(lines));
       all.addAll(List.of("port " + port, "bind 127.0.0.1", "dir " + home));
       Path conf = Files.write(home.resolve("sentinel.conf"), all);
       List<String> command =
           program.stream().map(word -> word.replace("{conf}", conf.toString())).toList();
       ServerProcess process = ServerProcess.start(command, home, kind, port);
-      Await.until(kind + " answers", PATIENCE_MILLIS, () -> isUp(port));
-      return new Side(kind, process, new Masking().with("laddr=127.0.0.1:" + port, "my address"));
+      Await.until(kind + " answers", WAIT_MILLIS, () -> isUp(port));
+      return new ComparedSupervisor(
+          kind, process, new ReplyMasking().with("laddr=127.0.0.1:" + port, "my address"));
     }
 
     private static boolean isUp(int port) {
-      try (Wire wire = new Wire(port)) {
+      try (RawConnection wire = new RawConnection(port)) {
         return !wire.ask("ping").isEmpty();
       } catch (IOException e) {
         return false;
@@ -80,8 +81,8 @@ final class ConversationTest {
 
     /** Sends the same requests to both, on one connection each, and compares the replies. */
     void assertSame(String opening, List<String> steps) throws IOException {
-      try (Wire their = real.open();
-          Wire our = ours.open()) {
+      try (RawConnection their = real.open();
+          RawConnection our = ours.open()) {
         their.ask(opening);
         our.ask(opening);
         for (String step : steps) {
@@ -96,8 +97,8 @@ final class ConversationTest {
       assertThat(alone(ours, step)).as(step).isEqualTo(alone(real, step));
     }
 
-    static String alone(Side side, String step) throws IOException {
-      try (Wire wire = side.open()) {
+    static String alone(ComparedSupervisor side, String step) throws IOException {
+      try (RawConnection wire = side.open()) {
         return side.ask(wire, step);
       }
     }
@@ -111,8 +112,8 @@ final class ConversationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void conversationsAreTheSame(int protocol, @TempDir Path folder) throws IOException {
-    try (Sides sides = Sides.start(folder)) {
+  void conversationsAreTheSame(int protocol, @TempDir Path directory) throws IOException {
+    try (Sides sides = Sides.start(directory)) {
       for (List<String> steps :
           List.of(
               Conversations.BASICS,
@@ -130,8 +131,8 @@ final class ConversationTest {
   }
 
   @Test
-  void unauthenticatedClientsGetTheSameReplies(@TempDir Path folder) throws IOException {
-    try (Sides sides = Sides.start(folder, "requirepass secret")) {
+  void unauthenticatedClientsGetTheSameReplies(@TempDir Path directory) throws IOException {
+    try (Sides sides = Sides.start(directory, "requirepass secret")) {
       sides.assertSame("", Conversations.BEFORE_AUTH);
       for (String bytes : List.of("*11", "*1\r\n$16385", "post", "*abc", "nosuch\r\nhost: a")) {
         sides.assertSameAlone(bytes);
@@ -141,14 +142,14 @@ final class ConversationTest {
   }
 
   @Test
-  void rawInputIsParsedTheSame(@TempDir Path folder) throws IOException {
-    try (Sides sides = Sides.start(folder)) {
+  void rawInputIsParsedTheSame(@TempDir Path directory) throws IOException {
+    try (Sides sides = Sides.start(directory)) {
       for (String bytes : Conversations.STREAMS) {
         sides.assertSameAlone(bytes);
       }
       for (String bytes : Conversations.LONG_LINES) {
-        try (Wire their = sides.real().open();
-            Wire our = sides.ours().open()) {
+        try (RawConnection their = sides.real().open();
+            RawConnection our = sides.ours().open()) {
           assertThat(our.send(bytes).takeAll()).isEqualTo(their.send(bytes).takeAll());
         }
       }
@@ -156,8 +157,8 @@ final class ConversationTest {
   }
 
   @Test
-  void everyListedDifferenceStillExists(@TempDir Path folder) throws IOException {
-    try (Sides sides = Sides.start(folder)) {
+  void everyListedDifferenceStillExists(@TempDir Path directory) throws IOException {
+    try (Sides sides = Sides.start(directory)) {
       for (Map.Entry<String, String> each : DIFFERENT.entrySet()) {
         String our = Sides.alone(sides.ours(), each.getKey());
         assertThat(our).as(each.getKey()).startsWith(each.getValue());

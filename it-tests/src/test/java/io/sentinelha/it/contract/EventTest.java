@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Subscribers receive the same events, in the same order, as from redis-sentinel. */
 final class EventTest {
 
-  private static final List<String> ORDERS =
+  private static final List<String> COMMANDS =
       List.of(
           "sentinel monitor m2 127.0.0.1 0 1",
           "sentinel monitor m2 127.0.0.1 0 1",
@@ -38,25 +38,25 @@ final class EventTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void commandsPublishTheSameEvents(int protocol, @TempDir Path folder) throws IOException {
-    try (Twins twins = Twins.start(folder)) {
+  void commandsPublishTheSameEvents(int protocol, @TempDir Path directory) throws IOException {
+    try (SharedGroup twins = SharedGroup.start(directory)) {
       String expected = announcements(twins.real, protocol);
       assertThat(announcements(twins.ours, protocol)).isEqualTo(expected);
     }
   }
 
-  private static String announcements(Side side, int protocol) throws IOException {
-    try (Wire subscriber = side.open();
-        Wire orders = side.open()) {
+  private static String announcements(ComparedSupervisor side, int protocol) throws IOException {
+    try (RawConnection subscriber = side.open();
+        RawConnection orders = side.open()) {
       subscriber.ask("hello " + protocol);
-      String heard = subscriber.ask("subscribe +set -monitor");
-      heard += subscriber.ask("psubscribe [+-]monitor +reset*");
-      for (String order : ORDERS) {
+      String received = subscriber.ask("subscribe +set -monitor");
+      received += subscriber.ask("psubscribe [+-]monitor +reset*");
+      for (String order : COMMANDS) {
         orders.ask(order);
       }
       orders.ask(LAST);
-      heard += subscriber.takeUntil("failover-timeout 60001\r\n");
-      return side.masking().apply(heard);
+      received += subscriber.takeUntil("failover-timeout 60001\r\n");
+      return side.masking().apply(received);
     }
   }
 
@@ -66,28 +66,28 @@ final class EventTest {
 
   /** Compares all events of a manual failover, except those that depend on polling times. */
   @Test
-  void aFailoverPublishesTheSameEvents(@TempDir Path folder) throws IOException {
-    try (Pair pair = Pair.start(folder)) {
+  void aFailoverPublishesTheSameEvents(@TempDir Path directory) throws IOException {
+    try (SeparateGroups pair = SeparateGroups.start(directory)) {
       List<String> expected = failover(pair.real);
-      List<String> told = failover(pair.ours);
+      List<String> events = failover(pair.ours);
 
       assertThat(expected).doesNotContain(AT_ONCE);
-      assertThat(told).contains(AT_ONCE);
-      told.remove(AT_ONCE);
-      assertThat(told).isEqualTo(expected);
+      assertThat(events).contains(AT_ONCE);
+      events.remove(AT_ONCE);
+      assertThat(events).isEqualTo(expected);
     }
   }
 
-  private static List<String> failover(Solo solo) throws IOException {
+  private static List<String> failover(LoneSupervisor solo) throws IOException {
     // Only the other replica can be chosen.
-    try (Wire replica = new Wire(solo.group.servers().get(2).port)) {
+    try (RawConnection replica = new RawConnection(solo.group.servers().get(2).port)) {
       replica.ask("config set replica-priority 0");
     }
     solo.awaitReply("sentinel replicas mymaster", "slave-priority|$1|0|");
-    List<String> told = new ArrayList<>(solo.take("sentinel failover mymaster").events());
-    if (told.stream().noneMatch(event -> event.startsWith("+switch-master"))) {
-      told.addAll(solo.takeWith("+switch-master"));
+    List<String> events = new ArrayList<>(solo.take("sentinel failover mymaster").events());
+    if (events.stream().noneMatch(event -> event.startsWith("+switch-master"))) {
+      events.addAll(solo.takeWith("+switch-master"));
     }
-    return told;
+    return events;
   }
 }

@@ -2,7 +2,7 @@ package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.it.contract.Solo.Outcome;
+import io.sentinelha.it.contract.LoneSupervisor.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,11 +43,11 @@ final class HelloTest {
           "127.0.0.1,5001,{A},18446744073709551615,mymaster,127.0.0.1,{P},0",
           "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{R},18446744073709551615");
 
-  private Pair pair;
+  private SeparateGroups pair;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
-    pair = Pair.start(folder);
+  void start(@TempDir Path directory) throws IOException {
+    pair = SeparateGroups.start(directory);
   }
 
   @AfterEach
@@ -85,7 +85,7 @@ final class HelloTest {
     pair.assertSame(HELLO + "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0");
     pair.assertSame(HELLO + "127.0.0.1,5002,{B},0,mymaster,127.0.0.1,{P},0");
     pair.assertSame("sentinel ckquorum mymaster");
-    for (Solo solo : List.of(pair.real, pair.ours)) {
+    for (LoneSupervisor solo : List.of(pair.real, pair.ours)) {
       solo.take("sentinel set mymaster quorum 1");
       solo.take("sentinel set mymaster down-after-milliseconds 500");
       solo.awaitReply("sentinel ckquorum mymaster", "-NOQUORUM 1 usable");
@@ -125,7 +125,7 @@ final class HelloTest {
     assertCarried("127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0", "+sentinel sentinel");
     // Messages with the receiver's own ID or an unknown master are ignored. Otherwise their events
     // would appear before those of the next message.
-    for (Solo solo : List.of(pair.real, pair.ours)) {
+    for (LoneSupervisor solo : List.of(pair.real, pair.ours)) {
       solo.publishAtMaster("127.0.0.1,5002,{ME},5,mymaster,127.0.0.1,{P},0");
       solo.publishAtMaster("127.0.0.1,5002,{B},5,nosuch,127.0.0.1,{P},0");
     }

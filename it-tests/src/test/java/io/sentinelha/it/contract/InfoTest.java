@@ -94,11 +94,11 @@ final class InfoTest {
           "blocked_clients",
           "rejected_connections");
 
-  private Twins twins;
+  private SharedGroup twins;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    twins = Twins.start(folder);
+  void start(@TempDir Path directory) throws IOException {
+    twins = SharedGroup.start(directory);
   }
 
   @AfterAll

@@ -1,6 +1,6 @@
 package io.sentinelha.it.contract;
 
-import io.sentinelha.it.contract.Solo.Outcome;
+import io.sentinelha.it.contract.LoneSupervisor.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,11 +14,11 @@ final class VoteTest {
 
   private static final String ASK = "sentinel is-master-down-by-addr 127.0.0.1 {P} ";
 
-  private Pair pair;
+  private SeparateGroups pair;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
-    pair = Pair.start(folder);
+  void start(@TempDir Path directory) throws IOException {
+    pair = SeparateGroups.start(directory);
   }
 
   @AfterEach
@@ -68,12 +68,12 @@ final class VoteTest {
 
   @Test
   void aDownMasterIsReportedAsDownExceptInTilt() throws IOException, InterruptedException {
-    for (Solo solo : List.of(pair.real, pair.ours)) {
+    for (LoneSupervisor solo : List.of(pair.real, pair.ours)) {
       solo.take("sentinel set mymaster down-after-milliseconds 500");
       solo.group.primary().kill();
       solo.events().await("+sdown master mymaster");
     }
-    pair.real.awaitDownForGood();
+    pair.real.awaitStablyDown();
     pair.real.events().take();
     pair.ours.events().take();
     for (String rest : List.of("0 *", "1 {A}", "1 {B}")) {
@@ -82,7 +82,7 @@ final class VoteTest {
     pair.assertSoonSame("sentinel master mymaster");
     pair.assertSoonSame("sentinel ckquorum mymaster");
     pair.assertSoonSame("info sentinel");
-    for (Solo solo : List.of(pair.real, pair.ours)) {
+    for (LoneSupervisor solo : List.of(pair.real, pair.ours)) {
       // With this trigger, every timer tick enters TILT mode.
       solo.take("sentinel debug tilt-trigger 1 tilt-period 3600000");
       solo.events().await("+tilt");
@@ -96,7 +96,7 @@ final class VoteTest {
   @Test
   void outOfRangeEpochsAreIgnored() throws IOException {
     pair.assertSame(ASK + "6 {B}");
-    Outcome unmoved = new Outcome("*3|:0|$40|" + Solo.ID_B + "|:6|", List.of());
+    Outcome unmoved = new Outcome("*3|:0|$40|" + LoneSupervisor.ID_B + "|:6|", List.of());
 
     pair.assertDiffers(ASK + "-1 {A}", unmoved);
     pair.assertDiffers(ASK + "9223372036854775807 {A}", unmoved);

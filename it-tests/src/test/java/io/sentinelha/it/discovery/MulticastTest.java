@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Multicast discovery between network namespaces that share a bridge. */
 final class MulticastTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final NamespaceNetwork network = new NamespaceNetwork();
   private final List<ServerProcess> processes = new ArrayList<>();
 
@@ -46,15 +46,15 @@ final class MulticastTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Callers.class.getName()));
+                MulticastNodes.class.getName()));
     command.addAll(List.of(nodes.strip().split("\\s+")));
-    processes.add(network.start(host, command, folder, name, 0));
+    processes.add(network.start(host, command, directory, name, 0));
   }
 
   /** The last line that a node printed. */
   private String last(String node) throws IOException {
     String said = "";
-    try (var files = Files.list(folder)) {
+    try (var files = Files.list(directory)) {
       for (Path file : files.toList()) {
         for (String line : Files.readAllLines(file)) {
           said = line.startsWith(node + " ") ? line.substring(node.length() + 1) : said;
@@ -66,7 +66,7 @@ final class MulticastTest {
 
   private void assertFinds(String node, String... names) {
     await(node + " finds " + List.of(names))
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(() -> assertThat(last(node)).isEqualTo(List.of(names).toString()));
   }
 
@@ -105,7 +105,7 @@ final class MulticastTest {
     start(
         late, "second", "s2@198.18.0.2 4369 198.18.0.2 1 false s3@198.18.0.2 4369 0.0.0.0 1 false");
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(
             () -> assertThat(last("s3@198.18.0.2")).contains("no route to the multicast group"));
 

@@ -20,30 +20,30 @@ import org.junit.jupiter.api.io.TempDir;
 /** A supervisor with a full disk never reports a vote or a change that it could not save. */
 class FullDiskTest {
 
-  private static final String FIRST = Canvass.candidate(1);
-  private static final String SECOND = Canvass.candidate(2);
+  private static final String FIRST = CompetingCandidates.candidate(1);
+  private static final String SECOND = CompetingCandidates.candidate(2);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
-  private final List<Voter> started = new ArrayList<>();
+  private final List<VoterProcess> started = new ArrayList<>();
   private SmallDisk disk;
-  private Voter voter;
+  private VoterProcess voter;
 
   @BeforeEach
   void fillTheDiskAfterOneVote() throws Exception {
-    disk = new SmallDisk(folder.resolve("disk"));
+    disk = new SmallDisk(directory.resolve("disk"));
     disk.mount();
     List<Integer> ports = Ports.free(2);
-    voter = Voter.start(disk.folder(), folder, ports.get(0), ports.get(1));
+    voter = VoterProcess.start(disk.directory(), directory, ports.get(0), ports.get(1));
     started.add(voter);
     voter.awaitReady();
-    assertThat(ask(5, FIRST)).isEqualTo(new Vote(FIRST, 5));
+    assertThat(ask(5, FIRST)).isEqualTo(new ReportedVote(FIRST, 5));
     disk.fillAll();
   }
 
   @AfterEach
   void clear() throws Exception {
-    for (Voter running : started) {
+    for (VoterProcess running : started) {
       running.kill();
     }
     disk.unmount();
@@ -53,8 +53,8 @@ class FullDiskTest {
   void voteThatCannotBeSavedIsNotClaimed() throws Exception {
     byte[] file = Files.readAllBytes(voter.conf());
 
-    assertThat(ask(6, FIRST)).isEqualTo(new Vote(Vote.NOBODY, 5));
-    assertThat(ask(6, SECOND)).isEqualTo(new Vote(Vote.NOBODY, 5));
+    assertThat(ask(6, FIRST)).isEqualTo(new ReportedVote(ReportedVote.NO_CANDIDATE, 5));
+    assertThat(ask(6, SECOND)).isEqualTo(new ReportedVote(ReportedVote.NO_CANDIDATE, 5));
     assertThat(ask(5, SECOND).epoch()).as("the earlier vote").isEqualTo(5);
 
     assertThat(voter.log()).contains("-state-save-failed", "No space left");
@@ -64,38 +64,41 @@ class FullDiskTest {
   @Test
   void settingThatCannotBeSavedIsAnsweredWithAnError() throws Exception {
     try (RespClient client = voter.connect()) {
-      RespValue reply = client.call("SENTINEL", "SET", Voter.MASTER, "quorum", "1");
+      RespValue reply = client.call("SENTINEL", "SET", VoterProcess.MASTER, "quorum", "1");
       assertThat(reply).isInstanceOf(RespValue.ErrorReply.class);
     }
   }
 
   @Test
   void voterRecoversWhenSpaceIsFreed() throws Exception {
-    assertThat(ask(6, FIRST).namesSomebody()).isFalse();
+    assertThat(ask(6, FIRST).hasCandidate()).isFalse();
 
     disk.free();
-    Await.until("it votes again", Voter.START_MILLIS, () -> ask(6, SECOND).namesSomebody());
-    Vote given = ask(6, SECOND);
+    Await.until("it votes again", VoterProcess.START_MILLIS, () -> ask(6, SECOND).hasCandidate());
+    ReportedVote given = ask(6, SECOND);
     assertThat(given.epoch()).isEqualTo(6);
     assertThat(voter.savedEpoch()).isEqualTo(6);
     Await.until(
-        "the recovery is logged", Voter.START_MILLIS, () -> voter.log().contains("+state-saved"));
+        "the recovery is logged",
+        VoterProcess.START_MILLIS,
+        () -> voter.log().contains("+state-saved"));
 
     voter.kill();
     voter.restart();
     voter.awaitReady();
-    assertThat(ask(6, Canvass.candidate(3))).isEqualTo(new Vote(Vote.NOBODY, 6));
-    assertThat(ask(7, SECOND)).isEqualTo(new Vote(SECOND, 7));
+    assertThat(ask(6, CompetingCandidates.candidate(3)))
+        .isEqualTo(new ReportedVote(ReportedVote.NO_CANDIDATE, 6));
+    assertThat(ask(7, SECOND)).isEqualTo(new ReportedVote(SECOND, 7));
   }
 
   @Test
   void reservedSpaceIsEnoughForTheVotesOfAFailover() throws Exception {
     disk.free();
-    Await.until("it votes again", Voter.START_MILLIS, () -> ask(6, SECOND).namesSomebody());
+    Await.until("it votes again", VoterProcess.START_MILLIS, () -> ask(6, SECOND).hasCandidate());
     disk.fill();
 
     for (int epoch = 7; epoch < 12; epoch++) {
-      assertThat(ask(epoch, FIRST)).isEqualTo(new Vote(FIRST, epoch));
+      assertThat(ask(epoch, FIRST)).isEqualTo(new ReportedVote(FIRST, epoch));
     }
     assertThat(voter.savedEpoch()).isEqualTo(11);
   }
@@ -103,17 +106,17 @@ class FullDiskTest {
   @Test
   void voterThatWasKilledOnAFullDiskComesUpWithWhatItHadSaved() throws Exception {
     String id = voter.id();
-    assertThat(ask(6, FIRST).namesSomebody()).isFalse();
+    assertThat(ask(6, FIRST).hasCandidate()).isFalse();
 
     voter.kill();
     voter.restart();
     voter.awaitReady();
 
     assertThat(voter.id()).isEqualTo(id);
-    assertThat(ask(5, SECOND)).isEqualTo(new Vote(Vote.NOBODY, 5));
+    assertThat(ask(5, SECOND)).isEqualTo(new ReportedVote(ReportedVote.NO_CANDIDATE, 5));
   }
 
-  private Vote ask(long epoch, String candidate) throws IOException {
+  private ReportedVote ask(long epoch, String candidate) throws IOException {
     try (RespClient client = voter.connect()) {
       return voter.ask(client, epoch, candidate);
     }

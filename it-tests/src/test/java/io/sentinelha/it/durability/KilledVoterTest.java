@@ -32,18 +32,18 @@ class KilledVoterTest {
   private static final int LONGEST_LIFE_MILLIS = 300;
   private static final int VOTES_ASKED_AGAIN = 3;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void voterThatIsKilledNeverGivesTwoVotesInOneEpochNorForgetsOne(TestReporter reporter)
       throws Exception {
     SplittableRandom random = new SplittableRandom(SEED);
-    Witness witness = new Witness();
+    VoteAudit witness = new VoteAudit();
     List<Integer> ports = Ports.free(2);
     int early = 0;
     try (ServerProcess master = startMaster(ports.get(1));
-        Hellos hellos = Hellos.listen(master.port, witness);
-        Voter voter = Voter.start(folder, folder, ports.get(0), master.port)) {
+        HelloEpochChecker hellos = HelloEpochChecker.listen(master.port, witness);
+        VoterProcess voter = VoterProcess.start(directory, directory, ports.get(0), master.port)) {
       voter.awaitReady();
       String id = voter.id();
       for (int kill = 1; kill <= KILLS; kill++) {
@@ -56,12 +56,12 @@ class KilledVoterTest {
           assertThat(voter.id()).isEqualTo(id);
           askAgain(voter, witness);
           long before = witness.votes();
-          Canvass canvass = Canvass.begin(voter, witness, random);
-          Await.until("a vote", Voter.START_MILLIS, () -> witness.votes() > before);
+          CompetingCandidates canvass = CompetingCandidates.begin(voter, witness, random);
+          Await.until("a vote", VoterProcess.START_MILLIS, () -> witness.votes() > before);
           kill(voter, random.nextInt(LONGEST_LIFE_MILLIS));
           canvass.awaitEnd();
         }
-        witness.heardCurrentEpoch("file after kill " + kill, voter.savedEpoch());
+        witness.recordCurrentEpoch("file after kill " + kill, voter.savedEpoch());
         assertThat(witness.contradictions()).as("kill %d, seed %d", kill, SEED).isEmpty();
         voter.restart();
       }
@@ -77,21 +77,22 @@ class KilledVoterTest {
   }
 
   /** A new candidate requests the votes that others received before the kill. */
-  private static void askAgain(Voter voter, Witness witness) throws IOException {
+  private static void askAgain(VoterProcess voter, VoteAudit witness) throws IOException {
     try (RespClient client = voter.connect()) {
       for (long epoch : witness.latestVotes(VOTES_ASKED_AGAIN).keySet()) {
-        witness.heardAfterRestart(epoch, voter.ask(client, epoch, Canvass.candidate(99)));
+        witness.recordAfterRestart(
+            epoch, voter.ask(client, epoch, CompetingCandidates.candidate(99)));
       }
     }
   }
 
-  private static void kill(Voter voter, int millis) throws InterruptedException {
+  private static void kill(VoterProcess voter, int millis) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(millis); // Randomizes the moment of the kill.
     voter.kill();
   }
 
   private ServerProcess startMaster(int port) throws IOException {
-    Path home = Files.createDirectories(folder.resolve("primary"));
+    Path home = Files.createDirectories(directory.resolve("primary"));
     ServerProcess master =
         ServerProcess.start(
             List.of("redis-server", "--port", Integer.toString(port), "--save", ""),
@@ -100,7 +101,7 @@ class KilledVoterTest {
             port);
     Await.until(
         "the master answers",
-        Voter.START_MILLIS,
+        VoterProcess.START_MILLIS,
         () -> {
           try (RespClient client = new RespClient(port, 500)) {
             return RespClient.text(client.call("PING")).equals("PONG");

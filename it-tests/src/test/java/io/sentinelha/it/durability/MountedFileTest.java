@@ -16,22 +16,22 @@ import org.junit.jupiter.api.io.TempDir;
 /** The configuration is a bind-mounted single file, as is common with Docker Compose. */
 final class MountedFileTest {
 
-  private static final int PATIENCE_MILLIS = 30_000;
+  private static final int WAIT_MILLIS = 30_000;
 
   @Test
-  void theFileIsOverwrittenInPlaceAndReadAfterARestart(@TempDir Path folder) throws Exception {
+  void theFileIsOverwrittenInPlaceAndReadAfterARestart(@TempDir Path directory) throws Exception {
     int port = Ports.free(1).get(0);
     Path outside =
         Files.writeString(
-            folder.resolve("host.conf"),
+            directory.resolve("host.conf"),
             "bind 127.0.0.1\nport " + port + "\nsentinel monitor m 127.0.0.1 1 2\n");
-    Files.createFile(folder.resolve("sentinel.conf"));
+    Files.createFile(directory.resolve("sentinel.conf"));
     String start = "mount --bind host.conf sentinel.conf && exec \"$0\" sentinel.conf";
     List<String> command = List.of("unshare", "--mount", "sh", "-c", start, Product.launcher());
 
-    try (ServerProcess supervisor = ServerProcess.start(command, folder, "supervisor", port)) {
+    try (ServerProcess supervisor = ServerProcess.start(command, directory, "supervisor", port)) {
       Await.ready(port);
-      try (RespClient client = new RespClient(port, PATIENCE_MILLIS)) {
+      try (RespClient client = new RespClient(port, WAIT_MILLIS)) {
         for (String password : List.of("long".repeat(100), "short")) {
           assertThat(RespClient.text(client.call("SENTINEL", "SET", "m", "auth-pass", password)))
               .isEqualTo("OK");

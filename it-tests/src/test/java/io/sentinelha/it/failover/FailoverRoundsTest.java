@@ -22,14 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class FailoverRoundsTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
   private static final int STEADY_WRITES = 100;
 
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), directory);
   }
 
   /** A way to make the master fail and to bring it back. */
@@ -74,27 +74,26 @@ final class FailoverRoundsTest {
   }
 
   private void survive(Fault fault) throws IOException, InterruptedException {
-    group.awaitHealthy(PATIENCE_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
     ServerProcess failing = group.primary();
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     try (SentinelWriter writer = new SentinelWriter(supervisors, "to" + failing.port)) {
-      Await.until(
-          "writes go on", PATIENCE_MILLIS, () -> writer.acknowledged().size() >= STEADY_WRITES);
+      Await.until("writes go on", WAIT_MILLIS, () -> writer.acknowledged().size() >= STEADY_WRITES);
 
       long struck = System.nanoTime();
       fault.strike(failing);
 
-      int master = group.awaitSwitch(PATIENCE_MILLIS);
+      int master = group.awaitSwitch(WAIT_MILLIS);
       Await.until(
           "writes go on at the new master",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> writer.firstElsewhere(failing.port, struck).isPresent());
       fault.heal(failing);
       Await.until(
           "the former master follows the new one",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> group.follows(failing.port, master));
-      group.awaitHealthy(PATIENCE_MILLIS);
+      group.awaitHealthy(WAIT_MILLIS);
       List<SentinelWriter.Acknowledged> all = writer.acknowledged();
       assertThat(all.get(all.size() - 1).port()).isEqualTo(master);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Supervisors log in to the data servers as an ACL user with minimal permissions. */
 final class LimitedUserTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
   private static final GroupSettings.Secrets SECRETS =
       new GroupSettings.Secrets("for-supervisors", "for-servers");
 
@@ -41,35 +41,35 @@ final class LimitedUserTest {
           "+script|kill");
 
   @Test
-  void permissionsOfTheManualSufficeForAFailover(@TempDir Path folder)
+  void permissionsOfTheManualSufficeForAFailover(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(setup(PERMITTED), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(PERMITTED), directory)) {
       ServerProcess failing = group.primary();
 
       failing.kill();
 
-      int master = group.awaitSwitch(PATIENCE_MILLIS);
+      int master = group.awaitSwitch(WAIT_MILLIS);
       failing.restart();
-      group.awaitHealthy(PATIENCE_MILLIS);
+      group.awaitHealthy(WAIT_MILLIS);
       assertThat(refusals(group, master)).isEmpty();
     }
   }
 
   @Test
-  void missingPermissionsAreLoggedBeforeAFailover(@TempDir Path folder)
+  void missingPermissionsAreLoggedBeforeAFailover(@TempDir Path directory)
       throws IOException, InterruptedException {
     List<String> some = new ArrayList<>(PERMITTED);
     some.removeAll(List.of("+slaveof", "+exec"));
-    try (ProcessGroup group = ProcessGroup.start(setup(some), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(some), directory)) {
       ServerProcess supervisor = group.supervisors().get(0);
 
       Await.until(
           "both missing permissions are logged",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () ->
               supervisor.output().contains("to=\"SLAVEOF\"")
                   && supervisor.output().contains("to=\"EXEC\""));
-      group.awaitHealthy(PATIENCE_MILLIS); // Monitoring still works.
+      group.awaitHealthy(WAIT_MILLIS); // Monitoring still works.
     }
   }
 

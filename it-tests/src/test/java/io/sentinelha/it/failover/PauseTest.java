@@ -17,15 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Maintenance: a master that dies while failovers are paused is replaced when they are resumed. */
 final class PauseTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
 
   @Test
-  void aPausedMasterIsReplacedOnlyAfterResume(@TempDir Path folder)
+  void aPausedMasterIsReplacedOnlyAfterResume(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(1_000), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(1_000), directory)) {
       Await.until(
           "all supervisors accept the pause",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () ->
               ask(group, 0, "PAUSE", ProcessGroup.NAME, "3600", "REASON", "new racks")
                   .contains("Paused at 3 of 3 supervisors"));
@@ -34,7 +34,7 @@ final class PauseTest {
       for (ServerProcess supervisor : group.supervisors()) {
         Await.until(
             "the failover is held back",
-            PATIENCE_MILLIS,
+            WAIT_MILLIS,
             () -> supervisor.output().contains("+failover-held-back"));
       }
       assertThat(ask(group, 1, "CKQUORUM", ProcessGroup.NAME))
@@ -45,12 +45,12 @@ final class PauseTest {
         supervisor.kill();
       }
       group.supervisors().get(0).restart();
-      Await.until("the first supervisor is paused", PATIENCE_MILLIS, () -> isPaused(group, 0));
+      Await.until("the first supervisor is paused", WAIT_MILLIS, () -> isPaused(group, 0));
       group.supervisors().get(1).restart();
       group.supervisors().get(2).restart();
       Await.until(
           "the other supervisors are paused",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> isPaused(group, 1) && isPaused(group, 2));
       for (int i = 0; i < group.supervisors().size(); i++) {
         try (RespClient client = group.supervisorAt(group.supervisors().get(i).port)) {
@@ -59,7 +59,7 @@ final class PauseTest {
       }
 
       assertThat(ask(group, 2, "RESUME", ProcessGroup.NAME)).contains("Resumed at ");
-      assertThat(group.awaitSwitch(PATIENCE_MILLIS)).isNotEqualTo(before);
+      assertThat(group.awaitSwitch(WAIT_MILLIS)).isNotEqualTo(before);
     }
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
-import io.sentinelha.it.Programs;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual's procedures for restoring a backup and for removing nodes, with redis-server. */
 final class RestoreTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
 
   @Test
-  void aBackupIsRestoredAndNodesAreRemoved(@TempDir Path folder)
+  void aBackupIsRestoredAndNodesAreRemoved(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder)) {
-      restore(group, folder.resolve("server0"));
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), directory)) {
+      restore(group, directory.resolve("server0"));
       removeNodes(group);
     }
   }
@@ -46,16 +46,16 @@ final class RestoreTest {
     for (ServerProcess supervisor : group.supervisors()) {
       awaitEvent(supervisor, "+failover-paused");
     }
-    master.terminate(PATIENCE_MILLIS / 1_000);
+    master.terminate(WAIT_MILLIS / 1_000);
     master.restart();
     Await.until(
         "the backup is loaded",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> call(group, master, "GET", "key").equals("good"));
     assertThat(sentinel(group, "resume")).contains("Resumed at ");
 
     awaitValue(group, "good");
-    group.awaitHealthy(PATIENCE_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
     assertThat(group.master()).isSameAs(master);
   }
 
@@ -78,14 +78,14 @@ final class RestoreTest {
   }
 
   private static void awaitEvent(ServerProcess supervisor, String event) {
-    Await.until(event, PATIENCE_MILLIS, () -> supervisor.output().contains(event));
+    Await.until(event, WAIT_MILLIS, () -> supervisor.output().contains(event));
   }
 
   private static void awaitValue(ProcessGroup group, String value) {
     for (ServerProcess server : group.servers()) {
       Await.until(
           server.name() + " has " + value,
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> call(group, server, "GET", "key").equals(value));
     }
   }
@@ -94,7 +94,7 @@ final class RestoreTest {
       throws IOException {
     try (RespClient client = group.serverAt(server.port)) {
       client.send(words);
-      return RespClient.text(client.receive(PATIENCE_MILLIS)); // SAVE waits for the disk.
+      return RespClient.text(client.receive(WAIT_MILLIS)); // SAVE waits for the disk.
     }
   }
 
@@ -104,6 +104,6 @@ final class RestoreTest {
     List<String> words =
         new ArrayList<>(List.of(Product.launcher(), command, "-p", port, ProcessGroup.NAME));
     words.addAll(List.of(more));
-    return Programs.run(Programs.ROOT, words.toArray(String[]::new));
+    return CheckedCommand.run(CheckedCommand.ROOT, words.toArray(String[]::new));
   }
 }

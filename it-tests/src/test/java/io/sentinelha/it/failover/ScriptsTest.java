@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Notification and reconfiguration scripts are called in a failover as by Redis Sentinel. */
 final class ScriptsTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
 
   static Stream<List<String>> supervisors() {
     return Stream.of(
@@ -29,13 +29,19 @@ final class ScriptsTest {
   @ParameterizedTest
   @MethodSource("supervisors")
   void everySupervisorRunsTheReconfigScriptOnceAndReportsWarnings(
-      List<String> supervisor, @TempDir Path folder) throws IOException, InterruptedException {
-    Path moves = folder.resolve("moves");
-    Path warnings = folder.resolve("warnings");
+      List<String> supervisor, @TempDir Path directory) throws IOException, InterruptedException {
+    Path moves = directory.resolve("moves");
+    Path warnings = directory.resolve("warnings");
     List<String> lines =
         List.of(
-            "sentinel notification-script " + ProcessGroup.NAME + " " + program(folder, warnings),
-            "sentinel client-reconfig-script " + ProcessGroup.NAME + " " + program(folder, moves));
+            "sentinel notification-script "
+                + ProcessGroup.NAME
+                + " "
+                + program(directory, warnings),
+            "sentinel client-reconfig-script "
+                + ProcessGroup.NAME
+                + " "
+                + program(directory, moves));
     ProcessGroup.Setup plain = Product.group(1_000);
     ProcessGroup.Setup setup =
         new ProcessGroup.Setup(
@@ -44,16 +50,16 @@ final class ScriptsTest {
             plain.downAfterMillis(),
             plain.failoverTimeoutMillis(),
             lines);
-    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
       int from = group.primary().port;
       group.primary().kill();
-      int to = group.awaitSwitch(PATIENCE_MILLIS);
+      int to = group.awaitSwitch(WAIT_MILLIS);
 
       String addresses = " start 127.0.0.1 " + from + " 127.0.0.1 " + to;
       String observer = ProcessGroup.NAME + " observer" + addresses;
       Await.until(
           "all supervisors ran the reconfiguration script",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> calls(moves).size() >= 3);
       assertThat(calls(moves))
           .containsExactlyInAnyOrder(ProcessGroup.NAME + " leader" + addresses, observer, observer);
@@ -61,7 +67,7 @@ final class ScriptsTest {
       String switched = "+switch-master" + address + " 127.0.0.1 " + to;
       Await.until(
           "all supervisors ran the notification script",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> count(warnings, switched) >= 3);
       assertThat(calls(warnings)).contains("+sdown master" + address);
       assertThat(count(warnings, switched)).isEqualTo(3);
@@ -69,8 +75,8 @@ final class ScriptsTest {
   }
 
   /** Creates a script that appends its arguments to a file. */
-  private static Path program(Path folder, Path output) throws IOException {
-    Path file = folder.resolve("to-" + output.getFileName());
+  private static Path program(Path directory, Path output) throws IOException {
+    Path file = directory.resolve("to-" + output.getFileName());
     Files.writeString(file, "#!/bin/sh\necho \"$@\" >> " + output + "\n");
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }

@@ -19,7 +19,7 @@ final class SwitchoverChecksTest {
 
   private static final String PASSWORD = "for-servers";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aMasterWithoutMasterauthIsReportedBeforeASwitchoverAndAfterAForcedOne() throws Exception {
@@ -28,7 +28,7 @@ final class SwitchoverChecksTest {
             5_000,
             List.of("sentinel auth-pass mymaster " + PASSWORD),
             Optional.of(new GroupSettings.Secrets("for-supervisors", PASSWORD)));
-    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
       ServerProcess first = group.primary();
       try (RespClient master = group.connect(first)) {
         master.call("CONFIG", "SET", "masterauth", "");
@@ -50,7 +50,7 @@ final class SwitchoverChecksTest {
 
   private void expect(ProcessGroup group, String line, int status, String text) throws Exception {
     String login = " --pass for-supervisors -p " + group.supervisors().get(0).port;
-    Cli.Outcome outcome = Cli.run(folder, (line + login).split(" "));
+    Cli.Outcome outcome = Cli.run(directory, (line + login).split(" "));
     assertThat(outcome.toString()).contains(text).doesNotContain(PASSWORD);
     assertThat(outcome.status()).as(outcome.toString()).isEqualTo(status);
   }

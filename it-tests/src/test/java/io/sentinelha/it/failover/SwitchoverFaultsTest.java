@@ -25,7 +25,7 @@ final class SwitchoverFaultsTest {
   /** Also the length of the write pause; the target must catch up within half of it. */
   private static final int DOWN_AFTER_MILLIS = 4_000;
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
   private static final int STEADY_WRITES = 100;
 
   private ProcessGroup group;
@@ -36,8 +36,8 @@ final class SwitchoverFaultsTest {
   private RespClient operator;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), directory);
     writer = new SentinelWriter(group, "key", Duration.ofMillis(1));
     leader = group.supervisors().get(0);
     former = group.primary();
@@ -58,7 +58,7 @@ final class SwitchoverFaultsTest {
     holdInThePause();
     target.kill();
 
-    assertThat(RespClient.text(operator.receive(PATIENCE_MILLIS))).startsWith("ABORTED");
+    assertThat(RespClient.text(operator.receive(WAIT_MILLIS))).startsWith("ABORTED");
     assertThat(survivingMaster()).isSameAs(former);
   }
 
@@ -81,7 +81,7 @@ final class SwitchoverFaultsTest {
 
     try (RespClient client = group.connect(former)) {
       client.send("SET", "unsupervised", "written");
-      assertThat(RespClient.text(client.receive(PATIENCE_MILLIS))).isEqualTo("OK");
+      assertThat(RespClient.text(client.receive(WAIT_MILLIS))).isEqualTo("OK");
     }
     for (ServerProcess supervisor : group.supervisors()) {
       supervisor.restart();
@@ -92,8 +92,8 @@ final class SwitchoverFaultsTest {
   @Test
   void theLeaderDiesAfterThePromotion() throws IOException, InterruptedException {
     operator.call("SENTINEL", "SIMULATE-FAILURE", "crash-after-promotion");
-    order();
-    leader.waitForEnd(PATIENCE_MILLIS / 1_000);
+    requestSwitchover();
+    leader.waitForEnd(WAIT_MILLIS / 1_000);
 
     assertThat(leader.output()).contains("+promoted-slave");
     assertThat(survivingMaster()).isIn(former, target);
@@ -104,16 +104,16 @@ final class SwitchoverFaultsTest {
    */
   private void holdInThePause() throws IOException, InterruptedException {
     target.pause();
-    order();
+    requestSwitchover();
     try (RespClient client = group.connect(former)) {
       Await.until(
           "the writer waits",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> !"0".equals(RespClient.info(client.call("INFO")).get("blocked_clients")));
     }
   }
 
-  private void order() throws IOException {
+  private void requestSwitchover() throws IOException {
     operator.send(
         "SENTINEL", "SWITCHOVER", ProcessGroup.NAME, "TO", target.host(), "" + target.port);
   }
@@ -133,6 +133,6 @@ final class SwitchoverFaultsTest {
 
   private void awaitWrites() {
     int enough = writer.count() + STEADY_WRITES;
-    Await.until("writes go on", PATIENCE_MILLIS, () -> writer.count() >= enough);
+    Await.until("writes go on", WAIT_MILLIS, () -> writer.count() >= enough);
   }
 }

@@ -29,33 +29,35 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class GuardTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
 
   /**
    * Each supervisor checks the settings once a second and repairs them at most once a second. The
    * test counts checks instead of time, which is unbounded on a loaded machine.
    */
-  private static final int MOST_LOOKS = 3;
+  private static final int MAX_CHECKS = 3;
 
   private static final int REPAIRS = 5;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void aChangedSettingIsRepairedWithinFewChecks(TestReporter reporter) throws Exception {
     try (ProcessGroup group = guardedGroup()) {
       ServerProcess master = group.primary();
-      try (RespClient client = new RespClient(master.port, PATIENCE_MILLIS)) {
+      try (RespClient client = new RespClient(master.port, WAIT_MILLIS)) {
         keepCommands(client);
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < REPAIRS; i++) {
           millis.add(timeOfRepair(client, "min-replicas-to-write", "0", "1"));
-          millis.add(timeOfRepair(client, "min-replicas-max-lag", "60", "" + Guarded.LAG_SECONDS));
+          millis.add(
+              timeOfRepair(
+                  client, "min-replicas-max-lag", "60", "" + WriteGuardFixture.LAG_SECONDS));
         }
         reporter.publishEntry("repaired after milliseconds", millis.toString());
       }
       assertThat(
-              whoSaid(
+              supervisorsThatLogged(
                   group, "+guard-fix master " + ProcessGroup.NAME + " 127.0.0.1 " + master.port))
           .as("supervisors that logged a repair")
           .isNotEmpty();
@@ -67,24 +69,24 @@ class GuardTest {
     client.call("SLOWLOG", "RESET");
     long start = System.nanoTime();
     assertThat(RespClient.text(client.call("CONFIG", "SET", setting, value))).isEqualTo("OK");
-    Await.until(setting + " is repaired", PATIENCE_MILLIS, () -> Guarded.has(client));
+    Await.until(setting + " is repaired", WAIT_MILLIS, () -> WriteGuardFixture.has(client));
     long millis = (System.nanoTime() - start) / 1_000_000;
-    assertThat(looksBefore("config set " + setting + " " + wanted, client))
+    assertThat(checksBefore("config set " + setting + " " + wanted, client))
         .as("checks by each supervisor before %s was repaired", setting)
-        .allSatisfy((supervisor, looks) -> assertThat(looks).isLessThanOrEqualTo(MOST_LOOKS));
+        .allSatisfy((supervisor, checks) -> assertThat(checks).isLessThanOrEqualTo(MAX_CHECKS));
     return millis;
   }
 
   /** How often each client read the settings before the repair. */
-  private static Map<String, Integer> looksBefore(String repair, RespClient client)
+  private static Map<String, Integer> checksBefore(String repair, RespClient client)
       throws IOException {
-    Map<String, Integer> looks = new TreeMap<>();
+    Map<String, Integer> checks = new TreeMap<>();
     for (Command command : commandsInOrder(client)) {
       if (command.text.equals(repair)) {
-        return looks;
+        return checks;
       }
       if (command.text.equals("config get min-*")) {
-        looks.merge(command.client, 1, Integer::sum);
+        checks.merge(command.client, 1, Integer::sum);
       }
     }
     throw new AssertionError("no supervisor sent " + repair);
@@ -99,26 +101,29 @@ class GuardTest {
     try (ProcessGroup group = guardedGroup()) {
       ServerProcess former = group.primary();
       for (ServerProcess server : group.servers()) {
-        try (RespClient client = new RespClient(server.port, PATIENCE_MILLIS)) {
-          assertThat(Guarded.has(client))
+        try (RespClient client = new RespClient(server.port, WAIT_MILLIS)) {
+          assertThat(WriteGuardFixture.has(client))
               .as("guard at %d", server.port)
               .isEqualTo(server == former);
           keepCommands(client);
         }
       }
-      try (RespClient events = new RespClient(group.supervisors().get(0).port, PATIENCE_MILLIS)) {
+      try (RespClient events = new RespClient(group.supervisors().get(0).port, WAIT_MILLIS)) {
         events.call("SUBSCRIBE", "+switch-master");
         former.kill();
-        List<RespValue> event = RespClient.elements(events.receive(PATIENCE_MILLIS));
+        List<RespValue> event = RespClient.elements(events.receive(WAIT_MILLIS));
         String[] words = RespClient.text(event.get(2)).split(" ");
         int promoted = Integer.parseInt(words[4]);
 
-        try (RespClient client = new RespClient(promoted, PATIENCE_MILLIS)) {
-          assertThat(Guarded.has(client)).as("guard when the switch is published").isTrue();
+        try (RespClient client = new RespClient(promoted, WAIT_MILLIS)) {
+          assertThat(WriteGuardFixture.has(client))
+              .as("guard when the switch is published")
+              .isTrue();
           assertThat(commandsInOrder(client).stream().map(Command::text).toList())
               .containsSubsequence("config set min-replicas-to-write 1", "slaveof no one")
               .containsSubsequence(
-                  "config set min-replicas-max-lag " + Guarded.LAG_SECONDS, "slaveof no one");
+                  "config set min-replicas-max-lag " + WriteGuardFixture.LAG_SECONDS,
+                  "slaveof no one");
         }
       }
     }
@@ -159,18 +164,21 @@ class GuardTest {
       String subject = " master " + ProcessGroup.NAME + " 127.0.0.1 " + group.primary().port;
       List<ServerProcess> replicas =
           group.servers().stream().filter(server -> server != group.primary()).toList();
-      assertThat(whoSaid(group, "guard-unsatisfied" + subject)).isEmpty();
+      assertThat(supervisorsThatLogged(group, "guard-unsatisfied" + subject)).isEmpty();
 
       for (ServerProcess replica : replicas) {
         replica.pause();
       }
       Await.until(
           "all supervisors log +guard-unsatisfied",
-          PATIENCE_MILLIS,
-          () -> whoSaid(group, "+guard-unsatisfied" + subject + " good-replicas 0/1").size() == 3);
-      assertThat(whoSaid(group, "-guard-unsatisfied" + subject)).isEmpty();
-      try (RespClient client = new RespClient(group.primary().port, PATIENCE_MILLIS)) {
-        assertThat(Guarded.isRefusal(client.call("SET", "key", "value"))).isTrue();
+          WAIT_MILLIS,
+          () ->
+              supervisorsThatLogged(group, "+guard-unsatisfied" + subject + " good-replicas 0/1")
+                      .size()
+                  == 3);
+      assertThat(supervisorsThatLogged(group, "-guard-unsatisfied" + subject)).isEmpty();
+      try (RespClient client = new RespClient(group.primary().port, WAIT_MILLIS)) {
+        assertThat(WriteGuardFixture.isRefusal(client.call("SET", "key", "value"))).isTrue();
       }
 
       for (ServerProcess replica : replicas) {
@@ -178,8 +186,11 @@ class GuardTest {
       }
       Await.until(
           "all supervisors log -guard-unsatisfied",
-          PATIENCE_MILLIS,
-          () -> whoSaid(group, "-guard-unsatisfied" + subject + " good-replicas ").size() == 3);
+          WAIT_MILLIS,
+          () ->
+              supervisorsThatLogged(group, "-guard-unsatisfied" + subject + " good-replicas ")
+                      .size()
+                  == 3);
     }
   }
 
@@ -188,7 +199,7 @@ class GuardTest {
   void lagWindowLongerThanDownAfterIsWarnedAboutAtStart(int lag, int downAfter, boolean warned)
       throws Exception {
     List<Integer> ports = Ports.free(2);
-    Path conf = folder.resolve("sentinel.conf");
+    Path conf = directory.resolve("sentinel.conf");
     Files.write(
         conf,
         List.of(
@@ -198,11 +209,10 @@ class GuardTest {
             "sentinel down-after-milliseconds orders " + downAfter,
             "sentinel min-replicas-to-write orders 1",
             "sentinel min-replicas-max-lag orders " + lag));
-    List<String> command = List.of(Guarded.program(), conf.toString());
+    List<String> command = List.of(WriteGuardFixture.program(), conf.toString());
     try (ServerProcess supervisor =
-        ServerProcess.start(command, folder, "supervisor", ports.get(0))) {
-      Await.until(
-          "monitoring starts", PATIENCE_MILLIS, () -> supervisor.output().contains("+monitor"));
+        ServerProcess.start(command, directory, "supervisor", ports.get(0))) {
+      Await.until("monitoring starts", WAIT_MILLIS, () -> supervisor.output().contains("+monitor"));
       List<String> warnings =
           supervisor.output().lines().filter(l -> l.contains("min-replicas-max-lag")).toList();
       if (warned) {
@@ -214,28 +224,29 @@ class GuardTest {
   }
 
   private ProcessGroup guardedGroup() throws IOException {
-    List<String> command = List.of(Guarded.program(), "{conf}");
+    List<String> command = List.of(WriteGuardFixture.program(), "{conf}");
     ProcessGroup group =
         ProcessGroup.start(
             new ProcessGroup.Setup(
                 List.of(command, command, command),
                 ProcessGroup.REDIS_SERVERS,
-                Guarded.DOWN_AFTER_MILLIS,
-                Guarded.FAILOVER_TIMEOUT_MILLIS,
-                Guarded.lines()),
-            folder);
+                WriteGuardFixture.DOWN_AFTER_MILLIS,
+                WriteGuardFixture.FAILOVER_TIMEOUT_MILLIS,
+                WriteGuardFixture.lines()),
+            directory);
     Await.until(
         "the master is guarded",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> {
-          try (RespClient client = new RespClient(group.primary().port, PATIENCE_MILLIS)) {
-            return Guarded.has(client);
+          try (RespClient client = new RespClient(group.primary().port, WAIT_MILLIS)) {
+            return WriteGuardFixture.has(client);
           }
         });
     return group;
   }
 
-  private static List<Integer> whoSaid(ProcessGroup group, String words) throws IOException {
+  private static List<Integer> supervisorsThatLogged(ProcessGroup group, String words)
+      throws IOException {
     List<Integer> ports = new ArrayList<>();
     for (ServerProcess supervisor : group.supervisors()) {
       if (supervisor.output().contains(words)) {

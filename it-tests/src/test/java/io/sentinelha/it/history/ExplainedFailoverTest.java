@@ -28,17 +28,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExplainedFailoverTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_500;
-  private static final int PATIENCE_MILLIS = 120_000;
+  private static final int WAIT_MILLIS = 120_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void leaderVotesAndReplicaAreReportedAndSurviveARestart() throws Exception {
     ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (ProcessGroup group = ProcessGroup.start(setup, folder.resolve("group"))) {
+    try (ProcessGroup group = ProcessGroup.start(setup, directory.resolve("group"))) {
       int killed = group.primary().port;
       group.primary().kill();
-      int promoted = group.awaitSwitch(PATIENCE_MILLIS);
+      int promoted = group.awaitSwitch(WAIT_MILLIS);
       ServerProcess leader = awaitLeader(group);
       String text = String.join("\n", lines(leader, "explain", "--details"));
 
@@ -59,7 +59,7 @@ final class ExplainedFailoverTest {
       leader.restart();
       Await.until(
           "the leader has reloaded its history",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> {
             try (RespClient client = group.supervisorAt(leader.port)) {
               return !RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME))
@@ -68,7 +68,7 @@ final class ExplainedFailoverTest {
           });
       assertThat(lines(leader, "history")).isEqualTo(before);
       for (int i = 0; i < group.supervisors().size(); i++) {
-        Path file = folder.resolve("group/supervisor" + i + "/sentinel.conf.history.json");
+        Path file = directory.resolve("group/supervisor" + i + "/sentinel.conf.history.json");
         assertThat(Files.getPosixFilePermissions(file)).hasSize(2);
       }
     }
@@ -78,7 +78,7 @@ final class ExplainedFailoverTest {
     List<ServerProcess> leaders = new ArrayList<>();
     Await.until(
         "a leader has completed the failover",
-        PATIENCE_MILLIS,
+        WAIT_MILLIS,
         () -> {
           for (ServerProcess supervisor : group.supervisors()) {
             if (supervisor.output().contains("+failover-end ")) {
@@ -171,7 +171,7 @@ final class ExplainedFailoverTest {
       throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--port", Integer.toString(supervisor.port)));
-    Cli.Outcome outcome = Cli.run(folder, all.toArray(String[]::new));
+    Cli.Outcome outcome = Cli.run(directory, all.toArray(String[]::new));
     assertThat(outcome.status()).as(outcome.err().toString()).isZero();
     return outcome.out();
   }

@@ -31,7 +31,7 @@ final class ConfigErrorsTest {
   private static final String MODE = "rw-r-----";
   private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000_000_000L);
   private static final int AT_ONCE = 4;
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int WAIT_SECONDS = 120;
 
   /** The content of the file, and the message expected after the file name. */
   private static final Map<String, String> CASES = new LinkedHashMap<>();
@@ -101,11 +101,11 @@ final class ConfigErrorsTest {
   private record Verdict(int status, String output) {}
 
   @Test
-  void everyClassOfErrorIsExplainedAndNothingIsTouched(@TempDir Path folder) throws Exception {
+  void everyClassOfErrorIsExplainedAndNothingIsTouched(@TempDir Path directory) throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE);
     try {
       List<Callable<String>> checks = new ArrayList<>();
-      CASES.forEach((content, text) -> checks.add(() -> check(folder, content, text)));
+      CASES.forEach((content, text) -> checks.add(() -> check(directory, content, text)));
       for (Future<String> done : pool.invokeAll(checks)) {
         done.get();
       }
@@ -114,15 +114,15 @@ final class ConfigErrorsTest {
     }
   }
 
-  private static String check(Path folder, String content, String text)
+  private static String check(Path directory, String content, String text)
       throws IOException, InterruptedException {
-    Path home = Files.createTempDirectory(folder, "home");
+    Path home = Files.createTempDirectory(directory, "home");
     Path conf = home.resolve("sentinel.conf");
     Files.writeString(conf, content + "\n");
     Files.setPosixFilePermissions(conf, PosixFilePermissions.fromString(MODE));
     Files.setLastModifiedTime(conf, LONG_AGO);
 
-    Verdict verdict = run(home, conf, Files.createTempFile(folder, "out", ".txt"));
+    Verdict verdict = run(home, conf, Files.createTempFile(directory, "out", ".txt"));
 
     assertThat(verdict.output()).as(content).contains(conf + text);
     assertThat(verdict.status()).as(content).isEqualTo(1);
@@ -138,13 +138,13 @@ final class ConfigErrorsTest {
   private static Verdict run(Path home, Path conf, Path out)
       throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder(Daemon.LAUNCHER, conf.toString())
+        new ProcessBuilder(StandaloneSupervisor.LAUNCHER, conf.toString())
             .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(out.toFile())
             .start();
     try {
-      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS))
+      assertThat(process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS))
           .as("the supervisor exits")
           .isTrue();
       return new Verdict(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8));

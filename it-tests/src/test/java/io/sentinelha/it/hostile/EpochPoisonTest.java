@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.contract.Wire;
+import io.sentinelha.it.contract.RawConnection;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,40 +33,40 @@ final class EpochPoisonTest {
           "");
 
   private static final long SMALL = 1_000;
-  private static final int PATIENCE_MILLIS = 120_000;
+  private static final int WAIT_MILLIS = 120_000;
 
   @Test
-  void aGroupStillFailsOverAfterOutOfRangeEpochs(@TempDir Path folder) throws Exception {
-    List<String> ours = List.of(Daemon.LAUNCHER, "{conf}");
+  void aGroupStillFailsOverAfterOutOfRangeEpochs(@TempDir Path directory) throws Exception {
+    List<String> ours = List.of(StandaloneSupervisor.LAUNCHER, "{conf}");
     ProcessGroup.Setup setup =
         new ProcessGroup.Setup(
             Collections.nCopies(3, ours), ProcessGroup.REDIS_SERVERS, 1_000, 10_000, List.of());
-    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
       int old = group.primary().port;
       for (ServerProcess supervisor : group.supervisors()) {
         poison(supervisor.port, old);
       }
-      try (Wire data = new Wire(old)) {
+      try (RawConnection data = new RawConnection(old)) {
         for (String epoch : EPOCHS) {
           data.ask(hello(epoch, "0", old));
           data.ask(hello("0", epoch, old));
         }
       }
-      group.awaitHealthy(PATIENCE_MILLIS);
+      group.awaitHealthy(WAIT_MILLIS);
       group.primary().kill();
 
       for (int i = 0; i < group.supervisors().size(); i++) {
         int port = group.supervisors().get(i).port;
-        Path conf = folder.resolve("supervisor" + i).resolve("sentinel.conf");
-        Await.until("a failover", PATIENCE_MILLIS, () -> hasMoved(port, old));
-        Await.until("its epoch is saved", PATIENCE_MILLIS, () -> savedEpoch(conf) > 0);
+        Path conf = directory.resolve("supervisor" + i).resolve("sentinel.conf");
+        Await.until("a failover", WAIT_MILLIS, () -> hasMoved(port, old));
+        Await.until("its epoch is saved", WAIT_MILLIS, () -> savedEpoch(conf) > 0);
         assertThat(savedEpoch(conf)).isLessThanOrEqualTo(SMALL);
       }
     }
   }
 
   private static void poison(int port, int master) throws IOException {
-    try (Wire wire = new Wire(port)) {
+    try (RawConnection wire = new RawConnection(port)) {
       for (String epoch : EPOCHS) {
         wire.ask(
             "sentinel is-master-down-by-addr 127.0.0.1 %d '%s' %s"

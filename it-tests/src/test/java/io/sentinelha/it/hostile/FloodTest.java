@@ -3,7 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.Wire;
+import io.sentinelha.it.contract.RawConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,20 +27,23 @@ final class FloodTest {
   private static final int PINGS = 100_000;
   private static final int READERS = 100;
   private static final int REQUESTS = 20_000;
-  private static final int HOARDERS = 200;
+  private static final int PARTIAL_SENDERS = 200;
 
   /** Twice the size of all partial requests, and less than the unread replies would need. */
   private static final long GROWTH_KIB = 512 << 10;
 
-  private Daemon daemon;
-  private Bystander bystander;
+  private StandaloneSupervisor daemon;
+  private LatencyProbeClient bystander;
   private long residentBefore;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
+  void start(@TempDir Path directory) throws IOException {
     // Without a heap limit, resident memory would depend on GC timing. A leak ends the process.
-    daemon = Daemon.startBy(List.of("env", "SENTINEL_JAVA_OPTS=-Xmx384m", Daemon.LAUNCHER), folder);
-    bystander = new Bystander(daemon.port());
+    daemon =
+        StandaloneSupervisor.startBy(
+            List.of("env", "SENTINEL_JAVA_OPTS=-Xmx384m", StandaloneSupervisor.LAUNCHER),
+            directory);
+    bystander = new LatencyProbeClient(daemon.port());
     residentBefore = daemon.process.residentKib();
   }
 
@@ -59,7 +62,7 @@ final class FloodTest {
 
   @Test
   void aLongPipelineIsAnsweredInFull(TestReporter reporter) throws Exception {
-    try (Wire wire = daemon.wire()) {
+    try (RawConnection wire = daemon.wire()) {
       CompletableFuture<Void> sending =
           CompletableFuture.runAsync(
               () -> {
@@ -79,18 +82,18 @@ final class FloodTest {
   @Test
   void unreadRepliesUseBoundedMemory(TestReporter reporter) throws Exception {
     String request = "SENTINEL MASTERS\r\nINFO\r\n";
-    assertStuffed(READERS, request.repeat(REQUESTS / 2), reporter);
+    floodAndAssertBounded(READERS, request.repeat(REQUESTS / 2), reporter);
   }
 
   @Test
   void partialRequestsUseNoMoreThanTheirSize(TestReporter reporter) throws Exception {
     // An argument of the maximum size, without its last bytes.
     String request = "*2\r\n$4\r\nPING\r\n$1048576\r\n" + "x".repeat((1 << 20) - 10);
-    assertStuffed(HOARDERS, request, reporter);
+    floodAndAssertBounded(PARTIAL_SENDERS, request, reporter);
   }
 
   /** Sends as much as many connections accept, and reads nothing. */
-  private void assertStuffed(int connections, String bytes, TestReporter reporter)
+  private void floodAndAssertBounded(int connections, String bytes, TestReporter reporter)
       throws Exception {
     byte[] content = bytes.getBytes(StandardCharsets.ISO_8859_1);
     List<SocketChannel> channels = new ArrayList<>();
@@ -107,7 +110,7 @@ final class FloodTest {
       Idle idle = new Idle();
       Await.until(
           "no connection takes more",
-          Daemon.PATIENCE_MILLIS,
+          StandaloneSupervisor.WAIT_MILLIS,
           () -> idle.since(writeAll(channels, pending)));
       assertBounded(reporter);
     } finally {

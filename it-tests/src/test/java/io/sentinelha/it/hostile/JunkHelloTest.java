@@ -3,7 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.Wire;
+import io.sentinelha.it.contract.RawConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +29,10 @@ final class JunkHelloTest {
           "z".repeat(5_000));
 
   @Test
-  void theSupervisorRestartsAfterHellosWithMaliciousIds(@TempDir Path folder)
+  void theSupervisorRestartsAfterHellosWithMaliciousIds(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (Daemon daemon = Daemon.start(folder)) {
-      try (Wire wire = daemon.wire()) {
+    try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory)) {
+      try (RawConnection wire = daemon.wire()) {
         for (int i = 0; i < NAMES.size(); i++) {
           String hello =
               "127.0.0.1,%d,%s,0,mymaster,127.0.0.1,0,0".formatted(6000 + i, NAMES.get(i));
@@ -42,7 +42,7 @@ final class JunkHelloTest {
       }
       daemon.restart();
 
-      try (Wire wire = daemon.wire()) {
+      try (RawConnection wire = daemon.wire()) {
         assertThat(wire.ask("role")).isEqualTo("*2\r\n$8\r\nsentinel\r\n*1\r\n$8\r\nmymaster\r\n");
       }
       assertThat(Files.readAllLines(daemon.conf)).noneMatch(line -> line.contains("evil 127"));
@@ -50,13 +50,13 @@ final class JunkHelloTest {
   }
 
   @Test
-  void aLineBreakInAnIdIsEscapedInTheLog(@TempDir Path folder) throws IOException {
-    try (Daemon daemon = Daemon.start(folder);
-        Wire wire = daemon.wire()) {
+  void aLineBreakInAnIdIsEscapedInTheLog(@TempDir Path directory) throws IOException {
+    try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory);
+        RawConnection wire = daemon.wire()) {
       wire.ask("sentinel is-master-down-by-addr 127.0.0.1 0 5 \"x\\r\\nFORGED\"");
       Await.until(
           "the vote is logged",
-          Daemon.PATIENCE_MILLIS,
+          StandaloneSupervisor.WAIT_MILLIS,
           () -> daemon.process.output().contains("FORGED"));
       assertThat(daemon.process.output().lines())
           .anyMatch(line -> line.contains("+vote-for-leader x\\x0d\\x0aFORGED 5"))

@@ -3,7 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.Wire;
+import io.sentinelha.it.contract.RawConnection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,15 +27,15 @@ final class MalformedInputTest {
   private static final int HALVES = 500;
   private static final int GARBAGE_BYTES = 1 << 16;
 
-  private Daemon daemon;
-  private Daemon guarded;
-  private Bystander bystander;
+  private StandaloneSupervisor daemon;
+  private StandaloneSupervisor guarded;
+  private LatencyProbeClient bystander;
 
   @BeforeAll
-  void start(@TempDir Path folder, @TempDir Path other) throws IOException {
-    daemon = Daemon.start(folder);
-    guarded = Daemon.start(other, "requirepass secret");
-    bystander = new Bystander(daemon.port());
+  void start(@TempDir Path directory, @TempDir Path other) throws IOException {
+    daemon = StandaloneSupervisor.start(directory);
+    guarded = StandaloneSupervisor.start(other, "requirepass secret");
+    bystander = new LatencyProbeClient(daemon.port());
   }
 
   @AfterAll
@@ -73,7 +73,7 @@ final class MalformedInputTest {
   @ParameterizedTest(name = "{index}: {1}")
   @MethodSource("fatal")
   void brokenFramesEndTheConnection(String bytes, String error) throws IOException {
-    try (Wire wire = daemon.wire()) {
+    try (RawConnection wire = daemon.wire()) {
       assertThat(wire.send(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
     }
   }
@@ -97,7 +97,7 @@ final class MalformedInputTest {
   @ParameterizedTest(name = "{index}: {1}")
   @MethodSource("harmless")
   void oddRequestsGetAnAnswer(String bytes, String answer) throws IOException {
-    try (Wire wire = daemon.wire()) {
+    try (RawConnection wire = daemon.wire()) {
       assertThat(wire.send(bytes).takeUntil("\r\n")).startsWith(answer);
       assertThat(wire.send("PING end\r\n").takeUntil("$3\r\nend\r\n")).doesNotContain("<end>");
     }
@@ -116,7 +116,7 @@ final class MalformedInputTest {
   @ParameterizedTest(name = "{index}: {1}")
   @MethodSource("refusedBeforeAuthentication")
   void unauthenticatedClientsHaveStricterLimits(String bytes, String error) throws IOException {
-    try (Wire wire = guarded.wire()) {
+    try (RawConnection wire = guarded.wire()) {
       assertThat(wire.send(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
     }
   }
@@ -127,7 +127,7 @@ final class MalformedInputTest {
     for (int i = 0; i < 50; i++) {
       byte[] bytes = new byte[GARBAGE_BYTES];
       random.nextBytes(bytes);
-      try (Wire wire = daemon.wire()) {
+      try (RawConnection wire = daemon.wire()) {
         wire.send(new String(bytes, StandardCharsets.ISO_8859_1));
         wire.endOutput();
         assertThat(wire.takeAll()).doesNotContain("+PONG");
@@ -138,18 +138,18 @@ final class MalformedInputTest {
   @Test
   void partialRequestsLeakNoConnections() throws IOException {
     int before = daemon.connectedClients();
-    List<Wire> halves = new ArrayList<>();
+    List<RawConnection> halves = new ArrayList<>();
     for (int i = 0; i < HALVES; i++) {
-      Wire wire = daemon.wire();
+      RawConnection wire = daemon.wire();
       wire.send("*3\r\n$8\r\nSENTINEL\r\n$6\r\nMAS".substring(0, 1 + i % 24));
       halves.add(wire);
     }
-    for (Wire wire : halves) {
+    for (RawConnection wire : halves) {
       wire.close();
     }
     Await.until(
         "the connections are closed",
-        Daemon.PATIENCE_MILLIS,
+        StandaloneSupervisor.WAIT_MILLIS,
         () -> daemon.connectedClients() <= before);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.Wire;
+import io.sentinelha.it.contract.RawConnection;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -33,12 +33,13 @@ final class ManyConnectionsTest {
       "*3\r\n$8\r\nSENTINEL\r\n$6\r\nMAS".getBytes(StandardCharsets.US_ASCII);
 
   @Test
-  void tenThousandIdleConnectionsDoNotDelayOtherClients(@TempDir Path folder, TestReporter reporter)
-      throws Exception {
+  void tenThousandIdleConnectionsDoNotDelayOtherClients(
+      @TempDir Path directory, TestReporter reporter) throws Exception {
     assumeThat(openFiles()).as("ulimit -n").isGreaterThan(MANY + OWN_FILES);
     List<Socket> sockets = new ArrayList<>();
-    try (Daemon daemon = Daemon.start(folder, "maxclients " + (MANY + 100));
-        Bystander bystander = new Bystander(daemon.port())) {
+    try (StandaloneSupervisor daemon =
+            StandaloneSupervisor.start(directory, "maxclients " + (MANY + 100));
+        LatencyProbeClient bystander = new LatencyProbeClient(daemon.port())) {
       long before = daemon.process.residentKib();
       for (int i = 0; i < MANY; i++) {
         // Several source addresses, because parallel test runs could exhaust the ports of one.
@@ -48,7 +49,9 @@ final class ManyConnectionsTest {
         }
       }
       Await.until(
-          "all are connected", Daemon.PATIENCE_MILLIS, () -> daemon.connectedClients() > MANY);
+          "all are connected",
+          StandaloneSupervisor.WAIT_MILLIS,
+          () -> daemon.connectedClients() > MANY);
 
       long after = daemon.process.residentKib();
       double each = (after - before) / (double) MANY;
@@ -76,39 +79,39 @@ final class ManyConnectionsTest {
   }
 
   @Test
-  void aClientBeyondMaxclientsGetsAnError(@TempDir Path folder) throws IOException {
-    try (Daemon daemon = Daemon.start(folder, "maxclients 5")) {
+  void aClientBeyondMaxclientsGetsAnError(@TempDir Path directory) throws IOException {
+    try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory, "maxclients 5")) {
       Await.until(
           "no other client is connected",
-          Daemon.PATIENCE_MILLIS,
+          StandaloneSupervisor.WAIT_MILLIS,
           () -> daemon.connectedClients() == 1);
-      List<Wire> wires = new ArrayList<>();
+      List<RawConnection> wires = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
         wires.add(daemon.wire());
         assertThat(wires.get(i).ask("ping")).isEqualTo("+PONG\r\n");
       }
-      try (Wire sixth = daemon.wire()) {
+      try (RawConnection sixth = daemon.wire()) {
         assertThat(sixth.takeAll()).isEqualTo("-ERR max number of clients reached\r\n");
       }
-      for (Wire wire : wires) {
+      for (RawConnection wire : wires) {
         assertThat(wire.ask("ping")).isEqualTo("+PONG\r\n");
         wire.close();
       }
       Await.until(
           "the connections are closed",
-          Daemon.PATIENCE_MILLIS,
+          StandaloneSupervisor.WAIT_MILLIS,
           () -> daemon.connectedClients() == 1);
     }
   }
 
   /** Without reserved file descriptors, leaked connections would prevent saving votes. */
   @Test
-  void clientsLeaveFileDescriptorsForSavingState(@TempDir Path folder) throws IOException {
+  void clientsLeaveFileDescriptorsForSavingState(@TempDir Path directory) throws IOException {
     List<String> limited =
-        List.of("sh", "-c", "ulimit -n 256; exec \"$0\" \"$1\"", Daemon.LAUNCHER);
-    List<Wire> crowd = new ArrayList<>();
-    try (Daemon daemon = Daemon.startBy(limited, folder);
-        Wire early = daemon.wire()) {
+        List.of("sh", "-c", "ulimit -n 256; exec \"$0\" \"$1\"", StandaloneSupervisor.LAUNCHER);
+    List<RawConnection> crowd = new ArrayList<>();
+    try (StandaloneSupervisor daemon = StandaloneSupervisor.startBy(limited, directory);
+        RawConnection early = daemon.wire()) {
       early.ask("ping");
       for (int i = 0; i < 300; i++) {
         crowd.add(daemon.wire());
@@ -117,7 +120,7 @@ final class ManyConnectionsTest {
 
       assertThat(early.ask("sentinel monitor other 127.0.0.1 0 1")).isEqualTo("+OK\r\n");
     } finally {
-      for (Wire wire : crowd) {
+      for (RawConnection wire : crowd) {
         wire.close();
       }
     }

@@ -30,9 +30,9 @@ final class SlowStartTest {
    * enough to trigger TILT mode, which disables failovers for 30 s.
    */
   @Test
-  void networkClassesAreLoadedBeforeTheEngineStarts(@TempDir Path folder, TestReporter reporter)
+  void networkClassesAreLoadedBeforeTheEngineStarts(@TempDir Path directory, TestReporter reporter)
       throws IOException {
-    Path loaded = folder.resolve("loaded.txt");
+    Path loaded = directory.resolve("loaded.txt");
     // Bypass the launcher, whose class data archive would preload the classes.
     List<String> program =
         List.of(
@@ -42,10 +42,11 @@ final class SlowStartTest {
             JAR);
     String watched = "sentinel monitor other 127.0.0.1 7 1";
     String impatience = "sentinel down-after-milliseconds other 500";
-    try (Daemon daemon = Daemon.startBy(program, folder, watched, impatience)) {
+    try (StandaloneSupervisor daemon =
+        StandaloneSupervisor.startBy(program, directory, watched, impatience)) {
       Await.until(
           "it has tried to connect",
-          Daemon.PATIENCE_MILLIS,
+          StandaloneSupervisor.WAIT_MILLIS,
           () -> daemon.process.output().contains("+sdown master other"));
     }
     List<String> lines = Files.readAllLines(loaded);

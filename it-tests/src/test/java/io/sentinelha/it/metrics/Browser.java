@@ -25,7 +25,7 @@ final class Browser implements AutoCloseable {
   static final String TAB = "\uE004";
   static final String ENTER = "\uE007";
 
-  private static final Duration PATIENCE = Duration.ofMillis(HttpGroup.PATIENCE_MILLIS);
+  private static final Duration MAX_WAIT = Duration.ofMillis(HttpGroup.WAIT_MILLIS);
 
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient client =
@@ -33,11 +33,12 @@ final class Browser implements AutoCloseable {
   private final ServerProcess driver;
   private String session = "/session";
 
-  Browser(Path folder) throws IOException, InterruptedException {
+  Browser(Path directory) throws IOException, InterruptedException {
     int port = Ports.free(1).get(0);
-    driver = ServerProcess.start(List.of("chromedriver", "--port=" + port), folder, "driver", port);
+    driver =
+        ServerProcess.start(List.of("chromedriver", "--port=" + port), directory, "driver", port);
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .ignoreExceptions()
         .until(() -> Scrape.get(port, "/status").statusCode() == 200);
     List<String> options =
@@ -76,7 +77,7 @@ final class Browser implements AutoCloseable {
 
   void awaitText(String selector, String... parts) {
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(
             () ->
                 assertThat(evaluate("document.querySelector('" + selector + "')?.innerText"))
@@ -96,7 +97,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Sets the viewport and colour scheme, and saves a screenshot in target/. */
-  void photograph(int width, int height, String scheme) throws IOException, InterruptedException {
+  void screenshot(int width, int height, String scheme) throws IOException, InterruptedException {
     devTools(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
@@ -120,7 +121,7 @@ final class Browser implements AutoCloseable {
   private JsonNode post(String path, Map<String, ?> body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + driver.port + session + path))
-            .timeout(PATIENCE)
+            .timeout(MAX_WAIT)
             .POST(HttpRequest.BodyPublishers.ofString(json.writeValueAsString(body)))
             .build();
     HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());

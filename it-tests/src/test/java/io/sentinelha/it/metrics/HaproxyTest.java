@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shipped HAProxy configuration routes clients to the current master. */
 final class HaproxyTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void oneAddressFollowsTheMasterThoughASupervisorIsGone() throws Exception {
-    try (HttpGroup http = HttpGroup.start(folder);
+    try (HttpGroup http = HttpGroup.start(directory);
         ServerProcess proxy = proxy(http)) {
       ProcessGroup group = http.group();
       awaitWrite(proxy, group.master());
@@ -42,16 +42,16 @@ final class HaproxyTest {
   private ServerProcess proxy(HttpGroup http) throws IOException {
     int port = Ports.free(1).get(0);
     Files.writeString(
-        folder.resolve("haproxy.cfg"),
+        directory.resolve("haproxy.cfg"),
         http.example("haproxy.cfg").replace("bind :6379", "bind 127.0.0.1:" + port));
     return ServerProcess.start(
-        List.of("haproxy", "-db", "-n", "100", "-f", "haproxy.cfg"), folder, "haproxy", port);
+        List.of("haproxy", "-db", "-n", "100", "-f", "haproxy.cfg"), directory, "haproxy", port);
   }
 
   private static void awaitWrite(ServerProcess proxy, ServerProcess master) {
     Await.until(
         "a write reaches " + master.name(),
-        HttpGroup.PATIENCE_MILLIS,
+        HttpGroup.WAIT_MILLIS,
         () -> {
           try (RespClient client = new RespClient(proxy.port, 1_000)) {
             return RespClient.text(client.call("INFO", "server"))

@@ -2,8 +2,8 @@ package io.sentinelha.it.metrics;
 
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
-import io.sentinelha.it.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +12,10 @@ import java.util.List;
 /** A group on redis-server whose supervisors serve HTTP on these ports. */
 record HttpGroup(ProcessGroup group, List<Integer> ports) implements AutoCloseable {
 
-  static final int PATIENCE_MILLIS = 90_000;
+  static final int WAIT_MILLIS = 90_000;
   private static final int DOWN_AFTER_MILLIS = 3_000;
 
-  static HttpGroup start(Path folder, String... lines) throws IOException {
+  static HttpGroup start(Path directory, String... lines) throws IOException {
     List<Integer> ports = Ports.free(ProcessGroup.NODES);
     List<List<String>> supervisors =
         ports.stream()
@@ -25,13 +25,13 @@ record HttpGroup(ProcessGroup group, List<Integer> ports) implements AutoCloseab
         ProcessGroup.start(
             new ProcessGroup.Setup(
                 supervisors, ProcessGroup.REDIS_SERVERS, DOWN_AFTER_MILLIS, 10_000, List.of(lines)),
-            folder),
+            directory),
         ports);
   }
 
   /** A file of deploy/ with this group's addresses in place of the example's. */
   String example(String name) throws IOException {
-    String text = Files.readString(Programs.ROOT.resolve("deploy").resolve(name));
+    String text = Files.readString(CheckedCommand.ROOT.resolve("deploy").resolve(name));
     for (int i = 1; i <= ProcessGroup.NODES; i++) {
       text =
           text.replace("10.0.0.1" + i + ":9121", "127.0.0.1:" + ports.get(i - 1))

@@ -51,13 +51,13 @@ final class LiveMetricsTest {
           + " use base unit \"seconds\" instead of \"milliseconds\"";
 
   @Test
-  void metricsAreValidAndCorrectBeforeAndAfterAFailover(@TempDir Path folder)
+  void metricsAreValidAndCorrectBeforeAndAfterAFailover(@TempDir Path directory)
       throws IOException, InterruptedException {
     List<Integer> ports = Ports.free(SUPERVISORS);
-    try (ProcessGroup group = ProcessGroup.start(setup(ports), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(ports), directory)) {
       boolean ended = false;
       try {
-        tell(group, ports);
+        checkAcrossFailover(group, ports);
         ended = true;
       } finally {
         if (!ended) {
@@ -69,7 +69,7 @@ final class LiveMetricsTest {
     }
   }
 
-  private static void tell(ProcessGroup group, List<Integer> ports)
+  private static void checkAcrossFailover(ProcessGroup group, List<Integer> ports)
       throws IOException, InterruptedException {
     for (int port : ports) {
       assertHealth(port);

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.Programs;
+import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -23,15 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shipped rules and dashboard, on a real Prometheus. */
 final class PrometheusTest {
 
-  private static final Duration PATIENCE = Duration.ofMillis(HttpGroup.PATIENCE_MILLIS);
+  private static final Duration MAX_WAIT = Duration.ofMillis(HttpGroup.WAIT_MILLIS);
   private static final String EVER_FIRED = "max_over_time(ALERTS{alertstate='firing'}[1h])";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final ObjectMapper json = new ObjectMapper();
 
   @Test
   void everyAlertHasATestOfItsRuleThatPasses() throws IOException {
-    Path deploy = Programs.ROOT.resolve("deploy");
+    Path deploy = CheckedCommand.ROOT.resolve("deploy");
     List<String> alerts =
         Pattern.compile("alert: (\\w+)")
             .matcher(Files.readString(deploy.resolve("rules.yml")))
@@ -40,13 +40,13 @@ final class PrometheusTest {
             .toList();
 
     assertThat(Files.readString(deploy.resolve("rules-test.yml"))).contains(alerts);
-    assertThat(Programs.run(deploy, "promtool", "test", "rules", "rules-test.yml"))
+    assertThat(CheckedCommand.run(deploy, "promtool", "test", "rules", "rules-test.yml"))
         .contains("SUCCESS");
   }
 
   @Test
   void aSwitchoverIsSilentAFailoverAlertsOnceAndEveryPanelHasData() throws Exception {
-    try (HttpGroup http = HttpGroup.start(folder);
+    try (HttpGroup http = HttpGroup.start(directory);
         ServerProcess prometheus = prometheus(http)) {
       ProcessGroup group = http.group();
       awaitData(prometheus, "sum(up) == 3");
@@ -79,23 +79,23 @@ final class PrometheusTest {
 
   private ServerProcess prometheus(HttpGroup http) throws IOException {
     int port = Ports.free(1).get(0);
-    Files.writeString(folder.resolve("rules.yml"), http.example("rules.yml"));
+    Files.writeString(directory.resolve("rules.yml"), http.example("rules.yml"));
     Files.writeString(
-        folder.resolve("prometheus.yml"), http.example("prometheus.yml").replace("15s", "2s"));
+        directory.resolve("prometheus.yml"), http.example("prometheus.yml").replace("15s", "2s"));
     return ServerProcess.start(
         List.of(
             "prometheus",
             "--config.file=prometheus.yml",
             "--storage.tsdb.path=data",
             "--web.listen-address=127.0.0.1:" + port),
-        folder,
+        directory,
         "prometheus",
         port);
   }
 
   private void awaitData(ServerProcess prometheus, String expression) {
     await(expression)
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .ignoreExceptions()
         .until(() -> !query(prometheus, expression).isEmpty());
   }

@@ -16,13 +16,13 @@ final class StatusPageTest {
   private static final String MARKUP = "<img/src=x>&amp;#?";
   private static final String TOKEN = "0123456789abcdef";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void anOperatorWatchesAFailover() throws Exception {
-    Path token = Files.writeString(folder.resolve("token"), TOKEN);
-    try (Browser browser = new Browser(folder);
-        HttpGroup http = HttpGroup.start(folder, "metrics-token-file " + token);
+    Path token = Files.writeString(directory.resolve("token"), TOKEN);
+    try (Browser browser = new Browser(directory);
+        HttpGroup http = HttpGroup.start(directory, "metrics-token-file " + token);
         RespClient supervisor = http.group().connect(http.group().supervisors().get(0))) {
       ProcessGroup group = http.group();
       browser.open(http.ports().get(0));
@@ -48,8 +48,8 @@ final class StatusPageTest {
   }
 
   private static void fitsDesktopAndPhone(Browser browser) throws Exception {
-    browser.photograph(1280, 1100, "light");
-    browser.photograph(375, 1600, "dark");
+    browser.screenshot(1280, 1100, "light");
+    browser.screenshot(375, 1600, "dark");
     assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
         .isEqualTo("true");
   }
@@ -66,7 +66,7 @@ final class StatusPageTest {
   private static void showsNamesAsText(Browser browser, RespClient supervisor, int port)
       throws Exception {
     supervisor.send("SENTINEL", "MONITOR", MARKUP, "127.0.0.1", "" + port, "1");
-    assertThat(RespClient.text(supervisor.receive(HttpGroup.PATIENCE_MILLIS))).isEqualTo("OK");
+    assertThat(RespClient.text(supervisor.receive(HttpGroup.WAIT_MILLIS))).isEqualTo("OK");
     browser.awaitText("details", MARKUP, "None on record");
     browser.awaitText("#events", MARKUP);
     assertThat(browser.evaluate("document.images.length")).isEqualTo("0");

@@ -21,22 +21,23 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MixedFailoverTest {
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
-  static Stream<List<Kind>> groups() {
-    return Stream.of(Kind.MOSTLY_OURS, Kind.MOSTLY_THEIRS);
+  static Stream<List<SupervisorKind>> groups() {
+    return Stream.of(SupervisorKind.MOSTLY_OURS, SupervisorKind.MOSTLY_THEIRS);
   }
 
   /** The leader is forced, so that each implementation leads in each group. */
   static Stream<Arguments> groupsAndLeaders() {
     return groups()
-        .flatMap(group -> Stream.of(Kind.values()).map(leader -> Arguments.of(group, leader)));
+        .flatMap(
+            group -> Stream.of(SupervisorKind.values()).map(leader -> Arguments.of(group, leader)));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void everySupervisorListsTheOthersAndHasAQuorum(List<Kind> kinds) throws Exception {
-    try (MixedGroup group = MixedGroup.start(folder, kinds)) {
+  void everySupervisorListsTheOthersAndHasAQuorum(List<SupervisorKind> kinds) throws Exception {
+    try (MixedGroup group = MixedGroup.start(directory, kinds)) {
       List<String> ids = new ArrayList<>();
       for (int i : group.all().toArray()) {
         ids.add(group.idOf(i));
@@ -58,9 +59,9 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0} led by {1}")
   @MethodSource("groupsAndLeaders")
-  void killedMasterIsReplacedByALeaderOfEitherKind(List<Kind> kinds, Kind leading)
-      throws Exception {
-    try (MixedGroup group = MixedGroup.start(folder, kinds)) {
+  void killedMasterIsReplacedByALeaderOfEitherKind(
+      List<SupervisorKind> kinds, SupervisorKind leading) throws Exception {
+    try (MixedGroup group = MixedGroup.start(directory, kinds)) {
       int leader = group.first(leading);
       group.onlyLeader(leader, group.first(leading.other()));
       List<Integer> before = group.mark();
@@ -70,10 +71,10 @@ class MixedFailoverTest {
       former.kill();
       Agreement agreed = group.awaitAgreement(former.port);
 
-      assertThat(group.whoSaid("+elected-leader", before)).containsExactly(leader);
+      assertThat(group.supervisorsThatLogged("+elected-leader", before)).containsExactly(leader);
       assertThat(agreed.configEpoch()).isGreaterThan(epochBefore);
       String vote = "+vote-for-leader " + group.idOf(leader) + " " + agreed.configEpoch();
-      assertThat(group.whoSaid(vote, before))
+      assertThat(group.supervisorsThatLogged(vote, before))
           .as("itself and at least one other voted for the leader in the epoch that was used")
           .contains(leader)
           .hasSizeGreaterThanOrEqualTo(2);
@@ -85,9 +86,10 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void manualFailoverIsAcceptedByTheOtherKind(List<Kind> kinds) throws Exception {
-    try (MixedGroup group = MixedGroup.start(folder, kinds)) {
-      for (Kind ordered : List.of(Kind.OURS, Kind.THEIRS, Kind.OURS)) {
+  void manualFailoverIsAcceptedByTheOtherKind(List<SupervisorKind> kinds) throws Exception {
+    try (MixedGroup group = MixedGroup.start(directory, kinds)) {
+      for (SupervisorKind ordered :
+          List.of(SupervisorKind.OURS, SupervisorKind.THEIRS, SupervisorKind.OURS)) {
         int leader = group.first(ordered);
         List<Integer> before = group.mark();
         Map<String, String> was = group.masterFields(leader);
@@ -97,7 +99,7 @@ class MixedFailoverTest {
         assertThat(reply).as("SENTINEL FAILOVER on %s", ordered).isEqualTo("OK");
         Agreement agreed = group.awaitAgreement(former.port);
 
-        assertThat(group.whoSaid("+elected-leader", before)).containsExactly(leader);
+        assertThat(group.supervisorsThatLogged("+elected-leader", before)).containsExactly(leader);
         assertThat(agreed.configEpoch())
             .isGreaterThan(Long.parseLong(was.getOrDefault("config-epoch", "")));
         group.awaitHealthy();

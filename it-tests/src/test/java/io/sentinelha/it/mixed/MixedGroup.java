@@ -29,37 +29,37 @@ final class MixedGroup implements AutoCloseable {
   record Agreement(int port, long configEpoch) {}
 
   private final ProcessGroup group;
-  private final Path folder;
-  private final List<Kind> kinds;
+  private final Path directory;
+  private final List<SupervisorKind> kinds;
 
-  private MixedGroup(ProcessGroup group, Path folder, List<Kind> kinds) {
+  private MixedGroup(ProcessGroup group, Path directory, List<SupervisorKind> kinds) {
     this.group = group;
-    this.folder = folder;
+    this.directory = directory;
     this.kinds = new ArrayList<>(kinds);
   }
 
   /** Returns when the supervisors have discovered all nodes. */
-  static MixedGroup start(Path folder, List<Kind> kinds) throws IOException {
+  static MixedGroup start(Path directory, List<SupervisorKind> kinds) throws IOException {
     ProcessGroup.Setup setup =
         new ProcessGroup.Setup(
-            kinds.stream().map(Kind::command).toList(),
+            kinds.stream().map(SupervisorKind::command).toList(),
             ProcessGroup.REDIS_SERVERS,
             DOWN_AFTER_MILLIS,
             FAILOVER_TIMEOUT_MILLIS,
             List.of());
-    return new MixedGroup(ProcessGroup.start(setup, folder), folder, kinds);
+    return new MixedGroup(ProcessGroup.start(setup, directory), directory, kinds);
   }
 
   IntStream all() {
     return IntStream.range(0, kinds.size());
   }
 
-  Kind kind(int index) {
+  SupervisorKind kind(int index) {
     return kinds.get(index);
   }
 
   /** The first supervisor of a kind. */
-  int first(Kind kind) {
+  int first(SupervisorKind kind) {
     return kinds.indexOf(kind);
   }
 
@@ -72,7 +72,7 @@ final class MixedGroup implements AutoCloseable {
   }
 
   Path conf(int index) {
-    return folder.resolve("supervisor" + index).resolve("sentinel.conf");
+    return directory.resolve("supervisor" + index).resolve("sentinel.conf");
   }
 
   RespValue ask(int index, String... words) throws IOException {
@@ -159,7 +159,7 @@ final class MixedGroup implements AutoCloseable {
   }
 
   /** The supervisors that have logged the text since a {@link #mark}. */
-  List<Integer> whoSaid(String words, List<Integer> since) throws IOException {
+  List<Integer> supervisorsThatLogged(String words, List<Integer> since) throws IOException {
     List<Integer> found = new ArrayList<>();
     for (int i : all().toArray()) {
       if (supervisor(i).output().substring(since.get(i)).contains(words)) {
@@ -171,7 +171,7 @@ final class MixedGroup implements AutoCloseable {
 
   /** Stops a supervisor cleanly and starts the other implementation on its configuration file. */
   void replace(int index) throws IOException, InterruptedException {
-    Kind next = kind(index).other();
+    SupervisorKind next = kind(index).other();
     group.replaceSupervisor(index, next.command());
     kinds.set(index, next);
     Await.until(

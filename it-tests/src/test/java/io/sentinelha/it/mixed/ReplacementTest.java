@@ -34,13 +34,14 @@ class ReplacementTest {
     }
   }
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest(name = "{0} is replaced, and back again")
-  @EnumSource(Kind.class)
-  void otherKindContinuesWithTheSameFile(Kind replaced) throws Exception {
-    List<Kind> kinds = replaced == Kind.OURS ? Kind.MOSTLY_OURS : Kind.MOSTLY_THEIRS;
-    try (MixedGroup group = MixedGroup.start(folder, kinds)) {
+  @EnumSource(SupervisorKind.class)
+  void otherKindContinuesWithTheSameFile(SupervisorKind replaced) throws Exception {
+    List<SupervisorKind> kinds =
+        replaced == SupervisorKind.OURS ? SupervisorKind.MOSTLY_OURS : SupervisorKind.MOSTLY_THEIRS;
+    try (MixedGroup group = MixedGroup.start(directory, kinds)) {
       int index = group.first(replaced);
       failOver(group); // So that there are epochs above zero to remember.
 

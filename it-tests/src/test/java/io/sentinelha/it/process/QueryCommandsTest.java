@@ -30,7 +30,7 @@ final class QueryCommandsTest {
   private static final int NO_SUCH_MASTER = 3;
   private static final int UNREACHABLE = 4;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
@@ -45,7 +45,7 @@ final class QueryCommandsTest {
   private Cli.Outcome ask(int port, String... words) throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--host", "127.0.0.1", "--port", Integer.toString(port)));
-    return Cli.run(folder, all.toArray(String[]::new));
+    return Cli.run(directory, all.toArray(String[]::new));
   }
 
   private List<String> lines(String... words) throws IOException, InterruptedException {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SupervisorProcessTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
 
   /** Shutdown should take a second; the rest allows for a loaded machine. */
   private static final int END_SECONDS = 30;
@@ -32,14 +32,14 @@ final class SupervisorProcessTest {
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000), folder);
+  void start(@TempDir Path directory) throws IOException {
+    group = ProcessGroup.start(Product.group(1_000), directory);
   }
 
   /** What a supervisor says about itself and the group. */
   private record Knowledge(String id, String masterPort, Set<String> peers, Set<String> replicas) {
     static Knowledge of(int port) throws IOException {
-      try (RespClient client = new RespClient(port, PATIENCE_MILLIS)) {
+      try (RespClient client = new RespClient(port, WAIT_MILLIS)) {
         Map<String, String> master =
             RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
         return new Knowledge(
@@ -73,7 +73,7 @@ final class SupervisorProcessTest {
     assertThat(status).isZero();
     assertThat(supervisor.output()).contains("ready to exit");
     supervisor.restart();
-    group.awaitHealthy(PATIENCE_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
   }
 
   /** The other supervisors are paused, so the state can only come from its own file. */
@@ -92,7 +92,7 @@ final class SupervisorProcessTest {
 
       Await.until(
           "the supervisor answers",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> Knowledge.of(supervisor.port).id().equals(before.id()));
       assertThat(Knowledge.of(supervisor.port)).isEqualTo(before);
     } finally {
@@ -100,16 +100,16 @@ final class SupervisorProcessTest {
         other.resume();
       }
     }
-    group.awaitHealthy(PATIENCE_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
   }
 
   /** Moves the master away from the address that the operator configured. */
   private void failOver() throws IOException {
-    try (RespClient operator = new RespClient(group.supervisors().get(0).port, PATIENCE_MILLIS)) {
+    try (RespClient operator = new RespClient(group.supervisors().get(0).port, WAIT_MILLIS)) {
       assertThat(RespClient.text(operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME)))
           .isEqualTo("OK");
     }
-    group.awaitSwitch(PATIENCE_MILLIS);
-    group.awaitHealthy(PATIENCE_MILLIS);
+    group.awaitSwitch(WAIT_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
   }
 }

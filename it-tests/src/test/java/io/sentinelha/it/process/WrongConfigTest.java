@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A supervisor with an invalid or missing configuration file reports the cause and exits. */
 final class WrongConfigTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @CsvSource({
@@ -27,11 +27,11 @@ final class WrongConfigTest {
   })
   void refusalNamesFileLineAndDirective(String wrong, String complaint)
       throws IOException, InterruptedException {
-    Path conf = folder.resolve("sentinel.conf");
+    Path conf = directory.resolve("sentinel.conf");
     String text = "# a comment\nsentinel monitor mymaster 127.0.0.1 6379 2\n" + wrong + "\n";
     Files.writeString(conf, text);
 
-    Cli.Outcome outcome = Cli.run(folder, conf.toString());
+    Cli.Outcome outcome = Cli.run(directory, conf.toString());
 
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).anyMatch(line -> line.startsWith(conf + ":3: " + complaint));
@@ -40,9 +40,9 @@ final class WrongConfigTest {
 
   @Test
   void missingFileIsNamed() throws IOException, InterruptedException {
-    Path conf = folder.resolve("nowhere.conf");
+    Path conf = directory.resolve("nowhere.conf");
 
-    Cli.Outcome outcome = Cli.run(folder, conf.toString());
+    Cli.Outcome outcome = Cli.run(directory, conf.toString());
 
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).anyMatch(line -> line.startsWith(conf + ": cannot be read"));

@@ -26,17 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class RecordedFailoverTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
   private static final GroupSettings.Secrets SECRETS =
       new GroupSettings.Secrets("pw-supervisors", "pw-servers");
 
   /** What follows pid, time and level in a line of the log, or the time in a line of a replay. */
   private static final Pattern EVENT = Pattern.compile(" ([+-][a-z][a-z-]* .*)$");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Path recording(int supervisor) {
-    return folder.resolve("recording" + supervisor);
+    return directory.resolve("recording" + supervisor);
   }
 
   /** All supervisors record, each with {@code --record} at a different position. */
@@ -80,7 +80,7 @@ final class RecordedFailoverTest {
   }
 
   private Cli.Outcome replay(int supervisor) throws IOException, InterruptedException {
-    Cli.Outcome outcome = Cli.run(folder, "replay", recording(supervisor).toString());
+    Cli.Outcome outcome = Cli.run(directory, "replay", recording(supervisor).toString());
     assertThat(outcome.status()).as("%s %s", outcome.out(), outcome.err()).isZero();
     assertThat(outcome.out()).endsWith("the replay matches the recording");
     return outcome;
@@ -88,35 +88,35 @@ final class RecordedFailoverTest {
 
   @Test
   void allThreeRecordingsReplayToTheSameEvents() throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(setup(), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(), directory)) {
       ServerProcess failing = group.primary();
       failing.kill();
-      int master = group.awaitSwitch(PATIENCE_MILLIS);
+      int master = group.awaitSwitch(WAIT_MILLIS);
       failing.restart();
       Await.until(
           "the former master follows the new one",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> group.follows(failing.port, master));
-      group.awaitHealthy(PATIENCE_MILLIS);
+      group.awaitHealthy(WAIT_MILLIS);
 
       ServerProcess killed = group.supervisors().get(0);
       Await.until(
           "the running supervisor has flushed the switch to its recording",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           this::hasFirstSwitched);
       killed.kill();
-      group.supervisors().get(1).terminate(PATIENCE_MILLIS / 1_000);
-      group.supervisors().get(2).terminate(PATIENCE_MILLIS / 1_000);
+      group.supervisors().get(1).terminate(WAIT_MILLIS / 1_000);
+      group.supervisors().get(2).terminate(WAIT_MILLIS / 1_000);
 
       List<String> ofKilled = events(replay(0).out().stream());
-      assertThat(ofKilled).satisfies(RecordedFailoverTest::tellsOfTheFailover);
+      assertThat(ofKilled).satisfies(RecordedFailoverTest::containsFailoverEvents);
       assertThat(events(killed.output().lines())).startsWith(ofKilled.toArray(String[]::new));
       assertThat(replay(0).out()).anyMatch(line -> line.contains("ends without an end mark"));
       for (int i = 1; i <= 2; i++) {
         List<String> again = events(replay(i).out().stream());
         assertThat(again).isEqualTo(events(group.supervisors().get(i).output().lines()));
-        assertThat(again).satisfies(RecordedFailoverTest::tellsOfTheFailover);
-        Cli.Outcome listed = Cli.run(folder, "replay", "--inputs", recording(i).toString());
+        assertThat(again).satisfies(RecordedFailoverTest::containsFailoverEvents);
+        Cli.Outcome listed = Cli.run(directory, "replay", "--inputs", recording(i).toString());
         assertThat(listed.status()).isZero();
         assertThat(events(listed.out().stream())).isEqualTo(again);
         assertThat(listed.out()).anyMatch(line -> line.contains(" < PingAnswered link="));
@@ -135,7 +135,7 @@ final class RecordedFailoverTest {
     }
   }
 
-  private static void tellsOfTheFailover(List<? extends String> events) {
+  private static void containsFailoverEvents(List<? extends String> events) {
     for (String name : List.of("+monitor", "+sdown", "+switch-master")) {
       assertThat(events).anyMatch(event -> event.startsWith(name + " "));
     }
@@ -154,9 +154,9 @@ final class RecordedFailoverTest {
 
   @Test
   void anUnwritableRecordingDirectoryPreventsStartup() throws IOException, InterruptedException {
-    Path file = Files.writeString(folder.resolve("file"), "");
-    Path conf = Files.writeString(folder.resolve("s.conf"), "port 0\nunixsocket s.sock\n");
-    Cli.Outcome outcome = Cli.run(folder, conf.toString(), "--record", file.toString());
+    Path file = Files.writeString(directory.resolve("file"), "");
+    Path conf = Files.writeString(directory.resolve("s.conf"), "port 0\nunixsocket s.sock\n");
+    Cli.Outcome outcome = Cli.run(directory, conf.toString(), "--record", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(String.join("\n", outcome.err()))
         .contains("*** Cannot start ***", file.toString(), "--record needs a directory");

@@ -2,7 +2,7 @@ package io.sentinelha.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.it.Programs;
+import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the Helm chart's data pod scripts against stubs of redis-cli and redis-server. */
 final class ChartScriptsTest {
 
-  private static final Path SCRIPTS = Programs.ROOT.resolve("deploy/helm/sentinel-ha/scripts");
+  private static final Path SCRIPTS =
+      CheckedCommand.ROOT.resolve("deploy/helm/sentinel-ha/scripts");
 
   private static final String CLI =
       """
@@ -33,14 +34,14 @@ final class ChartScriptsTest {
       esac
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeEach
   void standIns() throws IOException {
     program("redis-cli", CLI);
     program("redis-server", "echo started; cat");
-    Files.writeString(folder.resolve("supervisors"), "a b c \n");
-    Files.createFile(folder.resolve("hellos"));
+    Files.writeString(directory.resolve("supervisors"), "a b c \n");
+    Files.createFile(directory.resolve("hellos"));
     program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // Ends the script after one attempt.
   }
 
@@ -73,11 +74,11 @@ final class ChartScriptsTest {
     Files.writeString(note(), "3 pod1\n");
 
     assertThat(run("remind.sh", 0, "pod0", "master")).contains("would lose what pod1 lacks");
-    assertThat(folder.resolve("hellos")).isEmptyFile();
+    assertThat(directory.resolve("hellos")).isEmptyFile();
 
     program("sleep", "");
     assertThat(run("remind.sh", 0, "pod0", "slave")).contains("c names pod1");
-    assertThat(Files.readAllLines(folder.resolve("hellos")).stream().distinct())
+    assertThat(Files.readAllLines(directory.resolve("hellos")).stream().distinct())
         .containsExactly(
             "a c,26379,id-c,3,m,pod1,6379,3",
             "b a,26379,id-a,3,m,pod1,6379,3",
@@ -102,22 +103,22 @@ final class ChartScriptsTest {
 
     run("hand-over.sh", 0, "pod0", "master LINKED=" + linked);
 
-    assertThat(Files.readAllLines(folder.resolve("switchovers"))).hasSize(orders);
+    assertThat(Files.readAllLines(directory.resolve("switchovers"))).hasSize(orders);
   }
 
   private Path note() {
-    return folder.resolve("last-master");
+    return directory.resolve("last-master");
   }
 
   private void program(String name, String text) throws IOException {
-    Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + text + "\n");
+    Path file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + text + "\n");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
   private String run(String script, int epoch, String named, String role) throws IOException {
     String pod = "PATH=$PWD:$PATH DATA_DIR=$PWD CONFIG_DIR=$PWD MASTER_SET=m OWN_NAME=pod0";
     String world = " EPOCH=" + epoch + " NAMED=" + named + " ROLE=" + role;
-    return Programs.run(
-        folder, "sh", "-c", pod + world + " bash \"$0\" || true", "" + SCRIPTS.resolve(script));
+    return CheckedCommand.run(
+        directory, "sh", "-c", pod + world + " bash \"$0\" || true", "" + SCRIPTS.resolve(script));
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.Programs;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FirstTier;
 import io.sentinelha.testkit.FreePorts;
@@ -37,8 +37,8 @@ final class EmbeddingExampleTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-cp",
-            Programs.ROOT.resolve("sentinel-cli/target/sentinel.jar").toString(),
-            Programs.ROOT
+            CheckedCommand.ROOT.resolve("sentinel-cli/target/sentinel.jar").toString(),
+            CheckedCommand.ROOT
                 .resolve("examples/embedded-supervisor/EmbeddedSupervisor.java")
                 .toString(),
             "sentinel.conf");

@@ -2,8 +2,8 @@ package io.sentinelha.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
-import io.sentinelha.it.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,8 +14,8 @@ final class FootprintTest {
   @Test
   void everyRowOfItsTableIsPrinted() throws IOException {
     String table =
-        Programs.run(
-            Programs.ROOT,
+        CheckedCommand.run(
+            CheckedCommand.ROOT,
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             System.getProperty("java.class.path"),

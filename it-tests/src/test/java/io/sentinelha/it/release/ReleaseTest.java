@@ -3,7 +3,7 @@ package io.sentinelha.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.it.Programs;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.chaos.Images;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,16 +24,16 @@ final class ReleaseTest {
   private static final String WORKED = "writes were acknowledged";
   private static final Pattern NETTY_JAR = Pattern.compile("/io/netty/[^/]+/([^/]+)/");
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static Path clone;
   private static String bareMachine;
 
   /** Clones a snapshot of the working tree, so that uncommitted changes are tested. */
   @BeforeAll
   static void makeRelease() throws IOException {
-    clone = folder.resolve("a clone");
-    Programs.run(
-        Programs.ROOT,
+    clone = directory.resolve("a clone");
+    CheckedCommand.run(
+        CheckedCommand.ROOT,
         "sh",
         "-ec",
         """
@@ -43,9 +43,9 @@ final class ReleaseTest {
         git clone -q "file://$1/origin" "$2"
         """,
         "sh",
-        folder.toString(),
+        directory.toString(),
         clone.toString());
-    Programs.run(
+    CheckedCommand.run(
         clone,
         "nice",
         "mvn",
@@ -58,18 +58,18 @@ final class ReleaseTest {
         "sentinel-cli",
         "-am",
         "install");
-    Programs.run(clone, "env", "DIST_IMAGE=" + IMAGE, "bin/dist");
+    CheckedCommand.run(clone, "env", "DIST_IMAGE=" + IMAGE, "bin/dist");
     bareMachine = Images.bareMachine();
   }
 
   @AfterAll
   static void removeImage() throws IOException {
-    Programs.run(folder, "docker", "rmi", "--force", IMAGE);
+    CheckedCommand.run(directory, "docker", "rmi", "--force", IMAGE);
   }
 
   private static String onBareMachine(String user, String script) throws IOException {
-    return Programs.run(
-        folder,
+    return CheckedCommand.run(
+        directory,
         "docker",
         "run",
         "--rm",
@@ -128,8 +128,8 @@ final class ReleaseTest {
   @Test
   void theImageStartsOnAnEmptyVolumeAndIsHealthyIn96Megabytes() throws IOException {
     String name = "sentinel-ha-release-" + ProcessHandle.current().pid();
-    Programs.run(
-        folder,
+    CheckedCommand.run(
+        directory,
         "docker",
         "run",
         "--detach",
@@ -145,27 +145,28 @@ final class ReleaseTest {
           .untilAsserted(
               () ->
                   assertThat(
-                          Programs.run(
-                              folder,
+                          CheckedCommand.run(
+                              directory,
                               "docker",
                               "inspect",
                               "--format={{.State.Health.Status}}",
                               name))
                       .startsWith("healthy"));
     } finally {
-      Programs.run(folder, "docker", "rm", "--force", "--volumes", name);
+      CheckedCommand.run(directory, "docker", "rm", "--force", "--volumes", name);
     }
     assertThat(
             Long.parseLong(
-                Programs.run(folder, "docker", "inspect", "--format={{.Size}}", IMAGE).strip()))
+                CheckedCommand.run(directory, "docker", "inspect", "--format={{.Size}}", IMAGE)
+                    .strip()))
         .isLessThan(150_000_000);
   }
 
   @Test
   void theKitsExampleRunsAsAProjectOfItsOwn() throws IOException {
-    Path project = Files.move(clone.resolve("examples/failover-test"), folder.resolve("shop"));
+    Path project = Files.move(clone.resolve("examples/failover-test"), directory.resolve("shop"));
 
-    assertThat(Programs.run(project, "mvn", "-B", "-ntp", "test"))
+    assertThat(CheckedCommand.run(project, "mvn", "-B", "-ntp", "test"))
         .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
 
     // Mixed Netty versions usually work, but occasionally hang in a handshake.

@@ -2,7 +2,7 @@ package io.sentinelha.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.it.Programs;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.testkit.FirstTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ final class ThirdPartyLicensesTest {
   @Test
   void theListNamesExactlyTheBundledLibraries() throws IOException {
     List<String> listed =
-        Files.readAllLines(Programs.ROOT.resolve("THIRD-PARTY-LICENSES")).stream()
+        Files.readAllLines(CheckedCommand.ROOT.resolve("THIRD-PARTY-LICENSES")).stream()
             .filter(line -> line.contains(" | "))
             .map(line -> line.substring(line.lastIndexOf('|') + 1).strip())
             .toList();
@@ -40,7 +40,7 @@ final class ThirdPartyLicensesTest {
 
   private static List<String> thirdPartyClasses() throws IOException {
     try (ZipFile jar =
-        new ZipFile(Programs.ROOT.resolve("sentinel-cli/target/sentinel.jar").toFile())) {
+        new ZipFile(CheckedCommand.ROOT.resolve("sentinel-cli/target/sentinel.jar").toFile())) {
       return jar.stream()
           .map(ZipEntry::getName)
           .map(name -> name.replaceFirst("^META-INF/versions/\\d+/", ""))

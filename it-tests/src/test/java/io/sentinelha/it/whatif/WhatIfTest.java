@@ -23,20 +23,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class WhatIfTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_500;
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int WAIT_MILLIS = 60_000;
   private static final int WOULD_NOT = 5;
 
   /** If no failover starts this long after the master is marked as down, none will. */
   private static final int STILL_MILLIS = 4_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @EnumSource
-  void theForecastMatchesTheRealFailover(Topology topology)
+  void theForecastMatchesTheRealFailover(GroupCondition topology)
       throws IOException, InterruptedException {
     try (ProcessGroup group =
-        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder.resolve("group"))) {
+        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), directory.resolve("group"))) {
       for (ServerProcess supervisor : group.supervisors()) {
         ask(supervisor, "SENTINEL", "DEBUG", "INFO-PERIOD", "500");
         // Keeps the supervisors from repairing the topology before the forecast.
@@ -45,15 +45,15 @@ final class WhatIfTest {
       topology.make(group);
       List<ServerProcess> alive =
           group.supervisors().stream().filter(ServerProcess::isAlive).toList();
-      Map<String, String> foretold = new HashMap<>();
+      Map<String, String> predicted = new HashMap<>();
       Await.until(
           "the change is seen",
-          PATIENCE_MILLIS,
+          WAIT_MILLIS,
           () -> {
-            foretold.clear();
-            foretold.putAll(scalars(whatIf(alive.get(0))));
-            return isSettled(alive, topology, foretold)
-                && doesTheCommandLineAgree(alive.get(0), foretold);
+            predicted.clear();
+            predicted.putAll(scalars(whatIf(alive.get(0))));
+            return isSettled(alive, topology, predicted)
+                && doesTheCommandLineAgree(alive.get(0), predicted);
           });
       int master = group.primary().port;
 
@@ -61,13 +61,13 @@ final class WhatIfTest {
 
       if (topology.outcome.equals("failover")) {
         Await.until(
-            "the forecast comes true: " + foretold.get("headline"),
-            PATIENCE_MILLIS,
-            () -> allName(alive, foretold.getOrDefault("promoted", "")));
+            "the forecast comes true: " + predicted.get("headline"),
+            WAIT_MILLIS,
+            () -> allName(alive, predicted.getOrDefault("promoted", "")));
       } else {
         Await.until(
             "the master has been down long enough",
-            PATIENCE_MILLIS,
+            WAIT_MILLIS,
             () -> downFor(alive) > STILL_MILLIS);
         assertThat(allName(alive, "127.0.0.1:" + master)).isTrue();
       }
@@ -76,11 +76,11 @@ final class WhatIfTest {
 
   /** Whether all supervisors give the same, expected forecast. */
   private static boolean isSettled(
-      List<ServerProcess> alive, Topology topology, Map<String, String> foretold)
+      List<ServerProcess> alive, GroupCondition topology, Map<String, String> predicted)
       throws IOException {
     for (ServerProcess supervisor : alive) {
       Map<String, String> said = scalars(whatIf(supervisor));
-      boolean same = said.equals(foretold) && isReasoned(whatIf(supervisor), topology);
+      boolean same = said.equals(predicted) && reasonsMatch(whatIf(supervisor), topology);
       if (!same || !topology.outcome.equals(said.get("outcome"))) {
         return false;
       }
@@ -89,13 +89,13 @@ final class WhatIfTest {
   }
 
   /** Whether the forecast's reasons reflect the topology, which rules out a stale forecast. */
-  private static boolean isReasoned(RespValue forecast, Topology topology) {
+  private static boolean reasonsMatch(RespValue forecast, GroupCondition topology) {
     List<String> reasons =
         items(forecast, "replicas").stream().map(r -> r.getOrDefault("text", "")).toList();
     long agreeing =
         items(forecast, "sentinels").stream().filter(s -> "yes".equals(s.get("agrees"))).count();
     return switch (topology) {
-      case WELL -> agreeing == 2;
+      case HEALTHY -> agreeing == 2;
       case ONE_PREFERRED -> anyStarts(reasons, "priority 100, the chosen one has 10");
       case ONE_NEVER_TO_BE_PROMOTED -> anyStarts(reasons, "priority 0");
       case NONE_TO_BE_PROMOTED -> reasons.stream().allMatch(r -> r.startsWith("priority 0"));
@@ -112,15 +112,15 @@ final class WhatIfTest {
   }
 
   /** A mismatch is retried, because the replicas' offsets change between the two queries. */
-  private boolean doesTheCommandLineAgree(ServerProcess supervisor, Map<String, String> foretold)
+  private boolean doesTheCommandLineAgree(ServerProcess supervisor, Map<String, String> predicted)
       throws IOException {
     Cli.Outcome outcome = commandLine(supervisor);
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.out()).isNotEmpty();
-    int status = "failover".equals(foretold.get("outcome")) ? 0 : WOULD_NOT;
+    int status = "failover".equals(predicted.get("outcome")) ? 0 : WOULD_NOT;
     if (outcome.status() != status
-        || !outcome.out().get(0).endsWith(foretold.getOrDefault("headline", "?"))) {
-      throw new IOException("the command line printed " + outcome + " after " + foretold);
+        || !outcome.out().get(0).endsWith(predicted.getOrDefault("headline", "?"))) {
+      throw new IOException("the command line printed " + outcome + " after " + predicted);
     }
     return true;
   }
@@ -128,7 +128,7 @@ final class WhatIfTest {
   private Cli.Outcome commandLine(ServerProcess supervisor) throws IOException {
     try {
       String port = Integer.toString(supervisor.port);
-      return Cli.run(folder, "what-if", "--master", ProcessGroup.NAME, "--port", port);
+      return Cli.run(directory, "what-if", "--master", ProcessGroup.NAME, "--port", port);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -165,9 +165,9 @@ final class WhatIfTest {
   }
 
   private static RespValue ask(ServerProcess supervisor, String... words) throws IOException {
-    try (RespClient client = new RespClient(supervisor.port, PATIENCE_MILLIS)) {
+    try (RespClient client = new RespClient(supervisor.port, WAIT_MILLIS)) {
       client.send(words);
-      return client.receive(PATIENCE_MILLIS);
+      return client.receive(WAIT_MILLIS);
     }
   }
 

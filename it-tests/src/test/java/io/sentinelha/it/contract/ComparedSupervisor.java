@@ -1,0 +1,64 @@
+package io.sentinelha.it.contract;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** One side of a comparison: a supervisor process and the masking for its replies. */
+record ComparedSupervisor(String kind, ServerProcess supervisor, ReplyMasking masking) {
+
+  static final List<String> REDIS = List.of("redis-server", "{conf}", "--sentinel");
+
+  /** Tests run in their module's directory. */
+  static final List<String> OURS =
+      List.of(Path.of("..", "bin", "sentinel").toAbsolutePath().normalize().toString(), "{conf}");
+
+  private static final int WAIT_MILLIS = 30_000;
+  private static final int DOWN_AFTER_MILLIS = 5_000;
+  private static final int FAILOVER_TIMEOUT_MILLIS = 60_000;
+
+  int port() {
+    return supervisor.port;
+  }
+
+  RawConnection open() throws IOException {
+    return new RawConnection(port());
+  }
+
+  /** Disables TILT mode, which a two-second stall on a loaded machine would trigger. */
+  void forbidTilt() throws IOException {
+    try (RawConnection wire = open()) {
+      wire.ask("sentinel debug tilt-trigger 3600000 tilt-period 1");
+      Await.until(
+          kind + " is not in tilt",
+          WAIT_MILLIS,
+          () -> wire.ask("info sentinel").contains("sentinel_tilt:0"));
+    }
+  }
+
+  String ask(RawConnection wire, String step) throws IOException {
+    return masking.apply(wire.ask(step));
+  }
+
+  /** The supervisor's id. */
+  static String idOf(ServerProcess supervisor) throws IOException {
+    try (RawConnection wire = new RawConnection(supervisor.port)) {
+      return wire.ask("sentinel myid").substring("$40\r\n".length()).trim();
+    }
+  }
+
+  /** Starts a group with these supervisors and timeouts long enough for a loaded machine. */
+  static ProcessGroup group(Path directory, List<List<String>> supervisors) throws IOException {
+    return ProcessGroup.start(
+        new ProcessGroup.Setup(
+            supervisors,
+            ProcessGroup.REDIS_SERVERS,
+            DOWN_AFTER_MILLIS,
+            FAILOVER_TIMEOUT_MILLIS,
+            List.of()),
+        directory);
+  }
+}

@@ -1,0 +1,118 @@
+package io.sentinelha.it.durability;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A supervisor process that tests ask for votes. Its down-after is too long for it to start a
+ * failover.
+ */
+final class VoterProcess implements AutoCloseable {
+
+  static final String MASTER = "orders";
+  static final int START_MILLIS = 60_000;
+
+  private static final String EPOCH_LINE = "sentinel current-epoch ";
+  private static final Path PROGRAM = Path.of("..", "bin", "sentinel");
+
+  private final Path conf;
+  private final int masterPort;
+  private final ServerProcess process;
+
+  private VoterProcess(Path conf, int masterPort, ServerProcess process) {
+    this.conf = conf;
+    this.masterPort = masterPort;
+    this.process = process;
+  }
+
+  /**
+   * Starts the process.
+   *
+   * @param home the directory for its configuration file
+   * @param logs where its output goes
+   */
+  static VoterProcess start(Path home, Path logs, int port, int masterPort) throws IOException {
+    Path conf = home.resolve("sentinel.conf");
+    Files.write(
+        conf,
+        List.of(
+            "port " + port,
+            "bind 127.0.0.1",
+            "sentinel monitor " + MASTER + " 127.0.0.1 " + masterPort + " 2",
+            "sentinel down-after-milliseconds " + MASTER + " 600000"));
+    List<String> command =
+        List.of(PROGRAM.toAbsolutePath().normalize().toString(), conf.toString());
+    return new VoterProcess(conf, masterPort, ServerProcess.start(command, logs, "voter", port));
+  }
+
+  void awaitReady() {
+    Await.until(
+        "the supervisor answers",
+        START_MILLIS,
+        () -> {
+          if (!process.isAlive()) {
+            throw new AssertionError("the supervisor exited during startup: " + process.output());
+          }
+          try (RespClient client = connect()) {
+            return RespClient.text(client.call("PING")).equals("PONG");
+          }
+        });
+  }
+
+  RespClient connect() throws IOException {
+    return new RespClient(process.port, START_MILLIS);
+  }
+
+  /** Asks for a vote. */
+  ReportedVote ask(RespClient client, long epoch, String candidate) throws IOException {
+    client.send(
+        "SENTINEL",
+        "IS-MASTER-DOWN-BY-ADDR",
+        "127.0.0.1",
+        Integer.toString(masterPort),
+        Long.toString(epoch),
+        candidate);
+    return ReportedVote.of(client.receive(START_MILLIS));
+  }
+
+  /** The current epoch in its file. */
+  long savedEpoch() throws IOException {
+    return Files.readAllLines(conf).stream()
+        .filter(line -> line.startsWith(EPOCH_LINE))
+        .mapToLong(line -> Long.parseLong(line.substring(EPOCH_LINE.length())))
+        .findFirst()
+        .orElse(0);
+  }
+
+  String id() throws IOException {
+    try (RespClient client = connect()) {
+      return RespClient.text(client.call("SENTINEL", "MYID"));
+    }
+  }
+
+  Path conf() {
+    return conf;
+  }
+
+  String log() throws IOException {
+    return process.output();
+  }
+
+  void kill() throws InterruptedException {
+    process.kill();
+  }
+
+  void restart() throws IOException, InterruptedException {
+    process.restart();
+  }
+
+  @Override
+  public void close() {
+    process.close();
+  }
+}

@@ -1,0 +1,157 @@
+package io.sentinelha.it.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The data loss that supervisors report matches what the servers really lost. */
+final class LossReportTest {
+
+  private static final int DOWN_AFTER_MILLIS = 1_500;
+
+  /** Longer than any restart. */
+  private static final int LONG_DOWN_AFTER_MILLIS = 60_000;
+
+  private static final int WAIT_MILLIS = 120_000;
+  private static final int WRITES = 1_000;
+  private static final String VALUE = "v".repeat(100);
+
+  /** The size of one SET in the replication stream: an array header and three bulk strings. */
+  private static final long WRITE_BYTES = 4 + 9 + 11 + 108;
+
+  @TempDir private Path directory;
+
+  private static void write(ProcessGroup group, int port) throws IOException {
+    try (RespClient client = group.serverAt(port)) {
+      for (int i = 0; i < WRITES; i++) {
+        assertThat(client.call("SET", String.format("k%04d", i), VALUE).toString()).contains("OK");
+      }
+    }
+  }
+
+  private static Map<String, String> newest(ProcessGroup group, ServerProcess supervisor)
+      throws IOException {
+    try (RespClient client = group.supervisorAt(supervisor.port)) {
+      List<RespValue> all =
+          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME, "COUNT", "1"));
+      return all.isEmpty() ? Map.of() : RespClient.toMap(all.get(0));
+    }
+  }
+
+  private static void awaitLoss(ProcessGroup group, String outcome, String certainty) {
+    for (ServerProcess supervisor : group.supervisors()) {
+      Await.until(
+          "a loss that is " + certainty,
+          WAIT_MILLIS,
+          () -> {
+            Map<String, String> reported = newest(group, supervisor);
+            return outcome.equals(reported.get("outcome"))
+                && certainty.equals(reported.get("loss"));
+          });
+    }
+  }
+
+  @Test
+  void writesThatNoReplicaGotAreCountedWhenTheOldMasterIsBack() throws Exception {
+    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (ProcessGroup group = ProcessGroup.start(setup, directory.resolve("group"))) {
+      ServerProcess old = group.primary();
+      try (RespClient client = group.serverAt(old.port)) {
+        client.call("ACL", "SETUSER", "default", "-psync", "-sync");
+        client.call("CLIENT", "KILL", "TYPE", "replica");
+      }
+      write(group, old.port);
+      old.pause();
+      int promoted = group.awaitSwitch(WAIT_MILLIS);
+      try (RespClient client = group.serverAt(promoted)) {
+        assertThat(client.call("DBSIZE")).isEqualTo(new RespValue.Int(0));
+      }
+      awaitLoss(group, "switched", "unknown");
+
+      old.resume();
+      // Some supervisors may query the old master too late, because it resyncs at once.
+      Map<String, String> reported = awaitExact(group);
+      // The excess is hello messages, which are also in the replication stream.
+      assertThat(Long.parseLong(reported.getOrDefault("lost-bytes-at-least", "")))
+          .isBetween(WRITES * WRITE_BYTES, WRITES * WRITE_BYTES + 20_000);
+      for (ServerProcess supervisor : group.supervisors()) {
+        assertThat(explain(supervisor))
+            .anyMatch(line -> line.matches("  lost    exactly \\d+ bytes of .*"));
+      }
+    }
+  }
+
+  private static Map<String, String> awaitExact(ProcessGroup group) {
+    Map<String, String> exact = new HashMap<>();
+    Await.until(
+        "a supervisor reports the exact loss",
+        WAIT_MILLIS,
+        () -> {
+          for (ServerProcess supervisor : group.supervisors()) {
+            Map<String, String> reported = newest(group, supervisor);
+            if ("exact".equals(reported.get("loss"))) {
+              exact.putAll(reported);
+              return true;
+            }
+          }
+          return false;
+        });
+    return exact;
+  }
+
+  private List<String> explain(ServerProcess supervisor) throws Exception {
+    return Cli.run(directory, "explain", "--details", "--port", Integer.toString(supervisor.port))
+        .out();
+  }
+
+  @Test
+  void aMasterThatComesBackEmptyIsALossWithoutAFailover() throws Exception {
+    ProcessGroup.Setup setup = Product.group(LONG_DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (ProcessGroup group = ProcessGroup.start(setup, directory.resolve("group"))) {
+      // Otherwise a replica could be promoted before it syncs from the empty master.
+      for (ServerProcess server : group.servers()) {
+        try (RespClient client = group.serverAt(server.port)) {
+          client.call("CONFIG", "SET", "replica-priority", "0");
+        }
+      }
+      write(group, group.primary().port);
+      long written = System.nanoTime();
+      for (ServerProcess supervisor : group.supervisors()) {
+        Await.until(
+            "the supervisor has an INFO reply from after the writes",
+            WAIT_MILLIS,
+            () -> infoAge(group, supervisor) < (System.nanoTime() - written) / 1_000_000 - 100);
+      }
+      group.primary().kill();
+      group.primary().restart();
+
+      awaitLoss(group, "stayed", "at-least");
+      assertThat(explain(group.supervisors().get(0)))
+          .anyMatch(line -> line.endsWith(" and was not failed over"))
+          .anyMatch(line -> line.matches("  lost    at least \\d+ bytes of .*"))
+          .anyMatch(line -> line.contains(WRITES + " keys before, 0 keys now"));
+    }
+  }
+
+  private static long infoAge(ProcessGroup group, ServerProcess supervisor) throws IOException {
+    try (RespClient client = group.supervisorAt(supervisor.port)) {
+      Map<String, String> master =
+          RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
+      return Long.parseLong(master.getOrDefault("info-refresh", "0"));
+    }
+  }
+}
