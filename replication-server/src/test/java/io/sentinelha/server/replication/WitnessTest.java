@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ViewChange;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a server claims about its data after a restart, and the file replication.view. */
+@NeedsLinux // The server reads the kernel's boot ID.
 final class WitnessTest extends ManagedGroupFixture {
 
   /** Stops b after a promise that keeps it from catching up, and returns its last report. */
