@@ -18,7 +18,7 @@ final class SimulationTest {
   @Test
   void noSeedViolatesAnInvariant() {
     List<String> broken =
-        LongStream.rangeClosed(1, SEEDS)
+        LongStream.rangeClosed(1, 200)
             .parallel()
             .mapToObj(SeedRun::of)
             .filter(outcome -> !outcome.hasPassed())
