@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.testkit.NeedsLinux;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,16 +147,10 @@ final class CheckConfigTest {
     assertThat(CliResult.of("check-config", file.toString()).status()).isZero();
   }
 
-  /** Returns the first example below a heading of the manual. */
+  /** Returns the first code block below a heading of the security page. */
   private static String example(String heading) throws Exception {
-    String page = Files.readString(Path.of("..", "docs", "operating.md"));
-    String section = page.substring(page.indexOf("\n### " + heading + "\n"));
-    return section
-        .lines()
-        .dropWhile(line -> !line.startsWith("    "))
-        .takeWhile(line -> line.startsWith("    "))
-        .map(line -> line.strip() + "\n")
-        .collect(Collectors.joining());
+    String page = Files.readString(Path.of("..", "docs", "security.md"));
+    return page.substring(page.indexOf("\n### " + heading + "\n")).split("```")[1];
   }
 
   @Test
@@ -164,9 +158,10 @@ final class CheckConfigTest {
   void examplesOfThePageCanBeCopied() throws Exception {
     Path key = pair("node");
     Files.copy(folder.resolve("node.crt"), folder.resolve("ca.crt"));
-    String text = example("Users") + example("TLS");
+    String text = example("3. Configure the supervisors");
     assertThat(text).contains("user app on", "/etc/sentinel-ha/" + key.getFileName());
     Path file = config(text.replace("/etc/sentinel-ha", folder.toString()));
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
     CliResult outcome = CliResult.of("check-config", file.toString());
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.status()).isZero();
