@@ -61,6 +61,12 @@ public final class HttpApi {
         request, () -> overview.status(Optional.empty()).thenApply(EndpointResponse::json));
   }
 
+  CompletableFuture<EndpointResponse> history(EndpointRequest request) {
+    int count = (int) request.number("count", 1, MAX_HISTORY).orElse(HISTORY);
+    return access.authorizeRead(
+        request, () -> list("FailoverList", overview.history(count)).completed());
+  }
+
   CompletableFuture<EndpointResponse> events(EndpointRequest request) {
     return access.authorizeRead(request, EndpointResponse.EVENTS::completed);
   }

@@ -14,7 +14,7 @@ final class HttpRouter {
   private static final EndpointResponse NOT_FOUND =
       EndpointResponse.text(
           404,
-          "not found; available: /, /metrics, /healthz, /readyz, /status, /events and"
+          "not found; available: /, /metrics, /healthz, /readyz, /status, /history, /events and"
               + " /masters/NAME/...\n");
 
   private final SupervisorMetrics metrics;
@@ -57,6 +57,7 @@ final class HttpRouter {
       case "healthz" -> health().completed();
       case "readyz" -> (health.get().ok() ? api.readiness() : health()).completed();
       case "status" -> api.status(request);
+      case "history" -> api.history(request);
       case "events" -> api.events(request);
       default -> StatusPage.file(path.get(0)).orElse(NOT_FOUND).completed();
     };

@@ -123,6 +123,7 @@ final class HttpApiTest {
         List.of(
             "/status",
             "/events",
+            "/history",
             MASTER + "status",
             MASTER + "history",
             MASTER + "explain",

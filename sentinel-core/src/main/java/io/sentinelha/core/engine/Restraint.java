@@ -8,6 +8,9 @@ package io.sentinelha.core.engine;
  */
 public record Restraint(long until, String reason) {
 
+  /** Followed by the operator's note, if there is one. */
+  public static final String PAUSED = "paused by an operator";
+
   /** Lasts as long as the condition holds; {@code until} keeps moving. */
   public static final String LOGIN_REFUSED =
       "the master is running and has a connected replica, but it refuses the"

@@ -137,6 +137,13 @@ public final class FailoverHistory implements AutoCloseable {
     return of(master).stream().limit(count).map(FailoverHistoryEntry::summary).toList();
   }
 
+  /** Summaries of the last attempts of all masters, the newest first, each with its master. */
+  public List<Map<String, String>> list(int count) {
+    List<FailoverHistoryEntry> all = new ArrayList<>(rendered(MAX_RENDERED_BY_READER));
+    Collections.reverse(all);
+    return all.stream().limit(count).map(FailoverHistoryEntry::summaryWithMaster).toList();
+  }
+
   /** One record as JSON, by its id or its epoch; without either, the newest. */
   public Optional<String> json(String master, Optional<String> id) {
     return of(master).stream()

@@ -70,6 +70,12 @@ record FailoverHistoryEntry(
         json.toString());
   }
 
+  Map<String, String> summaryWithMaster() {
+    Map<String, String> fields = new LinkedHashMap<>(Map.of("master", master));
+    fields.putAll(summary);
+    return fields;
+  }
+
   /** Whether it was loaded from the file. */
   boolean isLoaded() {
     return earlier.isPresent();

@@ -168,6 +168,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   @Override
+  public List<Map<String, String>> history(int count) {
+    return history.list(count);
+  }
+
+  @Override
   public Optional<String> account(String name, Optional<String> id) {
     return history.json(name, id);
   }

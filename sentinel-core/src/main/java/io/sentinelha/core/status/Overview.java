@@ -32,6 +32,11 @@ public interface Overview {
   /** Summaries of a master's last failovers, the newest first. */
   List<Map<String, String>> history(String name, int count);
 
+  /** Summaries of the last failovers of all masters, the newest first, each with its master. */
+  default List<Map<String, String>> history(int count) {
+    return List.of();
+  }
+
   /** One failover record as JSON; without an id, the newest. */
   Optional<String> account(String name, Optional<String> id);
 }

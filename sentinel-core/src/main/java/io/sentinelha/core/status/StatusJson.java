@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -86,6 +87,7 @@ public final class StatusJson {
     json.put("state", isReplaced ? "ok" : master.status()).put("failover", master.failover());
     json.put("epoch", master.configEpoch().value());
     json.put("voters", voters).put("usable", view.checkQuorum(master).usable());
+    json.put("pausedMillis", remainingPause(master));
     ObjectNode settings = json.putObject("settings");
     settings
         .put("quorum", master.settings().quorum())
@@ -118,6 +120,14 @@ public final class StatusJson {
     }
   }
 
+  private @Nullable Long remainingPause(PrimaryView master) {
+    return master
+        .restraint()
+        .filter(r -> r.reason().startsWith(Restraint.PAUSED) && r.until() > now)
+        .map(r -> r.until() - now)
+        .orElse(null);
+  }
+
   private void nodes(ArrayNode json, PrimaryView master) {
     Map<Endpoint, Long> lags = RoleChecks.lags(master);
     List<NodeView> all = new ArrayList<>(master.replicas());
@@ -133,6 +143,7 @@ public final class StatusJson {
           .put("zone", orNull(master.zoneOf(node.address())))
           .put("role", isMaster ? "master" : "replica")
           .put("state", node.isDown() ? "down" : linked)
+          .put("version", ServerVersion.parse(node.infoText()).map(Object::toString).orElse(null))
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())
           .put("reportAgeMillis", age(node.infoAt()));

@@ -139,6 +139,19 @@ final class FailoverHistoryTest {
   }
 
   @Test
+  void listsTheFailoversOfAllMastersNewestFirst() throws Exception {
+    try (FailoverHistory history = open()) {
+      List.of(account("orders", 1), account("users", 2), account("orders", 3))
+          .forEach(history::submit);
+
+      assertThat(history.list(2))
+          .extracting(fields -> fields.get("master") + " " + fields.get("epoch"))
+          .containsExactly("orders 3", "users 2");
+    }
+    awaitWriter();
+  }
+
+  @Test
   void aNewRecordIsReadableAtOnceAndStillSaved() throws Exception {
     try (FailoverHistory history = open()) {
       history.submit(account("orders", 1));

@@ -26,7 +26,7 @@ public final class FailoverInhibitors {
       return Optional.of(
           new Restraint(
               isCooling ? Math.max(cooldownEnd, master.pause.until()) : master.pause.until(),
-              "paused by an operator" + (why.isEmpty() ? "" : ": " + why)));
+              Restraint.PAUSED + (why.isEmpty() ? "" : ": " + why)));
     }
     return isCooling
         ? Optional.of(
