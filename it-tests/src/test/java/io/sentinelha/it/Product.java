@@ -22,8 +22,10 @@ public final class Product {
   // Class data archives, as in a release: they cut each of hundreds of starts to a third.
   static {
     try {
-      for (String kind : List.of("run", "server")) {
-        makeArchive(kind);
+      // The first tier starts too few processes for the training runs to pay off.
+      if (!"first".equals(System.getProperty("tier"))) {
+        makeArchive("run");
+        makeArchive("server");
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
