@@ -15,9 +15,23 @@ final class BoundedBodySubscriber implements BodySubscriber<byte[]> {
 
   static final int MAX_BYTES = 1 << 20;
 
+  private static final class TooLongException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    TooLongException() {
+      super("the answer is longer than 1 MiB");
+    }
+  }
+
   private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
   private final ByteArrayOutputStream read = new ByteArrayOutputStream();
   private @Nullable Subscription subscription;
+
+  /** Whether a request failed because its response exceeded the limit. */
+  static boolean isTooLong(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof TooLongException || isTooLong(failure.getCause()));
+  }
 
   @Override
   public CompletionStage<byte[]> getBody() {
@@ -37,7 +51,7 @@ final class BoundedBodySubscriber implements BodySubscriber<byte[]> {
         return;
       }
       if (part.remaining() > MAX_BYTES - read.size()) {
-        whole.completeExceptionally(new IOException("the answer is longer than 1 MiB"));
+        whole.completeExceptionally(new TooLongException());
         if (subscription != null) {
           subscription.cancel();
         }

@@ -20,20 +20,25 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client for JSON APIs. It limits the time and size of each response, and picks up replaced
- * certificate files without a restart.
+ * An HTTP client for JSON APIs. It limits the time and size of each response, obeys Retry-After,
+ * and picks up replaced certificate files without a restart.
  */
 final class JsonHttpClient {
 
   /** A response with any status; {@code json} is a missing node if the body is not JSON. */
   record Answer(int status, JsonNode json) {}
 
+  /** A refusal that stands for the server's response until its Retry-After has passed. */
+  private record Backoff(Answer refusal, long untilNanos) {}
+
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final long MAX_RETRY_AFTER_SECONDS = 60;
 
   private final HttpTlsFiles trust;
   private final Duration timeout;
   private HttpTlsFiles.@Nullable Contents files;
   private @Nullable HttpClient client;
+  private volatile @Nullable Backoff backoff;
 
   /**
    * @param timeout the timeout from connecting to the last byte of the response
@@ -53,11 +58,18 @@ final class JsonHttpClient {
 
   /** Sends a request and waits. The exception gives the cause, but does not name the server. */
   Answer send(HttpRequest request) throws IOException {
+    Backoff current = backoff;
+    if (current != null && System.nanoTime() - current.untilNanos() < 0) {
+      return current.refusal();
+    }
     CompletableFuture<HttpResponse<byte[]>> coming =
         client().sendAsync(request, head -> new BoundedBodySubscriber());
     try {
       HttpResponse<byte[]> answer = coming.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      return new Answer(answer.statusCode(), json(answer));
+      Answer parsed = new Answer(answer.statusCode(), json(answer));
+      Duration wait = retryAfter(answer);
+      backoff = wait.isZero() ? null : new Backoff(parsed, System.nanoTime() + wait.toNanos());
+      return parsed;
     } catch (TimeoutException e) {
       throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
     } catch (ExecutionException e) {
@@ -68,6 +80,15 @@ final class JsonHttpClient {
     } finally {
       coming.cancel(true);
     }
+  }
+
+  /** Reads the header's form in seconds, which is the only one that Kubernetes sends. */
+  private static Duration retryAfter(HttpResponse<?> response) {
+    String seconds = response.headers().firstValue("Retry-After").orElse("");
+    boolean isOverloaded = response.statusCode() == 429 || response.statusCode() >= 500;
+    return isOverloaded && seconds.matches("[0-9]{1,18}")
+        ? Duration.ofSeconds(Math.min(Long.parseLong(seconds), MAX_RETRY_AFTER_SECONDS))
+        : Duration.ZERO;
   }
 
   private synchronized HttpClient client() throws IOException {

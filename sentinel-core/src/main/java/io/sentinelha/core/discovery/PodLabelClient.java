@@ -11,6 +11,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ final class PodLabelClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int FORBIDDEN = 403;
   private static final int CONFLICT = 409;
+  private static final int MAX_PODS = 20_000;
 
   /** A master's host and configuration epoch, as this supervisor sees them. */
   record Master(String name, String host, long epoch) {}
@@ -36,6 +38,7 @@ final class PodLabelClient {
   private final PodLabels settings;
   private final JsonHttpClient client;
   private final WarnOnceLog warnings = new WarnOnceLog();
+  private int pageSize = 100;
 
   PodLabelClient(PodLabels settings) {
     this.settings = settings;
@@ -47,8 +50,7 @@ final class PodLabelClient {
 
   /** Returns false if a pod changed concurrently, so that the caller must retry. */
   boolean label(List<Master> masters) throws IOException {
-    String query = "?labelSelector=" + URLEncoder.encode(settings.selector(), UTF_8);
-    List<JsonNode> pods = send(request(query)).json().path("items").valueStream().toList();
+    List<JsonNode> pods = listPods();
     boolean isDone = true;
     IOException failure = null;
     for (Master master : masters) {
@@ -62,6 +64,55 @@ final class PodLabelClient {
       throw failure;
     }
     return isDone;
+  }
+
+  private List<JsonNode> listPods() throws IOException {
+    List<JsonNode> pods = new ArrayList<>();
+    String next = "";
+    do {
+      JsonNode page = page(next);
+      page.path("items").forEach(pod -> pods.add(essentials(pod)));
+      String previous = next;
+      next = page.at("/metadata/continue").asText("");
+      if (pods.size() > MAX_PODS || (!next.isEmpty() && next.equals(previous))) {
+        throw new IOException(
+            "the list of pods does not end after " + pods.size() + " pods; narrow the selector");
+      }
+    } while (!next.isEmpty());
+    return pods;
+  }
+
+  /** Pods vary in size, so the page size shrinks until a page fits the response limit. */
+  private JsonNode page(String next) throws IOException {
+    while (true) {
+      String query =
+          "?labelSelector="
+              + URLEncoder.encode(settings.selector(), UTF_8)
+              + "&limit="
+              + pageSize
+              + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, UTF_8));
+      try {
+        return send(request(query)).json();
+      } catch (IOException e) {
+        if (pageSize == 1 || !BoundedBodySubscriber.isTooLong(e)) {
+          throw e;
+        }
+        pageSize /= 2;
+      }
+    }
+  }
+
+  /** Drops the bulk of a pod, so that a long list fits a small heap. */
+  private static JsonNode essentials(JsonNode pod) {
+    if (pod instanceof ObjectNode fields) {
+      fields.retain("metadata", "status");
+      fields.withObjectProperty("status").retain("phase", "podIP", "podIPs");
+      ObjectNode metadata = fields.withObjectProperty("metadata");
+      metadata.retain("name", "resourceVersion", "labels", "annotations");
+      metadata.withObjectProperty("labels").retain(LABEL);
+      metadata.withObjectProperty("annotations").retain(EPOCH);
+    }
+    return pod;
   }
 
   private boolean label(Master master, List<JsonNode> pods) throws IOException {
@@ -94,6 +145,10 @@ final class PodLabelClient {
   }
 
   private static boolean isAt(JsonNode pod, String host) {
+    // An ended pod keeps its address in its status, although another pod may have it by now.
+    if (List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText())) {
+      return false;
+    }
     return host.equals(pod.at("/status/podIP").asText())
         || pod.at("/status/podIPs").findValuesAsText("ip").contains(host)
         || (host + ".").startsWith(pod.at("/metadata/name").asText() + ".");

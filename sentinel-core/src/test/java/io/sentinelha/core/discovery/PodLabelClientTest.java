@@ -15,6 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +42,7 @@ final class PodLabelClientTest {
   private static Certificate certificate;
   private final List<String> patches = new CopyOnWriteArrayList<>();
   private volatile int patchStatus = 200;
+  private volatile UnaryOperator<String> listByQuery = query -> PODS;
   private HttpsServer server;
 
   @BeforeAll
@@ -65,8 +69,12 @@ final class PodLabelClientTest {
               + " "
               + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     }
+    if (isPatch && patchStatus == 429) {
+      exchange.getResponseHeaders().add("Retry-After", "60");
+    }
+    String body = isPatch ? "{}" : listByQuery.apply(exchange.getRequestURI().getQuery());
     exchange.sendResponseHeaders(isPatch ? patchStatus : 200, 0);
-    exchange.getResponseBody().write(PODS.getBytes(UTF_8));
+    exchange.getResponseBody().write(body.getBytes(UTF_8));
     exchange.close();
   }
 
@@ -80,9 +88,62 @@ final class PodLabelClientTest {
   }
 
   private boolean label(PodLabelClient.Master... masters) throws IOException {
+    return client().label(List.of(masters));
+  }
+
+  private PodLabelClient client() {
     return new PodLabelClient(
-            new PodLabels("app=redis", "127.0.0.1:" + server.getAddress().getPort(), account))
-        .label(List.of(masters));
+        new PodLabels("app=redis", "127.0.0.1:" + server.getAddress().getPort(), account));
+  }
+
+  @Test
+  void theLastOfManyLargePodsIsFound() throws IOException {
+    listByQuery = PodLabelClientTest::pageOfLargePods;
+
+    assertThat(label("r-119", 6)).isTrue();
+    assertThat(patches).singleElement().asString().contains("/r-119 ");
+  }
+
+  /** There are 120 pods of 12 kB, so that even 100 of them exceed the response limit. */
+  private static String pageOfLargePods(String query) {
+    int from = parameter(query, "continue", 0);
+    int to = Math.min(120, from + parameter(query, "limit", 120));
+    String pod = "{\"metadata\": {\"name\": \"r-%d\"}, \"spec\": \"" + "x".repeat(12_000) + "\"}";
+    return "{\"metadata\": {\"continue\": \"%s\"}, \"items\": [%s]}"
+        .formatted(
+            to < 120 ? Integer.toString(to) : "",
+            IntStream.range(from, to).mapToObj(pod::formatted).collect(Collectors.joining(",")));
+  }
+
+  private static int parameter(String query, String name, int otherwise) {
+    String value = query.replaceFirst(".*&" + name + "=([0-9]+).*", "$1");
+    return value.equals(query) ? otherwise : Integer.parseInt(value);
+  }
+
+  @Test
+  void anEndedPodWithTheMastersAddressIsNotLabelled() throws IOException {
+    listByQuery =
+        query ->
+            """
+            {"items": [
+              {"metadata": {"name": "old"}, "status": {"podIP": "10.0.0.2", "phase": "Failed"}},
+              {"metadata": {"name": "new"}, "status": {"podIP": "10.0.0.2", "phase": "Running"}}]}
+            """;
+
+    assertThat(label("10.0.0.2", 6)).isTrue();
+    assertThat(patches).singleElement().asString().contains("/new ");
+  }
+
+  @Test
+  void noRequestIsSentBeforeRetryAfterHasPassed() {
+    patchStatus = 429;
+    PodLabelClient client = client();
+    List<PodLabelClient.Master> masters = List.of(new PodLabelClient.Master("m", "r-10", 6));
+
+    assertThatThrownBy(() -> client.label(masters)).hasMessageContaining("429");
+    assertThatThrownBy(() -> client.label(masters)).hasMessageContaining("429");
+
+    assertThat(patches).hasSize(1);
   }
 
   @ParameterizedTest
