@@ -13,13 +13,21 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Implements {@code daemonize yes}. A JVM cannot fork, so this starts the same program again under
- * {@code setsid}, with {@code --daemonize no} appended.
+ * {@code setsid}.
  */
 final class Daemonizer {
 
   private static final long STARTUP_WAIT_MILLIS = 1_500;
 
+  /** Marks the child. Overriding the directive instead would make CONFIG REWRITE save "no". */
+  private static final String CHILD_PROPERTY = "sentinel.daemonized";
+
   private Daemonizer() {}
+
+  /** Whether this process already runs in the background. */
+  static boolean isChild() {
+    return Boolean.getBoolean(CHILD_PROPERTY);
+  }
 
   /**
    * Starts the daemon and waits briefly, so that a startup failure reaches the caller.
@@ -31,13 +39,12 @@ final class Daemonizer {
       String daemon, List<String> arguments, List<String> options, RecordingStdin input)
       throws InterruptedException {
     requireReadableTwice(arguments);
-    List<String> command = new ArrayList<>(List.of("setsid"));
-    command.addAll(SelfCommandLine.command());
+    List<String> command = new ArrayList<>(SelfCommandLine.command());
+    command.add(1, "-D" + CHILD_PROPERTY + "=true");
+    command.add(0, "setsid");
     command.add(daemon);
     command.addAll(options);
     command.addAll(arguments);
-    boolean endsInDash = input.wasRead() && command.get(command.size() - 1).equals("-");
-    command.addAll(command.size() - (endsInDash ? 1 : 0), List.of("--daemonize", "no"));
     try {
       // Do not inherit stderr: if it is a pipe, its reader would wait until the daemon exits.
       Path errors = Files.createTempFile("sentinel", ".err");

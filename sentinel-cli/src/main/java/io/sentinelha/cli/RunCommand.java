@@ -117,7 +117,7 @@ final class RunCommand implements Callable<Integer> {
     ConfigFile file = open(source);
     SentinelConfig config = file.config();
     ServerSettings.Daemon daemon = config.server().daemon();
-    if (daemon.daemonize()) {
+    if (daemon.daemonize() && !Daemonizer.isChild()) {
       return Daemonizer.start("run", arguments, ownOptions(), input);
     }
     LoggingSetup.configure(config.server());

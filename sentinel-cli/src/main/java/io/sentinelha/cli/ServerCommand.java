@@ -53,7 +53,8 @@ final class ServerCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     RecordingStdin input = new RecordingStdin();
     ServerConfig config = ServerConfig.of(arguments, input);
-    if (config.word("daemonize").filter("yes"::equalsIgnoreCase).isPresent()) {
+    if (config.word("daemonize").filter("yes"::equalsIgnoreCase).isPresent()
+        && !Daemonizer.isChild()) {
       return Daemonizer.start("server", arguments, List.of(), input);
     }
     Path directory = Path.of(config.word("dir").orElse(""));

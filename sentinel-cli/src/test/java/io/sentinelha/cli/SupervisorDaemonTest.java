@@ -206,12 +206,27 @@ final class SupervisorDaemonTest {
         assertThat(
                 Files.readSymbolicLink(Path.of("/proc", "" + daemon.pid(), "fd", stream))
                     .toString())
-            .as("somebody may wait for the end of what the starter says")
+            .as("a caller may wait for the end of the starter's output")
             .doesNotStartWith(folder.toRealPath().toString());
       }
       daemon.destroy();
       await().atMost(PATIENCE).until(() -> !daemon.isAlive());
       assertThat(folder.resolve("s.pid")).doesNotExist();
+    } finally {
+      daemon.destroyForcibly();
+    }
+  }
+
+  @Test
+  void rewritingTheConfigurationKeepsDaemonize() throws Exception {
+    ProcessHandle daemon = inTheBackground("server");
+    try {
+      Path config = folder.resolve("s.conf");
+      String port = Files.readString(config).replaceAll("(?s).*port (\\d+).*", "$1");
+
+      assertThat(DaemonProcess.cli("-p", port, "config", "rewrite")).isEqualTo("OK");
+
+      assertThat(config).content().contains("daemonize yes").doesNotContain("daemonize no");
     } finally {
       daemon.destroyForcibly();
     }
