@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * A parsed HTTP request. Missing headers are empty strings.
  *
  * @param path the decoded segments; one empty segment for the root
- * @param query the first value of each parameter
+ * @param query the value of each parameter
  */
 record EndpointRequest(
     String method,
@@ -20,6 +20,23 @@ record EndpointRequest(
 
   boolean isRead() {
     return method.equals("GET") || method.equals("HEAD");
+  }
+
+  /** Refuses every other parameter: ignoring a misspelt one would run a different request. */
+  void allowOnly(List<String> names) {
+    for (String name : query.keySet()) {
+      if (!names.contains(name)) {
+        throw new Malformed(
+            describe(name)
+                + " is unknown; this route takes "
+                + (names.isEmpty() ? "none" : String.join(" and ", names)));
+      }
+    }
+  }
+
+  /** Repeats only plain names, because anything else may be a misplaced token. */
+  static String describe(String name) {
+    return name.matches("[A-Za-z_-]{1,15}") ? "the parameter '" + name + "'" : "a parameter";
   }
 
   Optional<String> text(String name) {

@@ -8,6 +8,7 @@ import io.sentinelha.core.status.Controls;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.RoleChecks;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,6 +29,18 @@ public final class HttpApi {
   private static final int HISTORY = 20;
   private static final int MAX_HISTORY = 1_000;
   private static final Set<String> ACTIONS = Set.of("switchover", "failover", "pause", "resume");
+
+  /** The parameters of the routes below a master; the other routes take none. */
+  private static final Map<String, List<String>> PARAMETERS =
+      Map.of(
+          "switchover", List.of("to", "timeout"),
+          "pause", List.of("seconds"),
+          "primary", List.of("node"),
+          "master", List.of("node"),
+          "replica", List.of("node", "lag"),
+          "history", List.of("count"),
+          "explain", List.of("failover"));
+
   private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+?)]?:([1-9]\\d{0,4})");
   private static final EndpointResponse NO_SUCH_MASTER =
       EndpointResponse.text(404, "no master with that name is monitored; see /status\n");
@@ -84,6 +97,7 @@ public final class HttpApi {
     if (master == null) {
       return NO_SUCH_MASTER.completed();
     }
+    request.allowOnly(PARAMETERS.getOrDefault(what, List.of()));
     if (isAction) {
       return access.authorizeChange(
           request,

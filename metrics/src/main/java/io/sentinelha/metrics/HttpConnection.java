@@ -7,6 +7,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
@@ -24,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,37 +35,38 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
+  private static final EndpointResponse BODY_REFUSED =
+      EndpointResponse.text(
+          400,
+          "no route reads a request body: put the parameters in the URL, as in ?to=HOST:PORT\n");
+
   private final HttpRouter router;
   private final HttpEndpoint.HttpLimits bounds;
-  private final AtomicInteger connections;
+  private final ConnectionSlots slots;
   private @Nullable Future<?> deadline;
-  private boolean counted;
   private boolean answering;
 
-  /** Takes the counter of open connections, which all handlers share. */
-  HttpConnection(HttpRouter router, HttpEndpoint.HttpLimits bounds, AtomicInteger connections) {
+  /** A chunked request, until its first chunk shows whether it has a body. */
+  private @Nullable HttpRequest chunked;
+
+  HttpConnection(HttpRouter router, HttpEndpoint.HttpLimits bounds, ConnectionSlots slots) {
     this.router = router;
     this.bounds = bounds;
-    this.connections = connections;
+    this.slots = slots;
   }
 
   @Override
   public void channelActive(ChannelHandlerContext ctx) {
-    counted = connections.incrementAndGet() <= bounds.connections();
-    if (counted) {
+    if (slots.admit(ctx.channel())) {
       restartTimeout(ctx);
     } else {
-      connections.decrementAndGet();
       ctx.close();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    if (counted) {
-      counted = false;
-      connections.decrementAndGet();
-    }
+    slots.release(ctx.channel());
     if (deadline != null) {
       deadline.cancel(false);
     }
@@ -83,25 +84,44 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, HttpObject part) {
-    // No route reads a request body.
-    if (!(part instanceof HttpRequest request)) {
-      return;
-    }
-    if (answering) {
-      ctx.close();
-    } else {
-      answer(ctx, request);
+    if (part instanceof HttpRequest request) {
+      if (answering) {
+        ctx.close();
+      } else if (request.decoderResult().isSuccess()
+          && HttpUtil.isTransferEncodingChunked(request)
+          && !HttpUtil.is100ContinueExpected(request)) {
+        chunked = request;
+      } else {
+        answer(ctx, request, request.decoderResult().isSuccess() && announcesBody(request));
+      }
+    } else if (chunked != null && part instanceof HttpContent chunk) {
+      HttpRequest request = chunked;
+      chunked = null;
+      answer(ctx, request, chunk.content().isReadable() || chunk.decoderResult().isFailure());
     }
   }
 
-  private void answer(ChannelHandlerContext ctx, HttpRequest request) {
+  private static boolean announcesBody(HttpRequest request) {
+    return HttpUtil.isTransferEncodingChunked(request)
+        || HttpUtil.getContentLength(request, 0L) > 0;
+  }
+
+  private void answer(ChannelHandlerContext ctx, HttpRequest request, boolean hasBody) {
+    slots.markBusy(ctx.channel());
     if (request.decoderResult().isFailure()) {
       send(ctx, request, badRequest(request.decoderResult()), false);
+      return;
+    }
+    if (hasBody) {
+      send(ctx, request, BODY_REFUSED, false);
       return;
     }
     EndpointRequest asked;
     try {
       asked = read(request);
+    } catch (EndpointRequest.Malformed e) {
+      send(ctx, request, EndpointResponse.text(400, e.getMessage() + "\n"), false);
+      return;
     } catch (IllegalArgumentException e) {
       send(
           ctx,
@@ -132,7 +152,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
             .toList();
     Map<String, String> query = new HashMap<>();
-    uri.parameters().forEach((name, values) -> query.put(name, values.get(0)));
+    uri.parameters()
+        .forEach(
+            (name, values) -> {
+              if (values.size() > 1) {
+                throw new EndpointRequest.Malformed(
+                    EndpointRequest.describe(name) + " is given more than once");
+              }
+              query.put(name, values.get(0));
+            });
     return new EndpointRequest(
         request.method().name(),
         path,
@@ -143,9 +171,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private void deliver(ChannelHandlerContext ctx, HttpRequest request, EndpointResponse page) {
     if (!page.equals(EndpointResponse.EVENTS) || request.method().equals(HttpMethod.HEAD)) {
-      boolean hasBody =
-          HttpUtil.isTransferEncodingChunked(request) || HttpUtil.getContentLength(request, 0L) > 0;
-      send(ctx, request, page, HttpUtil.isKeepAlive(request) && !hasBody && page.status() != 405);
+      send(ctx, request, page, HttpUtil.isKeepAlive(request) && page.status() != 405);
     } else if (!HttpEventStream.open(ctx.channel(), router.events())) {
       send(ctx, request, EndpointResponse.text(503, "too many event streams are open\n"), false);
     } else if (deadline != null) {
@@ -184,6 +210,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
           .addListener(
               sent -> {
                 answering = false;
+                slots.markIdle(ctx.channel());
                 restartTimeout(ctx);
               });
     } else {

@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +43,7 @@ public final class HttpEndpoint implements AutoCloseable {
    *
    * @param lineBytes maximum length of the request line
    * @param headerBytes maximum size of all headers of a request
-   * @param connections maximum number of open connections; further ones are closed
+   * @param connections maximum number of open connections; see {@link ConnectionSlots}
    * @param timeout time allowed to send a request and read its response
    */
   record HttpLimits(int lineBytes, int headerBytes, int connections, Duration timeout) {
@@ -73,7 +72,7 @@ public final class HttpEndpoint implements AutoCloseable {
       throws IOException {
     String host = address.host();
     int port = address.port();
-    AtomicInteger connections = new AtomicInteger();
+    ConnectionSlots slots = new ConnectionSlots(bounds.connections());
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("http-endpoint", true), NioIoHandler.newFactory());
@@ -92,8 +91,7 @@ public final class HttpEndpoint implements AutoCloseable {
                     address
                         .tls()
                         .ifPresent(tls -> pipeline.addLast(tls.get().newHandler(channel.alloc())));
-                    pipeline.addLast(
-                        codec(bounds), new HttpConnection(router, bounds, connections));
+                    pipeline.addLast(codec(bounds), new HttpConnection(router, bounds, slots));
                   }
                 })
             .bind(new InetSocketAddress(host, port))

@@ -1,6 +1,7 @@
 package io.sentinelha.metrics;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -16,6 +17,10 @@ final class HttpRouter {
           404,
           "not found; available: /, /metrics, /healthz, /readyz, /status, /history, /events and"
               + " /masters/NAME/...\n");
+
+  /** Not the status page's files: browsers and proxies append parameters to those. */
+  private static final Set<String> WITHOUT_PARAMETERS =
+      Set.of("metrics", "healthz", "readyz", "status", "events");
 
   private final SupervisorMetrics metrics;
   private final Supplier<HttpEndpoint.Health> health;
@@ -48,6 +53,9 @@ final class HttpRouter {
     }
     if (path.size() != 1) {
       return NOT_FOUND.completed();
+    }
+    if (WITHOUT_PARAMETERS.contains(path.get(0))) {
+      request.allowOnly(List.of());
     }
     return switch (path.get(0)) {
       case "metrics" -> {

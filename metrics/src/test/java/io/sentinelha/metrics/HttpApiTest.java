@@ -92,6 +92,42 @@ final class HttpApiTest {
     assertThat(ask("GET", MASTER + path, "")).startsWith(answer);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      POST | switchover?too=h:1        | parameter 'too' is unknown; this route takes to and timeout
+      POST | switchover?to=h:1&to=h:2  | parameter 'to' is given more than once
+      POST | failover?to=h:1           | parameter 'to' is unknown; this route takes none
+      POST | pause?for=900             | parameter 'for' is unknown; this route takes seconds
+      GET  | replica?node=h:1&maxlag=1 | parameter 'maxlag' is unknown; this route takes node and lag
+      """)
+  void aParameterThatWouldBeIgnoredIsRefused(String method, String path, String reason)
+      throws Exception {
+    assertThat(ask(method, MASTER + path, TOKEN)).isEqualTo("400 the " + reason);
+    assertThat(supervisor.orders).isEmpty();
+  }
+
+  @Test
+  void routesWithoutParametersRefuseThemAndNeverRepeatAToken() throws Exception {
+    assertThat(ask("GET", "/status?master=m", TOKEN)).startsWith("400");
+    assertThat(ask("GET", "/events?" + TOKEN, "")).startsWith("400").doesNotContain(TOKEN);
+    assertThat(ask("GET", "/?from=bookmark", "")).startsWith("200");
+  }
+
+  @Test
+  void parametersInTheBodyAreRefused() throws Exception {
+    HttpRequest form =
+        HttpRequest.newBuilder(request("POST", MASTER + "switchover", TOKEN), (name, value) -> true)
+            .POST(HttpRequest.BodyPublishers.ofString("to=127.0.0.1:6380"))
+            .build();
+    HttpResponse<String> answer = client.send(form, HttpResponse.BodyHandlers.ofString());
+    assertThat(answer.statusCode()).isEqualTo(400);
+    assertThat(answer.body()).contains("put the parameters in the URL");
+    assertThat(supervisor.orders).isEmpty();
+  }
+
   @Test
   void ordersNeedTheToken() throws Exception {
     for (String wrong : List.of("", TOKEN + "0", TOKEN.substring(1))) {

@@ -64,7 +64,7 @@ final class HttpEndpointTest {
         .startsWith("HTTP/1.1 200 OK\r\n")
         .contains("content-type: text/plain; version=0.0.4; charset=utf-8\r\n")
         .contains("\nredis_sentinel_masters 1.0\n");
-    assertThat(once("GET /metrics?name=x" + GET + "Accept: application/openmetrics-text\r\n"))
+    assertThat(once("GET /metrics" + GET + "Accept: application/openmetrics-text\r\n"))
         .contains("content-type: application/openmetrics-text; version=1.0.0; charset=utf-8\r\n")
         .endsWith("# EOF\n");
   }
@@ -192,17 +192,40 @@ final class HttpEndpointTest {
   }
 
   @Test
-  void connectionsAreBounded() throws Exception {
-    restart(new HttpLimits(4096, 8192, 5, Duration.ofSeconds(60)));
+  void atTheLimitTheLongestIdleConnectionGivesWay() throws Exception {
+    restart(new HttpLimits(4096, 8192, 5, Duration.ofMinutes(5)));
     List<Socket> idle = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       idle.add(connect());
       send(idle.get(i), "GET /healthz" + GET + "\r\n");
       until(idle.get(i), "ok\n");
     }
+    assertThat(once("GET /healthz" + GET)).startsWith("HTTP/1.1 200 ");
+    assertThat(rest(idle.get(0))).as("closed").isEmpty();
+    send(idle.get(1), "GET /healthz" + GET + "\r\n");
+    assertThat(until(idle.get(1), "ok\n")).startsWith("HTTP/1.1 200 ");
+  }
+
+  @Test
+  void aConnectionThatIsReceivingAResponseKeepsItsSlot() throws Exception {
+    restart(new HttpLimits(4096, 8192, 1, Duration.ofMinutes(5)));
+    Socket stream = connect();
+    send(stream, "GET /events" + GET + "\r\n");
+    assertThat(until(stream, ":\n\n")).startsWith("HTTP/1.1 200 ");
     assertThat(rest(connect())).as("one too many").isEmpty();
-    idle.get(0).close();
+    stream.close();
     await().ignoreExceptions().until(() -> once("GET /healthz" + GET).startsWith("HTTP/1.1 200 "));
+  }
+
+  @Test
+  void aChunkedRequestIsRefusedOnlyIfItHasContent() throws Exception {
+    String head = "GET /healthz" + GET + "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n";
+    Socket empty = connect();
+    send(empty, head + "0\r\n\r\n");
+    assertThat(rest(empty)).startsWith("HTTP/1.1 200 ");
+    Socket filled = connect();
+    send(filled, head + "3\r\na=b\r\n0\r\n\r\n");
+    assertThat(rest(filled)).startsWith("HTTP/1.1 400 ");
   }
 
   @Test
