@@ -4,6 +4,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.control.ClusterCommand;
 import io.sentinelha.cli.control.DiscoveryCommand;
 import io.sentinelha.cli.control.FailoverCommand;
+import io.sentinelha.cli.control.MonitorCommand;
 import io.sentinelha.cli.control.PauseCommand;
 import io.sentinelha.cli.control.PrestopCommand;
 import io.sentinelha.cli.control.RemoveCommands;
@@ -68,7 +69,7 @@ import picocli.CommandLine.ParseResult;
       "  sentinel status -p 26379               show problems and their remedies",
       "  sentinel switchover mymaster           change the master without losing a write",
       "  sentinel master-addr mymaster          print the master's address",
-      "  sentinel explain --master mymaster     explain the last failover",
+      "  sentinel explain mymaster              explain the last failover",
       "  sentinel what-if                       predict the result of a master failure"
     },
     subcommands = {
@@ -85,7 +86,9 @@ import picocli.CommandLine.ParseResult;
       PrestopCommand.class,
       PauseCommand.class,
       ResumeCommand.class,
+      MonitorCommand.class,
       SetCommand.class,
+      RemoveCommands.Master.class,
       RemoveCommands.Replica.class,
       RemoveCommands.Supervisor.class,
       ResetCommand.class,
@@ -142,6 +145,7 @@ final class Main implements Runnable {
     Optional<CommandLine> standalone = standalone(arguments);
     CommandLine line = standalone.orElseGet(Main::allCommands);
     line.setExecutionExceptionHandler(Main::printFailure).setCaseInsensitiveEnumValuesAllowed(true);
+    UsageErrors.install(line);
     output.accept(line);
     List<String> rest = standalone.isPresent() ? arguments.subList(1, arguments.size()) : arguments;
     return line.execute(rest.toArray(String[]::new));
@@ -165,6 +169,8 @@ final class Main implements Runnable {
                     .setExpandAtFiles(
                         (!isDaemon(arguments)
                                 && !name.equals("set")
+                                && !name.equals("monitor")
+                                && !arguments.contains("-a")
                                 && !arguments.contains("--pass")
                                 && !arguments.contains("--password"))
                             || (arguments.size() > 1 && arguments.get(1).startsWith("@")))

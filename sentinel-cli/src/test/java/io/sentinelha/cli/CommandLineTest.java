@@ -69,6 +69,59 @@ final class CommandLineTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          swichover m -h 127.0.0.1 -a hunter2 | Unknown command: 'swichover'
+          swichover --help                    | sentinel switchover
+          -h 127.0.0.1 status                 | -h HOST must follow the command
+          cluster stauts -h 127.0.0.1         | Unknown command: 'stauts'
+          cluster -h 127.0.0.1 status         | -h HOST must follow the command
+          check-config -h 127.0.0.1           | takes no -h HOST
+          masters --pasword hunter2           | Unknown option: '--pasword'
+          masters --pasword=hunter2           | Unknown option: '--pasword'
+          masters -h 127.0.0.1:1 -p 2         | different ports
+          masters --key k -p 1                | --cert and --key
+          status a --master b                 | name once
+          pause m --for 25h                   | from 1s to 24h
+          pause m --for 1500ms                | whole seconds
+          switchover m --timeout 0            | from 1ms to 10m
+          history --count 0                   | at least 1
+          set m quorum                        | has no value
+          set m failover-timeout soon         | a duration such as 5s
+          monitor m 127.0.0.1:6379            | Missing QUORUM
+          monitor m 127.0.0.1:6379 0          | 1 or more
+          remove-replica m nowhere            | HOST:PORT
+          reset                               | or --all
+          cluster leave -h 127.0.0.1:1,127.0.0.1:2 | exactly one
+          """)
+  void everyUsageErrorExitsWith2AndAShortMessage(String line, String message) {
+    CliResult outcome = CliResult.of(line.split(" "));
+    assertThat(outcome.status()).as(outcome.err()).isEqualTo(2);
+    assertThat(outcome.err()).contains(message).doesNotContain("hunter2");
+    assertThat(outcome.err().lines()).hasSizeLessThan(6);
+    assertThat(outcome.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-h",
+        "--help status",
+        "cluster -h",
+        "cluster status --help",
+        "check-config -h",
+        "status -h x --help"
+      })
+  void aRequestForHelpSucceeds(String line) {
+    CliResult outcome = CliResult.of(line.split(" "));
+    assertThat(outcome.status()).as(outcome.err()).isZero();
+    assertThat(outcome.out()).contains("Usage: sentinel");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"demo --servers nosuch", "demo --servers redis --server redis-server"})
   void theDemoRunsOnOneKindOfServer(String line) {
     CliResult outcome = CliResult.of(line.split(" "));

@@ -118,6 +118,65 @@ final class QueryTest {
     assertThat(ask("pause", "nosuch").status()).isEqualTo(3);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status",
+        "doctor",
+        "what-if",
+        "history",
+        "explain",
+        "events",
+        "switchover",
+        "failover",
+        "pause",
+        "resume",
+        "remove",
+        "reset",
+        "ckquorum",
+        "replicas",
+        "sentinels",
+        "master-addr",
+        "set parallel-syncs 1",
+        "remove-replica 127.0.0.1:1",
+        "remove-supervisor 127.0.0.1:1"
+      })
+  void everyCommandTakesTheNameAsArgumentOrOption(String line) {
+    assertThat(ask(line.replaceFirst(" |$", " nosuch ").split(" ")).status()).isEqualTo(3);
+    assertThat(ask((line + " --master nosuch").split(" ")).status()).isEqualTo(3);
+  }
+
+  @Test
+  void durationsAreSentAsPlainNumbers() {
+    assertThat(ask("pause", "orders", "--for", "15m").out()).isEqualTo("pause|orders|900\n");
+    assertThat(
+            ask("set orders failover-timeout 1m30s min-replicas-max-lag 5s auth-pass 5s".split(" "))
+                .out())
+        .contains("|failover-timeout|90000|min-replicas-max-lag|5|auth-pass|5s");
+  }
+
+  @Test
+  void anUnreachableQuorumIsWarnedOf() {
+    assertThat(ask("set", "orders", "quorum", "3").err()).doesNotContain("warning");
+    assertThat(ask("set", "orders", "quorum", "5", "--yes").err())
+        .startsWith("warning: quorum 5 cannot be reached with 3 running supervisors");
+  }
+
+  @Test
+  void supervisorsAreTriedInTurn() throws Exception {
+    String down = "127.0.0.1:" + FreePorts.next();
+    try (FakeSupervisor guarded = FakeSupervisor.start("@secret", FakeSupervisor.NO_PAST)) {
+      String up = "127.0.0.1:" + guarded.port();
+      assertThat(CliResult.of("resume", "orders", "-a", "@secret", "-h", down + "," + up).out())
+          .isEqualTo("resume|orders\n");
+      assertThat(CliResult.of("masters", "-h", down, "-h", up).status()).isEqualTo(7);
+    }
+    String other = "127.0.0.1:" + FreePorts.next();
+    CliResult none = CliResult.of("masters", "-h", down, "-h", other);
+    assertThat(none.status()).isEqualTo(4);
+    assertThat(none.err()).contains(down, other);
+  }
+
   @Test
   void aPasswordMayBeginWithAnAtSign() {
     assertThat(ask("set", "orders", "auth-pass", "@@word").out()).contains("auth-pass|@@word");

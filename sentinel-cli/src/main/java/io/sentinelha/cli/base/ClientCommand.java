@@ -53,6 +53,14 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
   }
 
+  protected final PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  protected final CommandLine.ParameterException usageError(String text) {
+    return new CommandLine.ParameterException(spec.commandLine(), text);
+  }
+
   /** True on a terminal, unless NO_COLOR is set. */
   protected final boolean hasColours() {
     return CommandLine.Help.Ansi.AUTO.enabled();

@@ -2,6 +2,7 @@ package io.sentinelha.cli.base;
 
 import static java.util.Objects.requireNonNull;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +35,22 @@ public final class ConnectionOptions {
 
   @Option(
       names = {"-h", "--host"},
-      paramLabel = "HOST",
-      description = "Host of the supervisor (default: ${DEFAULT-VALUE}).")
-  private String host = "127.0.0.1";
+      paramLabel = "HOST[:PORT]",
+      description =
+          "The supervisor (default: the environment variable "
+              + SupervisorAddresses.VARIABLE
+              + ", or 127.0.0.1). Repeat the option or use commas to try several in turn.")
+  private List<String> hosts = new ArrayList<>();
 
-  private int port = 26379;
+  @Option(
+      names = {"-p", "--port"},
+      paramLabel = "PORT",
+      description = "Port of the supervisor (default: 26379).")
+  private Optional<Integer> port = Optional.empty();
+
+  /** The supervisor in use comes first. Empty until the options have been read. */
+  private final List<Endpoint> addresses = new ArrayList<>();
+
   private boolean isExplicit = true;
 
   @Spec(Spec.Target.MIXEE)
@@ -46,7 +60,7 @@ public final class ConnectionOptions {
   private Optional<String> user = Optional.empty();
 
   @Option(
-      names = {"--pass", "--password"},
+      names = {"-a", "--pass", "--password"},
       paramLabel = "PASSWORD",
       description =
           "Password. It is visible in the process list, so prefer the environment variable"
@@ -60,21 +74,35 @@ public final class ConnectionOptions {
       description = "Print JSON, including fields that the text output omits.")
   private boolean json;
 
-  @Option(
-      names = {"-p", "--port"},
-      paramLabel = "PORT",
-      defaultValue = "26379",
-      description = "Port of the supervisor (default: ${DEFAULT-VALUE}).")
-  void setPort(int number) {
-    if (number < 1 || number > 65_535) {
-      String text = "--port must be a port between 1 and 65535: got " + number;
-      throw new ParameterException(requireNonNull(command).commandLine(), text);
+  private List<Endpoint> addresses() {
+    if (addresses.isEmpty()) {
+      try {
+        tls.validate();
+        addresses.addAll(SupervisorAddresses.of(hosts, port, System.getenv()));
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(requireNonNull(command).commandLine(), e.getMessage());
+      }
     }
-    port = number;
+    return addresses;
   }
 
+  /** The supervisor that was contacted last, or else the first one to try. */
   public String address() {
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    return addresses().get(0).toString();
+  }
+
+  /** Returns separate options for each supervisor that the operator named. */
+  public List<ConnectionOptions> named() {
+    return addresses().stream().map(address -> at(address.host(), address.port())).toList();
+  }
+
+  /** For commands that must not fall back to another supervisor. */
+  public void requireSingleAddress() {
+    if (addresses().size() > 1) {
+      throw new ParameterException(
+          requireNonNull(command).commandLine(),
+          "this command changes the contacted supervisor itself: name exactly one with -h");
+    }
   }
 
   public boolean wantsJson() {
@@ -84,8 +112,7 @@ public final class ConnectionOptions {
   /** Returns the same login and TLS options for a discovered peer. */
   public ConnectionOptions at(String otherHost, int otherPort) {
     ConnectionOptions other = new ConnectionOptions();
-    other.host = otherHost;
-    other.port = otherPort;
+    other.addresses.add(new Endpoint(otherHost, otherPort));
     other.isExplicit = false;
     other.user = user;
     other.password = password;
@@ -135,10 +162,37 @@ public final class ConnectionOptions {
     return open(TIMEOUT);
   }
 
+  /** Moves on only before a command is sent, so no command runs twice. */
   private SupervisorConnection open(Duration timeout) {
+    if (addresses().size() == 1) {
+      return connect(timeout);
+    }
+    List<String> failures = new ArrayList<>();
+    while (failures.size() < addresses.size()) {
+      try {
+        // The kernel accepts connections even for a process that hangs.
+        try (SupervisorConnection probe = connect(TIMEOUT)) {
+          probe.ping();
+        }
+        return connect(timeout);
+      } catch (CommandFailedException e) {
+        if (e.status() != CommandFailedException.UNREACHABLE) {
+          throw e;
+        }
+        failures.add(e.text());
+        Collections.rotate(addresses, -1);
+      }
+    }
+    throw new CommandFailedException(
+        CommandFailedException.UNREACHABLE, String.join("\n", failures));
+  }
+
+  private SupervisorConnection connect(Duration timeout) {
+    String host = addresses.get(0).host();
     try {
       Socket socket =
-          RespClient.connect(host, port, (int) Math.min(CONNECT_MILLIS, timeout.toMillis()));
+          RespClient.connect(
+              host, addresses.get(0).port(), (int) Math.min(CONNECT_MILLIS, timeout.toMillis()));
       SupervisorConnection session =
           new SupervisorConnection(this, new RespClient(tls.wrap(socket, host)), timeout);
       password

@@ -39,6 +39,17 @@ public final class SupervisorConnection implements AutoCloseable {
     }
   }
 
+  /** Fails if the supervisor does not reply. The user need not be allowed to send PING. */
+  void ping() {
+    try {
+      call("PING");
+    } catch (CommandFailedException e) {
+      if (e.status() == CommandFailedException.UNREACHABLE) {
+        throw e;
+      }
+    }
+  }
+
   /** Sends a SENTINEL subcommand. */
   public SupervisorReply request(List<String> arguments) {
     List<String> all = new ArrayList<>(arguments);
@@ -92,6 +103,9 @@ public final class SupervisorConnection implements AutoCloseable {
           CommandFailedException.FAILED,
           target.address()
               + " does not support this command: it is a Redis Sentinel or an older version");
+    }
+    if (text.startsWith("ERR Invalid argument") || text.startsWith("ERR Unknown option")) {
+      return new CommandFailedException(CommandFailedException.USAGE_ERROR, text);
     }
     if (text.startsWith("ERR unknown command")) {
       return new CommandFailedException(

@@ -30,8 +30,20 @@ final class TlsOptions {
       description = "Private key of the client certificate.")
   private String key = "";
 
+  private boolean isUsed() {
+    return isEnabled || !(caCertificate + certificate + key).isEmpty();
+  }
+
+  /** Throws an IllegalArgumentException if an option lacks its counterpart. */
+  void validate() {
+    if (isUsed() && (caCertificate.isEmpty() || certificate.isEmpty() != key.isEmpty())) {
+      throw new IllegalArgumentException(
+          "--tls needs --cacert FILE, and --cert and --key must be given together");
+    }
+  }
+
   Socket wrap(Socket plain, String host) throws IOException {
-    if (!isEnabled && caCertificate.isEmpty() && certificate.isEmpty()) {
+    if (!isUsed()) {
       return plain;
     }
     try {
@@ -46,11 +58,6 @@ final class TlsOptions {
   }
 
   private SSLSocketFactory factory() throws IOException {
-    if (caCertificate.isEmpty() || certificate.isEmpty() != key.isEmpty()) {
-      throw new CommandFailedException(
-          CommandFailedException.USAGE_ERROR,
-          "--tls needs --cacert FILE, and --cert and --key must be given together");
-    }
     try {
       SslContextBuilder builder = SslContextBuilder.forClient();
       new TlsFiles(

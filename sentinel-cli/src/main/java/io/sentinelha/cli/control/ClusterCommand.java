@@ -4,7 +4,9 @@ import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,6 +50,10 @@ public final class ClusterCommand implements Runnable {
 
   /** Sends a SENTINEL CLUSTER subcommand and prints the result. */
   static int send(ConnectionOptions target, PrintWriter out, String done, String... arguments) {
+    if (Set.of("JOIN", "LEAVE", "DISCOVERY").contains(arguments[0])
+        || List.of(arguments).contains("UNSAFE")) {
+      target.requireSingleAddress();
+    }
     String reply =
         target
             .request(TIMEOUT, Stream.concat(Stream.of("CLUSTER"), Stream.of(arguments)).toList())

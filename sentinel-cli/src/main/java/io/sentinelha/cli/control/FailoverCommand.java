@@ -2,12 +2,13 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.resp.client.RespClient;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code failover} command: forces a failover on one supervisor, without an election. */
 @Command(
@@ -30,21 +31,21 @@ public final class FailoverCommand extends ClientCommand {
   /** A replica may first catch up for five seconds, during which no flag shows the failover. */
   private static final Duration CATCH_UP = Duration.ofSeconds(6);
 
-  @Parameters(paramLabel = "NAME", description = "The master's name.")
-  private String name = "";
+  @Mixin private MasterName.Required master = new MasterName.Required();
 
   @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Override
   public Integer call() {
+    String name = master.get();
     ManualMasterChange change = new ManualMasterChange(target, name, out());
     change.confirmPlan("The best replica takes over, even if it lacks writes", yes);
     change.execute(
         "Failover",
         () -> {
           target.request("FAILOVER", name);
-          awaitEnd(change);
+          awaitEnd(name, change);
         });
     if (change.oldMasterRejectsSupervisors()) {
       change.verify();
@@ -53,11 +54,11 @@ public final class FailoverCommand extends ClientCommand {
   }
 
   /** Needs no timeout: the supervisor aborts after its failover-timeout. */
-  private void awaitEnd(ManualMasterChange change) {
+  private void awaitEnd(String name, ManualMasterChange change) {
     long begunBy = System.nanoTime() + CATCH_UP.toNanos();
     do {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-    } while (!change.hasMoved() && (System.nanoTime() - begunBy < 0 || isInProgress()));
+    } while (!change.hasMoved() && (System.nanoTime() - begunBy < 0 || isInProgress(name)));
     if (!change.hasMoved()) {
       throw new CommandFailedException(
           CommandFailedException.FAILED,
@@ -65,7 +66,7 @@ public final class FailoverCommand extends ClientCommand {
     }
   }
 
-  private boolean isInProgress() {
+  private boolean isInProgress(String name) {
     return RespClient.toMap(target.request("MASTER", name).value())
         .getOrDefault("flags", "")
         .contains("failover_in_progress");

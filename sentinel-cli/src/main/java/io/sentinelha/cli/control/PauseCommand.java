@@ -1,14 +1,16 @@
 package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Durations;
+import io.sentinelha.cli.base.MasterName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code pause} command: suspends automatic failover of a master for a limited time. */
 @Command(
@@ -26,19 +28,20 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  sentinel pause mymaster",
-      "  sentinel pause mymaster --for 900 --reason 'new switches in rack 4'"
+      "  sentinel pause mymaster --for 15m --reason 'new switches in rack 4'"
     })
 public final class PauseCommand extends ClientCommand {
 
-  static final Duration TIMEOUT = Duration.ofSeconds(10);
+  /** The reply waits for the save, which a busy disk can delay. */
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  @Parameters(paramLabel = "NAME", description = "The master's name.")
-  private String name = "";
+  @Mixin private MasterName.Required master = new MasterName.Required();
 
   @Option(
       names = "--for",
-      paramLabel = "SECONDS",
-      description = "Duration, at most 86400 (default: ${DEFAULT-VALUE}).")
+      paramLabel = "DURATION",
+      converter = Durations.Pause.class,
+      description = "Seconds, or a duration such as 15m; at most 24h (default: ${DEFAULT-VALUE}).")
   private long seconds = 300;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Note for other operators.")
@@ -46,6 +49,7 @@ public final class PauseCommand extends ClientCommand {
 
   @Override
   public Integer call() {
+    String name = master.get();
     List<String> request = new ArrayList<>(List.of("PAUSE", name, Long.toString(seconds)));
     reason.ifPresent(text -> request.addAll(List.of("REASON", text)));
     String answer = target.request(TIMEOUT, request).text();

@@ -2,6 +2,7 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.Durations;
 import io.sentinelha.cli.base.EscapingWriter;
 import java.io.PrintWriter;
 import java.net.InetAddress;
@@ -43,8 +44,10 @@ public final class PrestopCommand extends ClientCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "MILLIS",
-      description = "Timeout of each switchover (default: ${DEFAULT-VALUE}).")
+      paramLabel = "DURATION",
+      converter = Durations.Timeout.class,
+      description =
+          "Timeout of each switchover, in milliseconds or as in 5s (default: ${DEFAULT-VALUE}).")
   private long timeout = 10_000;
 
   @Override

@@ -1,19 +1,76 @@
 package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.core.engine.Endpoint;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that remove a replica or a supervisor from a group. */
+/** The commands that remove a master, or a replica or supervisor of a master. */
 public final class RemoveCommands {
 
   /** Longer than the supervisor's own timeout for a membership or replica set change. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private RemoveCommands() {}
+
+  private static Optional<String> only(List<String> arguments) {
+    return arguments.size() == 1 ? Optional.of(arguments.get(0)) : Optional.empty();
+  }
+
+  /** SENTINEL REMOVE. */
+  @Command(
+      name = "remove",
+      description = {
+        "Stops monitoring a master, and forgets its settings. The servers keep running.",
+        "",
+        "In a supervisor cluster the change reaches all members. Otherwise each supervisor must be"
+            + " told, so you usually want --all. Asks for confirmation on a terminal."
+      },
+      footer = {"  sentinel remove --all mymaster"})
+  public static final class Master extends ClientCommand {
+
+    @Mixin private MasterName.Required master = new MasterName.Required();
+
+    @Option(names = "--all", description = "Apply to every supervisor of the master.")
+    private boolean all;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    @Override
+    public Integer call() {
+      String name = master.get();
+      List<ConnectionOptions> peers = target.peers(name);
+      if (!yes && !Prompt.confirm("Clients will no longer find this master. ").orElse(true)) {
+        throw new CommandFailedException(CommandFailedException.FAILED, "nothing was done");
+      }
+      SupervisorResults.apply(
+              target, all ? peers : List.of(), supervisor -> remove(supervisor, name))
+          .report(target, out(), "RemoveList", "repeat it with -h for each of those");
+      return 0;
+    }
+
+    private static String remove(ConnectionOptions supervisor, String name) {
+      try {
+        return supervisor.request(TIMEOUT, List.of("REMOVE", name)).text();
+      } catch (CommandFailedException e) {
+        if (e.status() != CommandFailedException.NO_SUCH_MASTER) {
+          throw e;
+        }
+        return SupervisorResults.OK; // A cluster member has learned of the removal already.
+      }
+    }
+  }
 
   /** SENTINEL REMOVE-REPLICA. */
   @Command(
@@ -28,14 +85,23 @@ public final class RemoveCommands {
       footer = {"  sentinel remove-replica mymaster 10.0.0.3:6379"})
   public static final class Replica extends ClientCommand {
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The master's name.")
-    private String name = "";
+    @Mixin private MasterName.Leading master = new MasterName.Leading();
 
-    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "The replica's address.")
-    private String replica = "";
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        hideParamSyntax = true,
+        paramLabel = "HOST:PORT",
+        description = "The replica's address.")
+    private List<String> argument = new ArrayList<>();
 
     @Override
     public Integer call() {
+      String name = master.get();
+      String replica =
+          only(master.following(argument))
+              .filter(address -> Endpoint.parse(address).isPresent())
+              .orElseThrow(() -> usageError("the master's name must be followed by one HOST:PORT"));
       String answer = target.request(TIMEOUT, List.of("REMOVE-REPLICA", name, replica)).text();
       printResult(
           answer, "RemoveReplica", Map.of("name", name, "replica", replica, "answer", answer));
@@ -55,17 +121,23 @@ public final class RemoveCommands {
       footer = {"  sentinel remove-supervisor mymaster 10.0.0.13:26379"})
   public static final class Supervisor extends ClientCommand {
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The master's name.")
-    private String name = "";
+    @Mixin private MasterName.Leading master = new MasterName.Leading();
 
     @Parameters(
         index = "1",
+        arity = "0..1",
+        hideParamSyntax = true,
         paramLabel = "SUPERVISOR",
         description = "Its HOST:PORT or id, or its node name in a cluster.")
-    private String supervisor = "";
+    private List<String> argument = new ArrayList<>();
 
     @Override
     public Integer call() {
+      String name = master.get();
+      String supervisor =
+          only(master.following(argument))
+              .orElseThrow(
+                  () -> usageError("the master's name must be followed by one SUPERVISOR"));
       String reply = target.request(TIMEOUT, List.of("REMOVE-SUPERVISOR", name, supervisor)).text();
       String answer = reply.equals("OK") ? "Removed from the cluster" : reply;
       printResult(

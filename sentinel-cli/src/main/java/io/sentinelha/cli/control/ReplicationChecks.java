@@ -9,7 +9,6 @@ import io.sentinelha.cli.base.SupervisorConnection;
 import io.sentinelha.cli.base.SupervisorReply;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.resp.client.RespClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -99,9 +98,12 @@ final class ReplicationChecks {
         .findFirst();
   }
 
+  /**
+   * The replica that the supervisor would choose or, if it fails a check, an equal one that passes.
+   */
   private Optional<Endpoint> forecastChoice() {
-    return Endpoint.parse(
-        RespClient.toMap(target.request("WHATIF", name).value()).getOrDefault("promoted", ""));
+    return ReplicaTies.of(target.request("WHATIF", name), before)
+        .choose(replica -> items.stream().noneMatch(i -> blocks(i) && i.master().equals(replica)));
   }
 
   private String rejectionText(List<PrecheckItem> blocking, List<String> replicas) {

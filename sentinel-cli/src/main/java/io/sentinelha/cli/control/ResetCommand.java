@@ -2,53 +2,129 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
+import io.sentinelha.resp.client.RespClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code reset} command: sends SENTINEL RESET, but refuses while a master is down. */
 @Command(
     name = "reset",
     description = {
-      "Makes one supervisor forget replicas and supervisors that are gone.",
+      "Makes a supervisor forget replicas and supervisors that are gone.",
       "",
       "The supervisor forgets all of them and rediscovers the running ones within"
-          + " seconds. Reset one supervisor at a time, and only while the master is up."
+          + " seconds. Reset one supervisor at a time, as --all does, and only while the master is up."
+          + " NAME may be a pattern with * and ?; with --all, the default is every master."
     },
-    footer = {"  sentinel reset mymaster", "  sentinel reset 'cache-*'"})
+    footer = {"  sentinel reset --all mymaster", "  sentinel reset 'cache-*'"})
 public final class ResetCommand extends ClientCommand {
 
-  @Parameters(paramLabel = "PATTERN", description = "A master's name, or a pattern with * and ?.")
-  private String pattern = "";
+  private static final Duration REDISCOVERY_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
+
+  @Option(
+      names = "--all",
+      description =
+          "Reset every supervisor, each after the previous one has rediscovered the group.")
+  private boolean all;
 
   @Option(names = "--force", description = "Reset even if a master is down.")
   private boolean force;
 
+  private boolean isRediscovering;
+
+  /** What a supervisor must know again after its reset. */
+  private record GroupSize(String master, long peers, long replicas) {
+
+    boolean isKnownTo(ConnectionOptions supervisor) {
+      Map<String, String> now = RespClient.toMap(supervisor.request("MASTER", master).value());
+      return Long.parseLong(now.getOrDefault("num-other-sentinels", "0")) >= peers
+          && Long.parseLong(now.getOrDefault("num-slaves", "0")) >= replicas;
+    }
+  }
+
   @Override
   public Integer call() {
+    if (!all) {
+      String pattern =
+          filter.get().orElseThrow(() -> usageError("Missing the master's name, or --all"));
+      matchingMasters(target, pattern);
+      long count = Long.parseLong(target.request("RESET", pattern).text());
+      printResult(
+          "masters reset at " + target.address() + ": " + count, "Reset", Map.of("count", count));
+      return 0;
+    }
+    String pattern = filter.get().orElse("*");
+    List<ConnectionOptions> peers =
+        matchingMasters(target, pattern).stream()
+            .flatMap(name -> RunningInstances.peers(target, name).stream())
+            .toList();
+    SupervisorResults.apply(target, peers, supervisor -> resetAndWait(supervisor, pattern))
+        .report(target, out(), "ResetList", "see 'sentinel status', and then repeat it");
+    return 0;
+  }
+
+  /** Fails if there is none, or if one is down. */
+  private List<String> matchingMasters(ConnectionOptions supervisor, String pattern) {
     Glob wanted = Glob.of(Bytes.utf8(pattern));
-    for (Map<String, String> master : target.request("MASTERS").maps()) {
+    List<String> names = new ArrayList<>();
+    for (Map<String, String> master : supervisor.request("MASTERS").maps()) {
       String name = master.getOrDefault("name", "");
-      if (!force
-          && wanted.matches(Bytes.utf8(name))
-          && master.getOrDefault("flags", "").contains("s_down")) {
+      if (!wanted.matches(Bytes.utf8(name))) {
+        continue;
+      }
+      if (!force && master.getOrDefault("flags", "").contains("s_down")) {
         throw new CommandFailedException(
             CommandFailedException.FAILED,
             TextValidator.visible(name)
                 + " is down, so its replicas would not be rediscovered; add --force to reset anyway");
       }
+      names.add(name);
     }
-    long count = Long.parseLong(target.request("RESET", pattern).text());
-    if (count == 0) {
+    if (names.isEmpty()) {
       throw new CommandFailedException(
           CommandFailedException.NO_SUCH_MASTER, "no such master: see 'sentinel masters'");
     }
-    printResult(
-        "masters reset at " + target.address() + ": " + count, "Reset", Map.of("count", count));
-    return 0;
+    return names;
+  }
+
+  /** Two supervisors that have both forgotten their peers could each elect itself. */
+  private String resetAndWait(ConnectionOptions supervisor, String pattern) {
+    if (isRediscovering) {
+      return "not reset, because another supervisor has not rediscovered the group";
+    }
+    List<GroupSize> missing = new ArrayList<>();
+    for (String name : matchingMasters(supervisor, pattern)) {
+      missing.add(
+          new GroupSize(
+              name,
+              RunningInstances.peers(supervisor, name).size(),
+              RunningInstances.replicas(supervisor, name)));
+    }
+    isRediscovering = true;
+    supervisor.request("RESET", pattern);
+    long deadline = System.nanoTime() + REDISCOVERY_TIMEOUT.toNanos();
+    while (!missing.isEmpty()) {
+      if (System.nanoTime() - deadline > 0) {
+        return "reset, but it has not rediscovered the group of " + missing.get(0).master();
+      }
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      missing.removeIf(group -> group.isKnownTo(supervisor));
+    }
+    isRediscovering = false;
+    return SupervisorResults.OK;
   }
 }

@@ -1,10 +1,11 @@
 package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.MasterName;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** The {@code resume} command: ends a {@link PauseCommand pause} early. */
 @Command(
@@ -17,11 +18,11 @@ import picocli.CommandLine.Parameters;
     footer = {"  sentinel resume mymaster"})
 public final class ResumeCommand extends ClientCommand {
 
-  @Parameters(paramLabel = "NAME", description = "The master's name.")
-  private String name = "";
+  @Mixin private MasterName.Required master = new MasterName.Required();
 
   @Override
   public Integer call() {
+    String name = master.get();
     String answer = target.request(PauseCommand.TIMEOUT, List.of("RESUME", name)).text();
     printResult(answer, "Resume", Map.of("name", name, "answer", answer));
     return 0;

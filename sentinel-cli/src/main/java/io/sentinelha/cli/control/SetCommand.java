@@ -1,15 +1,11 @@
 package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
-import io.sentinelha.cli.base.CommandFailedException;
-import io.sentinelha.cli.base.ConnectionOptions;
-import java.time.Duration;
+import io.sentinelha.cli.base.MasterName;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,56 +20,51 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  sentinel set --all mymaster quorum 2",
-      "  sentinel set --all mymaster down-after-milliseconds 2000 parallel-syncs 2"
+      "  sentinel set --all mymaster down-after-milliseconds 2s parallel-syncs 2"
     })
 public final class SetCommand extends ClientCommand {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final String OK = "OK";
-
-  @Parameters(index = "0", paramLabel = "NAME", description = "The master's name.")
-  private String name = "";
+  @Mixin private MasterName.Leading master = new MasterName.Leading();
 
   @Parameters(
       index = "1..*",
-      arity = "2..*",
+      arity = "0..*",
       paramLabel = "SETTING VALUE...",
       hideParamSyntax = true,
-      description = "Settings and values, as for SENTINEL SET.")
+      description = "Settings and values, as for SENTINEL SET. Times may have a unit, as in 5s.")
   private List<String> settings = new ArrayList<>();
 
   @Option(names = "--all", description = "Apply to every supervisor of the master.")
   private boolean all;
 
+  @Option(
+      names = "--yes",
+      description = "Do not ask before setting a quorum that cannot be reached.")
+  private boolean yes;
+
   @Override
   public Integer call() {
-    List<String> request = Stream.concat(Stream.of("SET", name), settings.stream()).toList();
-    List<ConnectionOptions> peers = all ? target.peers(name) : List.of();
-    Map<String, String> answers = new LinkedHashMap<>();
-    // If the first supervisor rejects the change, the others are not tried.
-    answers.put(target.address(), target.request(TIMEOUT, request).text());
-    peers.forEach(peer -> answers.put(peer.address(), answer(peer, request)));
-    target.print(
-        out(),
-        "SetList",
-        answers.entrySet().stream()
-            .map(a -> Map.of("supervisor", a.getKey(), "answer", a.getValue()))
-            .toList(),
-        List.of("supervisor", "answer"));
-    if (!answers.values().stream().allMatch(OK::equals)) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED,
-          "not every supervisor applied the change; repeat it for those that are down."
-              + " Redis Sentinel rejects settings that only Sentinel HA has");
+    String name = master.get();
+    SettingArguments change = SettingArguments.parse(master.following(settings), this::usageError);
+    if (change.values().isEmpty()) {
+      throw usageError("Missing SETTING and VALUE");
     }
+    change
+        .quorum()
+        .ifPresent(
+            quorum ->
+                QuorumWarning.confirm(
+                    quorum, 1 + RunningInstances.peers(target, name).size(), yes, err()));
+    SupervisorResults.apply(
+            target,
+            all ? target.peers(name) : List.of(),
+            supervisor ->
+                supervisor.request(SupervisorResults.TIMEOUT, change.request(name)).text())
+        .report(
+            target,
+            out(),
+            "SetList",
+            "repeat it for those that are down. Redis Sentinel rejects settings that only Sentinel HA has");
     return 0;
-  }
-
-  private static String answer(ConnectionOptions peer, List<String> request) {
-    try {
-      return peer.request(TIMEOUT, request).text();
-    } catch (CommandFailedException e) {
-      return e.text();
-    }
   }
 }

@@ -2,6 +2,8 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.Durations;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.control.ReplicationChecks.Waiver;
 import io.sentinelha.core.engine.Endpoint;
 import java.time.Duration;
@@ -9,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 
 /** The {@code switchover} command: a planned change of master that loses no write. */
 @Command(
@@ -41,19 +43,19 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  sentinel switchover mymaster",
-      "  sentinel switchover mymaster --to 10.0.0.6:6379 --timeout 5000 --yes"
+      "  sentinel switchover mymaster --to 10.0.0.6:6379 --timeout 5s --yes"
     })
 public final class SwitchoverCommand extends ClientCommand {
 
   private static final long MARGIN_MILLIS = 30_000;
 
-  @Parameters(paramLabel = "NAME", description = "The master's name.")
-  private String name = "";
+  @Mixin private MasterName.Required master = new MasterName.Required();
 
   @Option(
       names = "--to",
       paramLabel = "HOST:PORT",
-      description = "Replica to promote (default: the best one).")
+      description =
+          "Replica to promote (default: the best one; among equals, one that passes the checks).")
   private Optional<String> to = Optional.empty();
 
   @Option(
@@ -64,9 +66,10 @@ public final class SwitchoverCommand extends ClientCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "MILLIS",
+      paramLabel = "DURATION",
+      converter = Durations.Timeout.class,
       description =
-          "Timeout for the switch, and again for replication to resume (default:"
+          "Timeout for the switch, and again for replication to resume, in milliseconds or as in 5s (default:"
               + " ${DEFAULT-VALUE}). Regardless of this, the replica must catch up within half of"
               + " down-after-milliseconds (0.5 to 5 s).")
   private long timeout = 10_000;
@@ -86,6 +89,7 @@ public final class SwitchoverCommand extends ClientCommand {
 
   @Override
   public Integer call() {
+    String name = master.get();
     if (to.isPresent() && zone.isPresent()) {
       throw new ParameterException(spec.commandLine(), "give either --to or --zone, not both");
     }

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.demo;
 
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.Durations;
 import io.sentinelha.cli.base.SelfCommandLine;
 import io.sentinelha.cli.demo.DemoTimeline.ReceivedEvent;
 import io.sentinelha.group.GroupSettings;
@@ -55,6 +56,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--down-after",
       paramLabel = "MS",
+      converter = Durations.Millis.class,
       defaultValue = "1000",
       description =
           "Mark the master as down after this many milliseconds without a reply (default:"
@@ -64,6 +66,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--refused-down-after",
       paramLabel = "MS",
+      converter = Durations.Millis.class,
       defaultValue = "300",
       description =
           "Mark it as down after this many milliseconds of refused connections; 0 disables"

@@ -1,9 +1,10 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.MasterName;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** The {@code ckquorum} command: sends SENTINEL CKQUORUM and prints the reply. */
 @Command(
@@ -12,11 +13,11 @@ import picocli.CommandLine.Parameters;
     footer = "  sentinel ckquorum mymaster")
 public final class CheckQuorumCommand extends ClientCommand {
 
-  @Parameters(paramLabel = "NAME", description = "The master's name.")
-  private String name = "";
+  @Mixin private MasterName.Required master = new MasterName.Required();
 
   @Override
   public Integer call() {
+    String name = master.get();
     String answer = target.request("CKQUORUM", name).text();
     printResult(answer, "QuorumCheck", Map.of("name", name, "answer", answer));
     return 0;

@@ -2,17 +2,17 @@ package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.PrecheckItem;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** The {@code doctor} command: reports misconfigurations and risks, each with a remedy. */
 @Command(
@@ -34,12 +34,11 @@ import picocli.CommandLine.Parameters;
     footer = {"  sentinel doctor", "  sentinel doctor mymaster --json"})
 public final class DoctorCommand extends ClientCommand {
 
-  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (default: all).")
-  private Optional<String> master = Optional.empty();
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
   @Override
   public Integer call() {
-    GroupStatusReplies survey = GroupStatusReplies.of(target, master);
+    GroupStatusReplies survey = GroupStatusReplies.of(target, filter.get());
     List<DiagnosticFinding> problems =
         Stream.concat(Diagnosis.of(survey).stream(), precheck(survey).stream())
             .sorted(DiagnosticFinding.WORST_FIRST)

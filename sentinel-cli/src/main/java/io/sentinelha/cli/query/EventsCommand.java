@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.SupervisorConnection;
 import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
@@ -13,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code events} command: prints the events that a supervisor publishes. */
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
       "Times are UTC. With --json each event is one line. For past failovers see"
           + " 'sentinel history'."
     },
-    footer = {"  sentinel events --follow", "  sentinel events --follow --master mymaster --json"})
+    footer = {"  sentinel events --follow", "  sentinel events --follow mymaster --json"})
 public final class EventsCommand extends ClientCommand {
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -36,14 +38,11 @@ public final class EventsCommand extends ClientCommand {
       description = "Continue until interrupted, and reconnect if the supervisor restarts.")
   private boolean follow;
 
-  @Option(
-      names = {"-m", "--master"},
-      paramLabel = "NAME",
-      description = "Only events of this master (default: all).")
-  private Optional<String> master = Optional.empty();
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
   @Override
   public Integer call() {
+    Optional<String> master = filter.get();
     master.ifPresent(target::addressOf);
     PrintWriter err = spec.commandLine().getErr();
     boolean wasConnected = false;
@@ -72,7 +71,7 @@ public final class EventsCommand extends ClientCommand {
   private void relay(SupervisorConnection session) {
     while (true) {
       SupervisorConnection.Event event = session.nextEvent();
-      if (master.map(event::concerns).orElse(true)) {
+      if (filter.get().map(event::concerns).orElse(true)) {
         out().println(line(event));
         if (!follow || isOutputClosed()) {
           return;

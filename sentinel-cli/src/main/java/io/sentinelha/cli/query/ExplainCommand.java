@@ -5,6 +5,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.EscapingWriter;
 import io.sentinelha.cli.base.JsonReplies;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code explain} command: collects all supervisors' records of a failover and prints them. */
@@ -24,23 +26,19 @@ import picocli.CommandLine.Option;
           + " the duration of each phase, and any lost writes.",
       "",
       "Merges the records of the contacted supervisor and all its peers, and lists"
-          + " those that have none."
+          + " those that have none. NAME may be omitted if only one master is monitored, or one is down."
     },
     exitCodeList = {
       "1:failed, or there is no record of that failover; see standard error",
       ClientCommand.NO_SUCH_MASTER
     },
     footer = {
-      "  sentinel explain                                     the last failover of the only master",
-      "  sentinel explain --master mymaster --failover 7 -p 26379"
+      "  sentinel explain                         the last failover of the only master",
+      "  sentinel explain mymaster --failover 7 -p 26379"
     })
 public final class ExplainCommand extends ClientCommand {
 
-  @Option(
-      names = "--master",
-      paramLabel = "NAME",
-      description = "The master's name. Optional if only one master is monitored, or one is down.")
-  private Optional<String> master = Optional.empty();
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
   @Option(
       names = "--failover",
@@ -58,6 +56,7 @@ public final class ExplainCommand extends ClientCommand {
 
   @Override
   public Integer call() {
+    Optional<String> master = filter.get();
     CurrentOutages outages = CurrentOutages.at(target, master);
     String name =
         master
@@ -98,11 +97,10 @@ public final class ExplainCommand extends ClientCommand {
   private static String onlyOne(List<String> names) {
     if (names.size() != 1) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
+          names.isEmpty() ? CommandFailedException.FAILED : CommandFailedException.USAGE_ERROR,
           names.isEmpty()
               ? "the supervisor monitors no master"
-              : "several masters are monitored; choose one with --master: "
-                  + String.join(", ", names));
+              : "several masters are monitored; name one: " + String.join(", ", names));
     }
     return names.get(0);
   }

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.SupervisorConnection;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code history} command: lists the failovers that a supervisor has on record. */
@@ -29,7 +31,7 @@ import picocli.CommandLine.Option;
           + " different values. STANDING is its role in the failover. 'sentinel explain' shows"
           + " one failover in detail, with the leader's figure."
     },
-    footer = {"  sentinel history -p 26379", "  sentinel history --master mymaster --json"})
+    footer = {"  sentinel history -p 26379", "  sentinel history mymaster --json"})
 public final class HistoryCommand extends ClientCommand {
 
   private static final List<String> COLUMNS =
@@ -46,8 +48,7 @@ public final class HistoryCommand extends ClientCommand {
           "standing",
           "reason");
 
-  @Option(names = "--master", paramLabel = "NAME", description = "Only this master (default: all).")
-  private Optional<String> master = Optional.empty();
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
   @Option(
       names = "--count",
@@ -57,6 +58,10 @@ public final class HistoryCommand extends ClientCommand {
 
   @Override
   public Integer call() {
+    Optional<String> master = filter.get();
+    if (count < 1) {
+      throw usageError("--count must be at least 1: got " + count);
+    }
     List<String> names = master.map(List::of).orElseGet(target::masters);
     List<List<Map<String, String>>> told = new ArrayList<>();
     try (SupervisorConnection session = target.open()) {

@@ -1,13 +1,14 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** The listing commands, which also work against Redis Sentinel. */
 public final class QueryCommands {
@@ -46,11 +47,11 @@ public final class QueryCommands {
       footer = {"  sentinel replicas mymaster -p 26379"})
   public static final class Replicas extends ClientCommand {
 
-    @Parameters(paramLabel = "NAME", description = "The master's name.")
-    private String name = "";
+    @Mixin private MasterName.Required master = new MasterName.Required();
 
     @Override
     public Integer call() {
+      String name = master.get();
       String columns =
           "name flags master-link-status slave-priority slave-repl-offset master-host master-port";
       List<Map<String, String>> replicas = target.request("REPLICAS", name).maps();
@@ -69,11 +70,11 @@ public final class QueryCommands {
       footer = {"  sentinel sentinels mymaster -p 26379"})
   public static final class Sentinels extends ClientCommand {
 
-    @Parameters(paramLabel = "NAME", description = "The master's name.")
-    private String name = "";
+    @Mixin private MasterName.Required master = new MasterName.Required();
 
     @Override
     public Integer call() {
+      String name = master.get();
       List<String> columns = List.of("ip", "port", "flags", "last-hello-message", "runid");
       target.print(out(), "SentinelList", target.request("SENTINELS", name).maps(), columns);
       return 0;
@@ -86,11 +87,11 @@ public final class QueryCommands {
       footer = {"  $ sentinel master-addr mymaster -p 26379", "  10.0.0.1 6379"})
   public static final class MasterAddr extends ClientCommand {
 
-    @Parameters(paramLabel = "NAME", description = "The master's name.")
-    private String name = "";
+    @Mixin private MasterName.Required master = new MasterName.Required();
 
     @Override
     public Integer call() {
+      String name = master.get();
       List<String> address = target.addressOf(name);
       Map<String, String> item = new LinkedHashMap<>();
       item.put("name", name);

@@ -2,18 +2,18 @@ package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code status} command: shows a group's problems and nodes as all supervisors see them. */
 @Command(
@@ -36,8 +36,7 @@ public final class StatusCommand extends ClientCommand {
   private static final Duration REFRESH = Duration.ofSeconds(1);
   private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
-  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (default: all).")
-  private Optional<String> master = Optional.empty();
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
   @Option(
       names = {"-w", "--watch"},
@@ -61,7 +60,7 @@ public final class StatusCommand extends ClientCommand {
   }
 
   private int show(PrintWriter out) {
-    GroupStatusReplies survey = GroupStatusReplies.of(target, master);
+    GroupStatusReplies survey = GroupStatusReplies.of(target, filter.get());
     List<DiagnosticFinding> problems =
         Diagnosis.of(survey).stream()
             .filter(p -> !p.severity().equals(DiagnosticFinding.ADVICE))

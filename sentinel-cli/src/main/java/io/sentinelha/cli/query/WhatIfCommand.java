@@ -2,6 +2,7 @@ package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.EscapingWriter;
+import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.PrecheckItem;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorConnection;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code what-if} command: prints a supervisor's prediction for a master or zone failure. */
@@ -33,7 +35,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  sentinel what-if -p 26379",
-      "  sentinel what-if --master mymaster --json",
+      "  sentinel what-if mymaster --json",
       "  sentinel what-if --lose-zone eu-west-1a",
       "  sentinel what-if > /dev/null || echo 'failover would not work'"
     })
@@ -42,11 +44,7 @@ public final class WhatIfCommand extends ClientCommand {
   private static final int NO_FAILOVER_STATUS = 5;
   private static final List<String> GOOD = List.of("failover", "under-way", "master-stays");
 
-  @Option(
-      names = {"-m", "--master"},
-      paramLabel = "NAME",
-      description = "Only this master (default: all).")
-  private Optional<String> name = Optional.empty();
+  @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
   @Option(
       names = "--lose-zone",
@@ -58,6 +56,7 @@ public final class WhatIfCommand extends ClientCommand {
 
   @Override
   public Integer call() {
+    Optional<String> name = filter.get();
     CurrentOutages outages = CurrentOutages.at(target, name);
     PrintWriter text =
         new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());

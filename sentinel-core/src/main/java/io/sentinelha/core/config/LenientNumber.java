@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param value the intended value
  * @param firstDigits the value that Redis Sentinel would use
  */
-record LenientNumber(BigInteger value, BigInteger firstDigits) {
+public record LenientNumber(BigInteger value, BigInteger firstDigits) {
 
   private static final Pattern FORM =
       Pattern.compile(
@@ -38,7 +38,7 @@ record LenientNumber(BigInteger value, BigInteger firstDigits) {
   }
 
   /** Parses a duration into milliseconds. */
-  static Optional<LenientNumber> millis(String text) {
+  public static Optional<LenientNumber> millis(String text) {
     String brief =
         LONG_UNIT.matcher(text.strip().toLowerCase(Locale.ROOT)).replaceAll("$1$2$3$4$5$6$7");
     return read(brief, DurationParser.UNITS)

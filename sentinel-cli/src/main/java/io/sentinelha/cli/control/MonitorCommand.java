@@ -1,0 +1,161 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.cli.base.SupervisorAddresses;
+import io.sentinelha.cli.base.SupervisorReply;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.client.RespClient;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code monitor} command: sends SENTINEL MONITOR to one supervisor or to all of them. */
+@Command(
+    name = "monitor",
+    description = {
+      "Starts monitoring a master, and saves that.",
+      "",
+      "In a supervisor cluster the change reaches all members. Otherwise each supervisor must be"
+          + " told, so you usually want --all. Repeating the command only applies the settings again."
+    },
+    footer = {
+      "  sentinel monitor --all orders 10.0.0.5:6379 2 -h 10.0.0.11,10.0.0.12,10.0.0.13",
+      "  sentinel monitor orders 10.0.0.5 6379 2 down-after-milliseconds 5s"
+    })
+public final class MonitorCommand extends ClientCommand {
+
+  @Mixin private MasterName.Leading master = new MasterName.Leading();
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "HOST:PORT QUORUM [SETTING VALUE...]",
+      hideParamSyntax = true,
+      description = "The master's address, the quorum, and settings as for 'sentinel set'.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Option(
+      names = "--all",
+      description =
+          "Apply to every supervisor given with -h, and to the peers of the other masters.")
+  private boolean all;
+
+  @Option(
+      names = "--yes",
+      description = "Do not ask before setting a quorum that cannot be reached.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    String name = master.get();
+    List<String> given = new ArrayList<>(master.following(arguments));
+    Endpoint address = takeAddress(given);
+    if (given.isEmpty()) {
+      throw usageError("Missing QUORUM after the master's address");
+    }
+    long quorum = SettingArguments.quorum(given.remove(0), this::usageError);
+    SettingArguments settings = SettingArguments.parse(given, this::usageError);
+    List<ConnectionOptions> others = new ArrayList<>(target.named());
+    target.masters().forEach(other -> others.addAll(target.peers(other)));
+    QuorumWarning.confirm(settings.quorum().orElse(quorum), countRunning(others), yes, err());
+    List<String> request =
+        List.of(
+            "MONITOR",
+            name,
+            address.host(),
+            Integer.toString(address.port()),
+            Long.toString(quorum));
+    SupervisorResults.apply(
+            target, all ? others : List.of(), supervisor -> monitor(supervisor, request, settings))
+        .report(target, out(), "MonitorList", "repeat it for those that are down");
+    return 0;
+  }
+
+  /** Also accepts HOST PORT, as in sentinel.conf. */
+  private Endpoint takeAddress(List<String> given) {
+    Optional<Endpoint> address =
+        given.isEmpty() ? Optional.empty() : SupervisorAddresses.parse(given.remove(0));
+    if (address.isPresent() && address.get().port() == 0 && !given.isEmpty()) {
+      address = SupervisorAddresses.parse("[" + address.get().host() + "]:" + given.remove(0));
+    }
+    return address
+        .filter(Endpoint::isReachable)
+        .orElseThrow(
+            () -> usageError("the master's name must be followed by HOST:PORT and QUORUM"));
+  }
+
+  /** Counts by ID, because one supervisor can have several addresses. */
+  private long countRunning(List<ConnectionOptions> supervisors) {
+    Set<String> addresses = new HashSet<>();
+    long running =
+        supervisors.stream()
+            .filter(supervisor -> addresses.add(supervisor.address()))
+            .flatMap(supervisor -> optionalRequest(supervisor, "MYID").stream())
+            .map(SupervisorReply::text)
+            .distinct()
+            .count();
+    Object members =
+        optionalRequest(target, "CLUSTER", "STATUS")
+            .map(reply -> SupervisorReply.pairs(reply.items()).get("running_nodes"))
+            .orElse(List.of());
+    return Math.max(Math.max(1, running), members instanceof List<?> list ? list.size() : 0);
+  }
+
+  private static Optional<SupervisorReply> optionalRequest(
+      ConnectionOptions supervisor, String... request) {
+    try {
+      return Optional.of(supervisor.request(request));
+    } catch (CommandFailedException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String monitor(
+      ConnectionOptions supervisor, List<String> request, SettingArguments settings) {
+    String name = request.get(1);
+    try {
+      supervisor.request(SupervisorResults.TIMEOUT, request);
+    } catch (CommandFailedException e) {
+      if (!e.text().startsWith("ERR Duplicate")) {
+        throw e;
+      }
+      requireSameMaster(supervisor, request);
+    }
+    if (!settings.values().isEmpty()) {
+      try {
+        supervisor.request(SupervisorResults.TIMEOUT, settings.request(name));
+      } catch (CommandFailedException e) {
+        throw new CommandFailedException(
+            e.status(), e.text() + "; the master is monitored, so finish with 'sentinel set'");
+      }
+    }
+    return SupervisorResults.OK;
+  }
+
+  /** A cluster member may have learned of the master already, or the command is being repeated. */
+  private static void requireSameMaster(ConnectionOptions supervisor, List<String> request) {
+    Map<String, String> known =
+        RespClient.toMap(supervisor.request("MASTER", request.get(1)).value());
+    List<String> present =
+        Stream.of("ip", "port", "quorum").map(field -> known.getOrDefault(field, "")).toList();
+    if (!present.equals(request.subList(2, 5))) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
+          TextValidator.visible(
+              "'%s' is already monitored at %s:%s with quorum %s; use 'sentinel set', 'sentinel remove' or another name"
+                  .formatted(request.get(1), present.get(0), present.get(1), present.get(2))));
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.sentinelha.cli.control;
+
+import io.sentinelha.cli.base.Durations;
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directives;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The settings and values for SENTINEL SET, with durations converted to the plain numbers that the
+ * protocol requires.
+ *
+ * @param quorum the new quorum, if the settings have one
+ */
+record SettingArguments(List<String> values, Optional<Long> quorum) {
+
+  private static final Map<String, Long> UNITS =
+      Map.of("<ms>", Durations.MILLISECOND, "<s>", Durations.SECOND);
+
+  /** The supervisor judges names and other values, because it may be of another version. */
+  static SettingArguments parse(List<String> given, Function<String, RuntimeException> usageError) {
+    List<String> values = new ArrayList<>(given);
+    Optional<Long> quorum = Optional.empty();
+    int at = 0;
+    while (at < values.size()) {
+      String name = values.get(at).toLowerCase(Locale.ROOT);
+      int last = at + (name.equals("rename-command") ? 2 : 1);
+      if (last >= values.size()) {
+        throw usageError.apply("the last setting has no value: give pairs of SETTING VALUE");
+      }
+      String value = values.get(last);
+      Optional<Long> unit = Directives.master(name).map(Directive::arguments).map(UNITS::get);
+      if (unit.isPresent()) {
+        String expected = unit.get() == Durations.SECOND ? "whole seconds" : "milliseconds";
+        long number =
+            Durations.parse(value, unit.get())
+                .orElseThrow(
+                    () ->
+                        usageError.apply(
+                            name
+                                + " must be "
+                                + expected
+                                + " or a duration such as 5s: got '"
+                                + value
+                                + "'"));
+        values.set(last, Long.toString(number));
+      } else if (name.equals("quorum")) {
+        quorum = Optional.of(quorum(value, usageError));
+      }
+      at = last + 1;
+    }
+    return new SettingArguments(List.copyOf(values), quorum);
+  }
+
+  static long quorum(String value, Function<String, RuntimeException> usageError) {
+    if (!value.matches("[1-9]\\d{0,8}")) {
+      throw usageError.apply("the quorum must be a number of 1 or more: got '" + value + "'");
+    }
+    return Long.parseLong(value);
+  }
+
+  List<String> request(String master) {
+    return Stream.concat(Stream.of("SET", master), values.stream()).toList();
+  }
+
+  /** Omits the values, which may include a password. */
+  @Override
+  public String toString() {
+    return "SettingArguments[quorum=" + quorum + "]";
+  }
+}

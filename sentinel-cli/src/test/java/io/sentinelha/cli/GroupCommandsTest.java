@@ -1,0 +1,166 @@
+package io.sentinelha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.ConfigSource;
+import io.sentinelha.core.runtime.Supervisor;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.server.DataServer;
+import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.Slow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands that change a group against supervisors and data servers in this JVM. */
+final class GroupCommandsTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir private Path directory;
+  private final List<AutoCloseable> running = new ArrayList<>();
+
+  @AfterEach
+  void stop() throws Exception {
+    while (!running.isEmpty()) {
+      stopNewest();
+    }
+  }
+
+  private void stopNewest() throws Exception {
+    running.remove(running.size() - 1).close();
+  }
+
+  @Test
+  void aMasterIsAddedToAndRemovedFromSeveralSupervisors() throws Exception {
+    int master = server("");
+    int first = supervisor();
+    int second = supervisor();
+    String both = " --all --yes -h 127.0.0.1:" + first + ",127.0.0.1:" + second;
+    String monitor = "monitor m 127.0.0.1:" + master + " 2 down-after-milliseconds 40s" + both;
+    assertThat(succeed(monitor).err()).isEmpty();
+    assertThat(field(second, "down-after-milliseconds")).isEqualTo("40000");
+    succeed(monitor);
+    assertThat(run("monitor m 127.0.0.1 " + master + " 1" + both).err())
+        .contains("already monitored");
+    assertThat(succeed("monitor n 127.0.0.1 " + master + " 3" + both).err())
+        .startsWith("warning: quorum 3 cannot be reached with 2 running");
+    assertThat(run("set m nosuch 1" + both).status()).isEqualTo(2);
+
+    await().atMost(PATIENCE).until(() -> field(first, "num-other-sentinels").equals("1"));
+    succeed("remove m --all --yes -p " + first);
+    assertThat(run("master-addr m -p " + first).status()).isEqualTo(3);
+    assertThat(run("master-addr m -p " + second).status()).isEqualTo(3);
+  }
+
+  @Test
+  @Slow
+  void resetAllMakesEverySupervisorForgetAStoppedPeer() throws Exception {
+    int master = server("");
+    List<Integer> ports = List.of(supervisor(), supervisor(), supervisor());
+    for (int port : ports) {
+      succeed("monitor m 127.0.0.1:" + master + " 2 --yes -p " + port);
+    }
+    for (int port : ports) {
+      await().atMost(PATIENCE).until(() -> field(port, "num-other-sentinels").equals("2"));
+    }
+    stopNewest();
+    List<Integer> left = ports.subList(0, 2);
+    for (int port : left) {
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  run("sentinels m -p " + port)
+                      .out()
+                      .lines()
+                      .filter(line -> line.contains("disconnected"))
+                      .map(line -> line.split(" +")[1])
+                      .toList()
+                      .equals(List.of("" + ports.get(2))));
+    }
+
+    succeed("reset --all -p " + ports.get(0));
+    for (int port : left) {
+      assertThat(field(port, "num-other-sentinels")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  @Slow
+  void amongEqualReplicasASwitchoverTakesOneThatPassesTheChecks() throws Exception {
+    int master = server("");
+    List<Integer> replicas =
+        List.of(server("replicaof 127.0.0.1 " + master), server("replicaof 127.0.0.1 " + master));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> RespClient.text(call(master, "INFO")).split("state=online", -1).length == 3);
+    int supervisor = supervisor();
+    succeed("monitor m 127.0.0.1:" + master + " 1 -p " + supervisor);
+    String forecast =
+        await()
+            .atMost(PATIENCE)
+            .until(
+                () -> run("what-if m -p " + supervisor).out(),
+                out -> out.contains(" passed-over:"));
+    int other = replicas.get(forecast.contains(":" + replicas.get(0) + " chosen:") ? 1 : 0);
+    for (int port : List.of(master, other)) {
+      call(port, "ACL", "SETUSER", "app", "on", ">secret", "~*", "+@all");
+    }
+
+    succeed("switchover m --yes --timeout 1m -p " + supervisor);
+    assertThat(field(supervisor, "port")).isEqualTo("" + other);
+  }
+
+  private static CliResult run(String line) {
+    return CliResult.of(line.split(" "));
+  }
+
+  private static CliResult succeed(String line) {
+    CliResult result = run(line);
+    assertThat(result.status()).as(result.out() + result.err()).isZero();
+    return result;
+  }
+
+  private static String field(int supervisor, String name) throws IOException {
+    return RespClient.toMap(call(supervisor, "SENTINEL", "MASTER", "m")).getOrDefault(name, "");
+  }
+
+  private static RespValue call(int port, String... command) throws IOException {
+    try (RespClient client = new RespClient(port, (int) PATIENCE.toMillis())) {
+      client.send(command);
+      return client.receive((int) PATIENCE.toMillis());
+    }
+  }
+
+  private int server(String line) throws Exception {
+    int port = FreePorts.next();
+    String file = write(port, "save \"\"\nrepl-diskless-sync-delay 0\n" + line);
+    running.add(DataServer.start(ServerConfig.of(List.of(file)), status -> {}));
+    return port;
+  }
+
+  private int supervisor() throws Exception {
+    int port = FreePorts.next();
+    ConfigFile config = ConfigFile.open(ConfigSource.of(write(port, "")), Supervisor::newId);
+    running.add(SupervisorDaemon.start(config, Optional.empty(), () -> {}));
+    return port;
+  }
+
+  private String write(int port, String lines) throws IOException {
+    Path home = Files.createDirectory(directory.resolve("node" + port));
+    String text = "bind 127.0.0.1\nport " + port + "\ndir '" + home + "'\n" + lines + "\n";
+    return Files.writeString(home.resolve("node.conf"), text).toString();
+  }
+}
