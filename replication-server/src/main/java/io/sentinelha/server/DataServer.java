@@ -12,6 +12,7 @@ import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.engine.ShutdownTask;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.KeyPrefetcher;
 import io.sentinelha.server.net.MasterDialer;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -182,12 +184,21 @@ public final class DataServer implements AutoCloseable {
 
   /** Starts a graceful shutdown, as on SIGTERM, and logs the reason if it fails. Thread-safe. */
   public void requestEnd() {
+    requestEnd(process::shutdownOptionsOnSignal);
+  }
+
+  /** As {@link #requestEnd()}, but as on SIGINT. */
+  public void requestEndOnInterrupt() {
+    requestEnd(process::shutdownOptionsOnInterrupt);
+  }
+
+  private void requestEnd(Supplier<ShutdownTask.ShutdownOptions> options) {
     if (group.isShuttingDown()) {
       return;
     }
     group.execute(
         () -> {
-          CommandError refusal = engine.requestShutdown(process.shutdownOptionsOnSignal());
+          CommandError refusal = engine.requestShutdown(options.get());
           if (refusal != null) {
             log.warn("Shutdown failed: {}", refusal.text());
           }

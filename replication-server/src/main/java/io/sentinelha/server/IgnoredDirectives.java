@@ -4,6 +4,7 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.lines.DataServerDirectives;
 import io.sentinelha.server.engine.DataCommandRegistry;
 
 /**
@@ -97,7 +98,14 @@ final class IgnoredDirectives {
     number("active-defrag-threshold-lower", 10, 0, 1_000);
     number("active-defrag-threshold-upper", 100, 0, 1_000);
     number("active-expire-effort", 1, 1, 10);
-    flag("aof-disable-auto-gc", false);
+    onlyValue(
+        "aof-disable-auto-gc",
+        "no",
+        "this server always deletes replaced AOF files: set it to no, and back up the directory");
+    onlyValue(
+        "import-mode",
+        "no",
+        "this server cannot suspend expiry and eviction for an import: set it to no");
     add(LongSetting.of("loading-process-events-interval-bytes", 2 << 20, 1024, MAX).hidden());
     add(TextSetting.oneOf("sanitize-dump-payload", "no", "no", "yes", "clients"));
   }
@@ -113,11 +121,7 @@ final class IgnoredDirectives {
 
   private void tls() {
     flag("tls-cluster", false);
-    text("tls-dh-params-file", "");
-    flag("tls-prefer-server-ciphers", false);
-    number("tls-session-cache-size", 20_480, 0, MAX);
-    number("tls-session-cache-timeout", 300, 0, MAX);
-    flag("tls-session-caching", true);
+    flag("tls-prefer-server-ciphers", false); // The JVM always prefers the server's order.
   }
 
   private void process() {
@@ -125,7 +129,7 @@ final class IgnoredDirectives {
     flag("crash-memcheck-enabled", true);
     add(TextSetting.oneOf("enable-module-command", "no", "no", "yes", "local"));
     text("ignore-warnings", "");
-    number("socket-mark-id", 0, 0, 4_294_967_295L);
+    onlyValue("socket-mark-id", "0", DataServerDirectives.NO_SOCKET_MARKS);
     onlyValue(
         "loadmodule", "", "modules are not supported: remove the directive, or use redis-server");
   }

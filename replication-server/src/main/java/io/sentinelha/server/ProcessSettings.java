@@ -20,6 +20,9 @@ final class ProcessSettings {
   private final TextSetting shutdown =
       TextSetting.words("shutdown-on-sigterm", "default", ProcessSettings::checked);
 
+  private final TextSetting interrupt =
+      TextSetting.words("shutdown-on-sigint", "default", ProcessSettings::checked);
+
   ProcessSettings(Consumer<String> onLogLevel) {
     this.onLogLevel = onLogLevel;
   }
@@ -34,11 +37,13 @@ final class ProcessSettings {
     return ShutdownTask.ShutdownOptions.of(shutdown.value());
   }
 
+  ShutdownTask.ShutdownOptions shutdownOptionsOnInterrupt() {
+    return ShutdownTask.ShutdownOptions.of(interrupt.value());
+  }
+
   void register(DataCommandRegistry registry) {
     registry.setting(shutdown);
-    // A JVM shutdown hook cannot distinguish the signals, so the SIGTERM setting covers both.
-    registry.setting(
-        TextSetting.words("shutdown-on-sigint", "default", ProcessSettings::checked).dormant());
+    registry.setting(interrupt);
     registry.setting(logLevel.onChange(() -> onLogLevel.accept(logLevel.value())));
     registry.setting(TextSetting.of("logfile", "").fixed());
     registry.setting(new BoolSetting("daemonize", false).fixed());

@@ -18,6 +18,25 @@ final class SignalTest {
   @TempDir Path folder;
 
   @ParameterizedTest
+  @CsvSource({"save, nosave, true", "nosave, save, false"})
+  void sigintHasItsOwnDirective(String onSigint, String onSigterm, boolean saved) throws Exception {
+    CompletableFuture<Integer> status = new CompletableFuture<>();
+    List<String> arguments =
+        List.of(
+            "--port 0",
+            "--dir",
+            folder.toString(),
+            "--shutdown-on-sigint " + onSigint,
+            "--shutdown-on-sigterm " + onSigterm);
+    try (DataServer server = DataServer.start(ServerConfig.of(arguments), status::complete)) {
+      server.requestEndOnInterrupt();
+
+      assertThat(status.get(30, TimeUnit.SECONDS)).isZero();
+      assertThat(Files.exists(folder.resolve("dump.rdb"))).isEqualTo(saved);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"default, false", "save, true", "save now force, true", "nosave, false"})
   void dataAreSavedAsTheDirectiveSays(String words, boolean saved) throws Exception {
     CompletableFuture<Integer> status = new CompletableFuture<>();

@@ -37,20 +37,21 @@ final class GracefulShutdown {
    * Registers a shutdown request that may take any time or be refused, as for the data server.
    * Prefers signal handlers, because a shutdown hook runs only for the first signal.
    */
-  void registerSignalHandlers(Runnable shutdown) {
-    register(shutdown, Long.MAX_VALUE);
+  void registerSignalHandlers(Runnable onTerm, Runnable onInterrupt) {
+    register(onTerm, Long.MAX_VALUE);
     try { // Reflection avoids a compiler warning that cannot be suppressed.
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");
-      Object proxy =
-          Proxy.newProxyInstance(
-              handler.getClassLoader(),
-              new Class<?>[] {handler},
-              (self, method, arguments) -> {
-                shutdown.run();
-                return null;
-              });
       for (String name : List.of("TERM", "INT")) {
+        Runnable shutdown = name.equals("INT") ? onInterrupt : onTerm;
+        Object proxy =
+            Proxy.newProxyInstance(
+                handler.getClassLoader(),
+                new Class<?>[] {handler},
+                (self, method, arguments) -> {
+                  shutdown.run();
+                  return null;
+                });
         signal
             .getMethod("handle", signal, handler)
             .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);

@@ -85,7 +85,8 @@ final class ServerCommand implements Callable<Integer> {
 
   /** Installs signal handlers first: a reader of the pid file may send a signal at once. */
   private static PidFile acceptSignals(DataServer server, Path directory, ServerConfig config) {
-    GracefulShutdown.PROCESS.registerSignalHandlers(server::requestEnd);
+    GracefulShutdown.PROCESS.registerSignalHandlers(
+        server::requestEnd, server::requestEndOnInterrupt);
     return PidFile.write(directory, config.word("pidfile").orElse(""));
   }
 

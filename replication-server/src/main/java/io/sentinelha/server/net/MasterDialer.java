@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.NetServer;
+import io.sentinelha.resp.net.TlsFiles;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.wire.MasterTransport;
 import io.sentinelha.server.replication.wire.ReplicationDialer;
@@ -105,7 +106,9 @@ public final class MasterDialer implements ReplicationDialer {
                   protected void initChannel(Channel channel) {
                     server.keepAlive(channel);
                     if (context != null) {
-                      channel.pipeline().addLast(context.newHandler(channel.alloc()));
+                      channel
+                          .pipeline()
+                          .addLast(TlsFiles.clientHandler(context, channel, route.host()));
                     }
                     channel.pipeline().addLast(connection);
                   }

@@ -154,6 +154,20 @@ public final class Acl implements AccessControl {
     return null;
   }
 
+  @Override
+  public void authenticateByCertificate(ServerClient client, List<String> names) {
+    for (String name : names) {
+      ServerUser user = users.get(name);
+      if (user != null && user.enabled) {
+        client.authenticate(true, name);
+        return;
+      }
+    }
+    if (!names.isEmpty()) {
+      log(client, AclDenial.Kind.TLS_CERT, "", names.get(names.size() - 1));
+    }
+  }
+
   /** Whether the default user requires a password and accepts this one. */
   public boolean requiresPassword(String password) {
     return needsPassword() && hasPassword(defaultUser, ByteText.toBytes(password));

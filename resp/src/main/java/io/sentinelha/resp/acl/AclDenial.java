@@ -13,7 +13,8 @@ record AclDenial(Kind kind, String what, int position) {
     COMMAND,
     KEY,
     AUTH,
-    CHANNEL
+    CHANNEL,
+    TLS_CERT
   }
 
   /** The text of the NOPERM error. */
@@ -23,7 +24,7 @@ record AclDenial(Kind kind, String what, int position) {
           case COMMAND -> "run the '" + what + "' command";
           case KEY -> "access one of the keys used as arguments";
           case CHANNEL -> "access one of the channels used as arguments";
-          case AUTH -> "authenticate";
+          case AUTH, TLS_CERT -> "authenticate";
         };
   }
 
@@ -34,7 +35,7 @@ record AclDenial(Kind kind, String what, int position) {
           case COMMAND -> "run the '" + what + "' command";
           case KEY -> "access the '" + what + "' key";
           case CHANNEL -> "access the '" + what + "' channel";
-          case AUTH -> "authenticate";
+          case AUTH, TLS_CERT -> "authenticate";
         };
   }
 
@@ -46,7 +47,7 @@ record AclDenial(Kind kind, String what, int position) {
           case COMMAND -> "execute the command or subcommand";
           case KEY -> "touch the specified keys";
           case CHANNEL -> "access one of the channels used as arguments";
-          case AUTH -> "authenticate";
+          case AUTH, TLS_CERT -> "authenticate";
         };
   }
 
@@ -56,7 +57,7 @@ record AclDenial(Kind kind, String what, int position) {
           case COMMAND -> "run this command or subcommand";
           case KEY -> "access at least one of the keys mentioned in the command arguments";
           case CHANNEL -> "publish to the channel mentioned in the command";
-          case AUTH -> "authenticate";
+          case AUTH, TLS_CERT -> "authenticate";
         };
   }
 

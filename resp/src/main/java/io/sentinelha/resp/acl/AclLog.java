@@ -44,9 +44,9 @@ public final class AclLog {
       return count;
     }
 
-    /** {@code command}, {@code key}, {@code channel} or {@code auth}. */
+    /** {@code command}, {@code key}, {@code channel}, {@code auth} or {@code tls-cert}. */
     public String reason() {
-      return kind.name().toLowerCase(Locale.ROOT);
+      return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** {@code toplevel}, {@code multi} or {@code lua}. */

@@ -14,6 +14,10 @@ import java.util.stream.Collectors;
  */
 public final class DataServerDirectives {
 
+  /** Why both daemons accept only 0 for {@code socket-mark-id}. */
+  public static final String NO_SOCKET_MARKS =
+      "must be 0: the JVM cannot mark sockets, so match firewall rules by port or user instead";
+
   private static final int ANY = Integer.MAX_VALUE;
   private static final int[] ONE = {1, 1};
 
@@ -36,7 +40,8 @@ public final class DataServerDirectives {
               aof-disable-auto-gc aof-load-corrupt-tail-max-size aof-load-truncated
               aof-rewrite-incremental-fsync aof-timestamp-enabled aof-use-rdb-preamble
               appenddirname appendfilename appendfsync appendonly auto-aof-rewrite-min-size
-              auto-aof-rewrite-percentage dbfilename key-load-delay
+              auto-aof-rewrite-percentage bgsave-default-method dbfilename
+              forkless-infrastructure-enabled key-load-delay
               loading-process-events-interval-bytes no-appendfsync-on-rewrite rdb-del-sync-files
               rdb-key-save-delay rdb-save-incremental-fsync rdb-version-check rdbchecksum
               rdbcompression sanitize-dump-payload save stop-writes-on-bgsave-error
@@ -92,6 +97,7 @@ public final class DataServerDirectives {
               cluster-announce-client-port cluster-announce-client-tls-port
               cluster-announce-hostname cluster-announce-human-nodename cluster-announce-ip
               cluster-announce-port cluster-announce-tls-port cluster-blacklist-ttl
+              cluster-bus-port-protected-mode
               cluster-compatibility-sample-ratio cluster-config-file cluster-config-save-behavior
               cluster-databases cluster-enabled cluster-link-sendbuf-limit
               cluster-manual-failover-timeout cluster-message-gossip-perc cluster-migration-barrier
@@ -134,7 +140,8 @@ public final class DataServerDirectives {
               """
               tls-auth-clients tls-auth-clients-user tls-auto-reload-interval tls-ca-cert-dir
               tls-ca-cert-file tls-cert-file tls-ciphers tls-ciphersuites tls-client-cert-file
-              tls-client-key-file tls-client-key-file-pass tls-cluster tls-dh-params-file tls-key-file
+              tls-client-key-file tls-client-key-file-pass tls-cluster tls-dh-params-file
+              tls-expected-peer-name tls-groups tls-key-file
               tls-key-file-pass tls-prefer-server-ciphers tls-protocols tls-session-cache-size
               tls-session-cache-timeout tls-session-caching
               """),

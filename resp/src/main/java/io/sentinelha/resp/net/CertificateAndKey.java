@@ -9,6 +9,7 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  * This process's certificate chain and private key. A mismatched key is rejected here, because the
  * JVM would accept it and then fail every handshake.
  */
-record CertificateAndKey(PrivateKey key, List<X509Certificate> chain) {
+public record CertificateAndKey(PrivateKey key, List<X509Certificate> chain) {
 
   /** Arbitrary data for a test signature. */
   private static final byte[] TEST_DATA = {1, 2, 3};
 
   /**
-   * Reads both PEM files.
+   * Reads both PEM files. The key may be in PKCS #8, PKCS #1 or SEC 1, encrypted or not.
    *
    * @throws GeneralSecurityException if a file is invalid or the key does not match
    */
-  static CertificateAndKey read(File certificate, File key, @Nullable String password)
+  public static CertificateAndKey read(File certificate, File key, @Nullable String password)
       throws IOException, GeneralSecurityException {
     List<X509Certificate> chain = PemReader.certificates(certificate);
     CertificateAndKey own =
@@ -67,7 +68,49 @@ record CertificateAndKey(PrivateKey key, List<X509Certificate> chain) {
     };
   }
 
-  X509Certificate[] certificates() {
+  /** Completes the chain from the CA certificates, as OpenSSL does. Peers have the root. */
+  CertificateAndKey withIntermediates(List<X509Certificate> authorities) {
+    List<X509Certificate> all = new ArrayList<>(chain);
+    while (true) {
+      X509Certificate last = all.get(all.size() - 1);
+      List<X509Certificate> issuers =
+          authorities.stream().filter(ca -> isIssuer(ca, last) && isValidNow(ca)).toList();
+      if (issuers.isEmpty()
+          || issuers.stream().anyMatch(ca -> isIssuer(ca, ca) || all.contains(ca))) {
+        return new CertificateAndKey(key, all);
+      }
+      all.add(issuers.get(0));
+    }
+  }
+
+  private static boolean isIssuer(X509Certificate issuer, X509Certificate issued) {
+    if (!issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal())) {
+      return false;
+    }
+    try {
+      issued.verify(issuer.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false; // A CA of the same name with another key.
+    }
+  }
+
+  private static boolean isValidNow(X509Certificate certificate) {
+    try {
+      certificate.checkValidity();
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /** Omits the key. */
+  @Override
+  public String toString() {
+    return chain.get(0).getSubjectX500Principal().toString();
+  }
+
+  public X509Certificate[] certificates() {
     return chain.toArray(X509Certificate[]::new);
   }
 }

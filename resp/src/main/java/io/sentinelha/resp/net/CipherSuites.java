@@ -66,6 +66,16 @@ final class CipherSuites {
     return Optional.of(chosen);
   }
 
+  /** As {@link #of}, without the suites that use finite-field Diffie-Hellman parameters. */
+  static Optional<List<String>> withoutDhe(String list, String suites) {
+    try {
+      return of((list.isBlank() ? "ALL" : list) + ":!DHE", suites);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          e.getMessage() + "; DHE ciphers are disabled because tls-dh-params-file is set", e);
+    }
+  }
+
   private static List<String> choose(String directive, String list, List<String> enabled) {
     Set<String> chosen = new LinkedHashSet<>();
     Set<String> banned = new HashSet<>();

@@ -63,6 +63,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   private boolean resuming;
   private boolean congested;
   private boolean inputEnded;
+  private boolean isFirstRead = true;
 
   /** Whether requests are running in an event loop task rather than in the I/O handler. */
   private boolean isInTask;
@@ -117,6 +118,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     ByteBuf in = (ByteBuf) message;
     try {
       if (client != null) {
+        if (isFirstRead) {
+          isFirstRead = false;
+          server.authenticateByCertificate(client, channel);
+        }
         receive(client, in);
         reads.maxMessagesPerRead(reader.expectedBytes() > READ_BYTES ? READS_OF_LARGE_REQUEST : 1);
       }

@@ -8,6 +8,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.LinkRole;
@@ -89,7 +90,12 @@ public final class NetServer {
     if (!file.isEmpty()) {
       int mode = Integer.parseInt(settings.unixMode.value(), 8);
       unixListeners.add(
-          UnixListener.open(group, bootstrap(false), Path.of(file).toAbsolutePath(), mode));
+          UnixListener.open(
+              group,
+              bootstrap(false),
+              Path.of(file).toAbsolutePath(),
+              mode,
+              settings.unixGroup.value()));
     }
     if (settings.port.value() != 0) {
       listen((int) settings.port.value());
@@ -214,6 +220,15 @@ public final class NetServer {
           + " are accepted. Set requirepass, or protected-mode no if the network is trusted.\r\n";
     }
     return null;
+  }
+
+  /** Call before the first request, when any TLS handshake is complete. */
+  void authenticateByCertificate(ServerClient client, Channel channel) {
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls != null) {
+      List<String> users = settings.tls.certifiedUsers(tls.engine().getSession());
+      server.access().authenticateByCertificate(client, users);
+    }
   }
 
   void opened(ServerClient client, ClientConnection connection) {

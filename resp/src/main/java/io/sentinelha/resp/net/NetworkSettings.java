@@ -12,6 +12,7 @@ public final class NetworkSettings {
   final TextSetting bind = TextSetting.words("bind", "127.0.0.1 -::1", text -> text);
   final TextSetting unixSocket = TextSetting.of("unixsocket", "");
   final TextSetting unixMode = TextSetting.of("unixsocketperm", "0");
+  final TextSetting unixGroup = TextSetting.of("unixsocketgroup", "");
   final LongSetting backlog = LongSetting.of("tcp-backlog", 511, 0, Integer.MAX_VALUE);
   final LongSetting maxClients = LongSetting.of("maxclients", 10_000, 1, 0xffff_ffffL);
   final LongSetting timeout = LongSetting.of("timeout", 0, 0, Integer.MAX_VALUE);
@@ -61,6 +62,7 @@ public final class NetworkSettings {
     registry.setting(bind.fixed());
     registry.setting(unixSocket.fixed());
     registry.setting(unixMode.fixed());
+    registry.setting(unixGroup.fixed());
     registry.setting(backlog.fixed());
     registry.setting(maxClients);
     registry.setting(timeout);

@@ -53,7 +53,7 @@ final class OpenSslKey {
       return Optional.empty();
     }
     byte[] key = Base64.getMimeDecoder().decode(block.group(4));
-    if (block.group(2) != null) {
+    if (block.group(2) != null && password != null) {
       key = decrypted(key, block.group(2), HexFormat.of().parseHex(block.group(3)), password);
     }
     if (block.group(1) != null) {
@@ -63,11 +63,8 @@ final class OpenSslKey {
     return Optional.of(factory.generatePrivate(new PKCS8EncodedKeySpec(key)));
   }
 
-  private static byte[] decrypted(byte[] key, String name, byte[] iv, @Nullable String password)
+  private static byte[] decrypted(byte[] key, String name, byte[] iv, String password)
       throws GeneralSecurityException {
-    if (password == null) {
-      throw new InvalidKeyException("the key is encrypted: set tls-key-file-pass");
-    }
     Matcher aes = AES.matcher(name);
     boolean isAes = aes.matches();
     if (!isAes && !name.equals("DES-EDE3-CBC")) {

@@ -16,6 +16,8 @@ import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.BadPaddingException;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,9 @@ abstract class PemReader extends SslContext {
   static PrivateKey key(File file, PublicKey certified, @Nullable String password)
       throws IOException, GeneralSecurityException {
     String text = Files.readString(file.toPath(), ISO_8859_1);
+    if (password == null && text.matches("(?s).*(BEGIN |4,)ENCRYPTED.*")) {
+      throw new InvalidKeyException("the key in " + file + " is encrypted: set its passphrase");
+    }
     try {
       Optional<PrivateKey> key = OpenSslKey.read(text, certified, password);
       if (key.isPresent()) {
@@ -42,6 +47,18 @@ abstract class PemReader extends SslContext {
     }
     // As in OpenSSL, the passphrase is ignored if the key is not encrypted.
     return toPrivateKey(file, text.contains("ENCRYPTED") ? password : null);
+  }
+
+  static KeyManagerFactory keyManagers(CertificateAndKey own)
+      throws IOException, GeneralSecurityException {
+    return buildKeyManagerFactory(own.certificates(), null, own.key(), null, null, null);
+  }
+
+  static X509ExtendedTrustManager trustManager(List<X509Certificate> authorities)
+      throws IOException, GeneralSecurityException {
+    X509Certificate[] all = authorities.toArray(X509Certificate[]::new);
+    return (X509ExtendedTrustManager)
+        buildTrustManagerFactory(all, null, null).getTrustManagers()[0];
   }
 
   /** All certificates in the file, at least one. */

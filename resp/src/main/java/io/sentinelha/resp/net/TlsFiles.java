@@ -1,8 +1,10 @@
 package io.sentinelha.resp.net;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.ByteArrayInputStream;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlsFiles {
 
+  /** A supervisor's directive; the data server has no such setting. */
+  public static final String VERIFY_HOSTNAMES = "tls-verify-hostnames";
+
+  static final int SESSION_CACHE_SIZE = 20_480;
+  static final int SESSION_SECONDS = 300;
   static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
 
   private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
@@ -39,6 +48,10 @@ public final class TlsFiles {
 
   public TlsFiles(Map<String, String> values) {
     this.values = new LinkedHashMap<>(values);
+  }
+
+  Map<String, String> values() {
+    return values;
   }
 
   private String value(String name) {
@@ -51,10 +64,22 @@ public final class TlsFiles {
 
   /** Builds the context for incoming connections. */
   public SslContext server() {
+    return server(value("tls-auth-clients"), new PeerNames(List.of(), false));
+  }
+
+  /**
+   * Builds the context for incoming connections of the cluster bus. With {@code
+   * tls-expected-peer-name}, a peer needs a certificate of that name, whatever clients need.
+   */
+  public SslContext peerServer() {
+    PeerNames names = new PeerNames(peerNames().expected(), false);
+    return server(names.isEnabled() ? "yes" : value("tls-auth-clients"), names);
+  }
+
+  private SslContext server(String clients, PeerNames names) {
     if (value("tls-cert-file").isEmpty() || value("tls-key-file").isEmpty()) {
       throw new IllegalArgumentException("TLS needs tls-cert-file and tls-key-file");
     }
-    String clients = value("tls-auth-clients");
     boolean asks = !clients.equals("no");
     if (asks && !hasAuthorities()) {
       throw new IllegalArgumentException(
@@ -63,21 +88,37 @@ public final class TlsFiles {
     }
     requireReadable();
     try {
-      CertificateAndKey own = own("tls-");
+      List<X509Certificate> authorities = authorities();
       SslContextBuilder builder =
-          SslContextBuilder.forServer(own.key(), own.certificates())
+          SslContextBuilder.forServer(PemReader.keyManagers(own("tls-", authorities)))
               .sslProvider(SslProvider.JDK)
               .protocols(protocols())
+              .sessionCacheSize(sessionLimit("tls-session-cache-size", SESSION_CACHE_SIZE))
+              .sessionTimeout(sessionLimit("tls-session-cache-timeout", SESSION_SECONDS))
               .clientAuth(
                   !asks
                       ? ClientAuth.NONE
                       : clients.equals("optional") ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
-      ciphers().ifPresent(builder::ciphers);
+      serverCiphers().ifPresent(builder::ciphers);
       if (hasAuthorities()) {
-        builder.trustManager(new ByteArrayInputStream(authorities()));
+        builder.trustManager(trustManager(authorities, names));
       }
-      return builder.build();
+      return value("tls-session-caching").equals("no")
+          ? new NonResumingContext(() -> build(builder))
+          : build(builder);
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      throw unusable(e);
+    }
+  }
+
+  private long sessionLimit(String name, long otherwise) {
+    return value(name).isEmpty() ? otherwise : Long.parseLong(value(name));
+  }
+
+  private SslContext build(SslContextBuilder builder) {
+    try {
+      return KeyExchangeGroups.restrict(builder.build(), value("tls-groups"));
+    } catch (IOException e) {
       throw unusable(e);
     }
   }
@@ -87,44 +128,60 @@ public final class TlsFiles {
    *
    * @param kind the prefix of the directives: {@code tls-} or {@code tls-client-}
    */
-  private CertificateAndKey own(String kind) throws IOException, GeneralSecurityException {
+  private CertificateAndKey own(String kind, List<X509Certificate> authorities)
+      throws IOException, GeneralSecurityException {
     return CertificateAndKey.read(
-        new File(value(kind + "cert-file")),
-        new File(value(kind + "key-file")),
-        password(value(kind + "key-file-pass")));
+            new File(value(kind + "cert-file")),
+            new File(value(kind + "key-file")),
+            password(value(kind + "key-file-pass")))
+        .withIntermediates(authorities);
   }
 
-  /** Builds the context for outgoing connections; see {@link #toClient}. */
+  private PeerNames peerNames() {
+    return new PeerNames(
+        PeerNames.parse(value("tls-expected-peer-name")), value(VERIFY_HOSTNAMES).equals("yes"));
+  }
+
+  private static TrustManager trustManager(List<X509Certificate> authorities, PeerNames names)
+      throws IOException, GeneralSecurityException {
+    X509ExtendedTrustManager chains = PemReader.trustManager(authorities);
+    return names.isEnabled() ? new NameCheckingTrustManager(chains, names) : chains;
+  }
+
+  /** Builds the context for outgoing connections; see {@link #clientHandler}. */
   public SslContext client() {
     SslContextBuilder builder = SslContextBuilder.forClient();
     toClient(builder);
-    try {
-      return builder.build();
-    } catch (IOException e) {
-      throw unusable(e);
-    }
+    return build(builder);
   }
 
   /**
-   * Adds the client certificate, if any, and the trusted CAs. As in Redis, the peer's host name is
-   * not verified, because peers are often known only by IP address.
+   * Creates the handler of an outgoing connection.
+   *
+   * @param host the peer as it is configured, not what it resolves to; a name is also sent as SNI
    */
+  public static SslHandler clientHandler(SslContext context, Channel channel, String host) {
+    // Without a port no session is resumed, so each connection checks the current certificate.
+    return context.newHandler(channel.alloc(), host, -1);
+  }
+
+  /** Adds the client certificate, if any, the trusted CAs and the check of the peer's name. */
   public void toClient(SslContextBuilder builder) {
     if (!hasAuthorities()) {
       throw new IllegalArgumentException("tls-replication needs tls-ca-cert-file");
     }
     requireReadable();
     try {
+      List<X509Certificate> authorities = authorities();
       builder
           .sslProvider(SslProvider.JDK)
           .endpointIdentificationAlgorithm(null)
-          .trustManager(PemReader.certificates(new ByteArrayInputStream(authorities())))
+          .trustManager(trustManager(authorities, peerNames()))
           .protocols(protocols());
       ciphers().ifPresent(builder::ciphers);
       String kind = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
       if (!value(kind + "cert-file").isEmpty()) {
-        CertificateAndKey own = own(kind);
-        builder.keyManager(own.key(), own.certificates());
+        builder.keyManager(PemReader.keyManagers(own(kind, authorities)));
       }
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
@@ -142,6 +199,13 @@ public final class TlsFiles {
 
   private Optional<List<String>> ciphers() {
     return CipherSuites.of(value("tls-ciphers"), value("tls-ciphersuites"));
+  }
+
+  /** The JVM cannot use given DH parameters, so DHE is disabled rather than possibly weaker. */
+  private Optional<List<String>> serverCiphers() {
+    return value("tls-dh-params-file").isEmpty()
+        ? ciphers()
+        : CipherSuites.withoutDhe(value("tls-ciphers"), value("tls-ciphersuites"));
   }
 
   /** The enabled protocols. Older versions may be listed as well but are ignored. */
@@ -163,13 +227,16 @@ public final class TlsFiles {
     return !value("tls-ca-cert-file").isEmpty() || !value("tls-ca-cert-dir").isEmpty();
   }
 
-  private byte[] authorities() throws IOException {
+  private List<X509Certificate> authorities() throws IOException, GeneralSecurityException {
+    if (!hasAuthorities()) {
+      return List.of();
+    }
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (Path file : authorityFiles()) {
       all.writeBytes(Files.readAllBytes(file));
       all.write('\n');
     }
-    return all.toByteArray();
+    return PemReader.certificates(new ByteArrayInputStream(all.toByteArray()));
   }
 
   private List<Path> authorityFiles() throws IOException {

@@ -1,14 +1,18 @@
 package io.sentinelha.resp.net;
 
 import io.netty.handler.ssl.SslContext;
+import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.CommandRegistry;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +31,8 @@ public final class TlsSettings {
   private static final int EXPIRY_WARNING_TICKS = 864_000;
 
   final LongSetting port = LongSetting.of("tls-port", 0, 0, 65535);
+  private final TextSetting userField =
+      TextSetting.oneOf("tls-auth-clients-user", "off", "CN", "URI", "off");
   private final List<Setting> settings =
       List.of(
           TextSetting.of("tls-cert-file", ""),
@@ -40,7 +46,17 @@ public final class TlsSettings {
           TextSetting.oneOf("tls-auth-clients", "yes", "no", "yes", "optional"),
           TextSetting.of("tls-ciphers", ""),
           TextSetting.of("tls-ciphersuites", ""),
-          TextSetting.phrase("tls-protocols", "", String::trim));
+          TextSetting.phrase("tls-protocols", "", String::trim),
+          TextSetting.phrase("tls-groups", "", String::trim),
+          TextSetting.phrase(
+              "tls-expected-peer-name", "", names -> String.join(" ", PeerNames.parse(names))),
+          TextSetting.of("tls-dh-params-file", ""),
+          new BoolSetting("tls-session-caching", true),
+          LongSetting.of(
+              "tls-session-cache-size", TlsFiles.SESSION_CACHE_SIZE, 0, Integer.MAX_VALUE),
+          LongSetting.of(
+              "tls-session-cache-timeout", TlsFiles.SESSION_SECONDS, 0, Integer.MAX_VALUE));
+  private volatile boolean verifiesHostnames;
   private volatile @Nullable SslContext context;
   private List<Long> state = List.of();
   private long ticks;
@@ -54,6 +70,7 @@ public final class TlsSettings {
 
   void register(CommandRegistry registry) {
     registry.setting(port.fixed());
+    registry.setting(userField);
     settings.forEach(setting -> registry.setting(setting).onChange(this::changed));
     registry.beforeStart(
         () -> {
@@ -70,7 +87,23 @@ public final class TlsSettings {
   public TlsFiles files() {
     Map<String, String> values = new LinkedHashMap<>();
     settings.forEach(setting -> values.put(setting.name(), setting.get()));
+    values.put(TlsFiles.VERIFY_HOSTNAMES, verifiesHostnames ? "yes" : "no");
     return new TlsFiles(values);
+  }
+
+  /** Sets whether the certificate on a new outgoing connection must name the host dialled. */
+  public void verifyHostnames(boolean verifies) {
+    verifiesHostnames = verifies;
+  }
+
+  /** The ACL users that the client's certificate names under {@code tls-auth-clients-user}. */
+  List<String> certifiedUsers(SSLSession session) {
+    try {
+      X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
+      return CertificateNames.users(certificate, userField.value());
+    } catch (SSLPeerUnverifiedException e) {
+      return List.of(); // The certificate is optional.
+    }
   }
 
   /** Rebuilds the server context, if there is one. Throws if the new value is unusable. */
@@ -126,7 +159,7 @@ public final class TlsSettings {
    */
   public synchronized SslContext clientContext() {
     TlsFiles files = files();
-    List<Object> source = List.of(settings.stream().map(Setting::get).toList(), files.state());
+    List<Object> source = List.of(files.values(), files.state());
     SslContext current = clientContext;
     if (current == null || !source.equals(clientSource)) {
       try {

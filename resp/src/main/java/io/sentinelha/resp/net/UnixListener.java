@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.EnumSet;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -40,8 +42,10 @@ final class UnixListener {
    * Opens the socket. A stale socket file is replaced, as in Redis, but no other kind of file.
    *
    * @param mode permission bits from 0 to 0777; 0 leaves the choice to the umask
+   * @param ownerGroup the group that owns the file; empty for the default
    */
-  static UnixListener open(IoEventLoopGroup group, ServerBootstrap bootstrap, Path file, int mode)
+  static UnixListener open(
+      IoEventLoopGroup group, ServerBootstrap bootstrap, Path file, int mode, String ownerGroup)
       throws ListenException {
     int bytes = file.toString().getBytes(UTF_8).length;
     if (bytes >= MAX_PATH_BYTES) {
@@ -59,14 +63,22 @@ final class UnixListener {
       throw new ListenException(file, TcpListeners.reason(attempt.cause()), attempt.cause());
     }
     UnixListener listener = new UnixListener(attempt.channel(), file);
+    String directive = "unixsocketgroup " + ownerGroup;
     try {
+      if (!ownerGroup.isEmpty()) {
+        UserPrincipalLookupService accounts = file.getFileSystem().getUserPrincipalLookupService();
+        Files.setAttribute(file, "posix:group", accounts.lookupPrincipalByGroupName(ownerGroup));
+      }
+      directive = "unixsocketperm";
       if (mode != 0) {
         Files.setPosixFilePermissions(file, permissions(mode));
       }
       return listener;
     } catch (IOException e) {
       listener.close(0);
-      throw new ListenException(file, "cannot apply unixsocketperm: " + e.getMessage(), e);
+      String reason =
+          e instanceof UserPrincipalNotFoundException ? "no such group" : e.getMessage();
+      throw new ListenException(file, "cannot apply " + directive + ": " + reason, e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates clients and authorizes their commands. */
@@ -53,6 +54,12 @@ public interface AccessControl {
    * @return null on success, otherwise the error
    */
   @Nullable CommandError authenticate(CommandCall call, String user, byte[] password);
+
+  /**
+   * Authenticates the client as the first enabled user that its verified certificate names. Without
+   * such a user, the client stays as it is.
+   */
+  default void authenticateByCertificate(ServerClient client, List<String> users) {}
 
   /**
    * Checks whether the client's user may run a request.

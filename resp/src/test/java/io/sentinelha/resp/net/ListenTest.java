@@ -3,6 +3,7 @@ package io.sentinelha.resp.net;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.resp.server.ListenException;
 import java.net.InetSocketAddress;
@@ -43,6 +44,17 @@ final class ListenTest {
         SocketTestClient client = server.client()) {
       client.expect("+PONG\r\n", "ping");
     }
+  }
+
+  @Test
+  void aUnixSocketIsNotServedWithoutItsGroup(@TempDir Path folder) {
+    Path socket = folder.resolve("s.sock");
+    Map<String, String> settings =
+        Map.of("unixsocket", socket.toString(), "unixsocketgroup", "no-such-group");
+
+    assertThatThrownBy(() -> new SocketTestServer(settings).close())
+        .hasMessageContaining("unixsocketgroup no-such-group: no such group");
+    assertThat(socket).doesNotExist();
   }
 
   @Test

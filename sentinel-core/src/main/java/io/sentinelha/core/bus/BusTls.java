@@ -2,12 +2,10 @@ package io.sentinelha.core.bus;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.sentinelha.resp.net.TlsFiles;
 import java.time.Duration;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,26 +26,16 @@ final class BusTls {
    * @throws IllegalArgumentException if the TLS files cannot be used
    */
   BusTls(TlsFiles files) {
-    this.listening = new RefreshingContext(files::server);
-    this.calling = new RefreshingContext(() -> toCall(files));
-  }
-
-  private static SslContext toCall(TlsFiles files) {
-    SslContextBuilder builder = SslContextBuilder.forClient();
-    files.toClient(builder);
-    try {
-      return builder.build();
-    } catch (SSLException e) {
-      throw new IllegalArgumentException("TLS cannot be used: " + e.getMessage(), e);
-    }
+    this.listening = new RefreshingContext(files::peerServer);
+    this.calling = new RefreshingContext(files::client);
   }
 
   SslHandler listening(Channel channel) {
     return listening.context().newHandler(channel.alloc());
   }
 
-  SslHandler calling(Channel channel) {
-    return calling.context().newHandler(channel.alloc());
+  SslHandler calling(Channel channel, String host) {
+    return TlsFiles.clientHandler(calling.context(), channel, host);
   }
 
   /** A context that is rebuilt on use once it is older than ten seconds. */

@@ -129,7 +129,8 @@ final class ConnectAttempt {
     }
 
     private void initPipeline(Channel channel) {
-      bus.certificates().ifPresent(tls -> channel.pipeline().addLast(tls.calling(channel)));
+      bus.certificates()
+          .ifPresent(tls -> channel.pipeline().addLast(tls.calling(channel, node.host())));
       channel
           .pipeline()
           .addLast(new BusFrameDecoder(), new OutboundHandshake(bus, address, owner, this));

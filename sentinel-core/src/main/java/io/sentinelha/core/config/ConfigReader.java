@@ -53,6 +53,7 @@ final class ConfigReader {
     problems.addAll(StateFileOverlay.apply(stateFile, stateFileName(), result));
     problems.addAll(
         StartupChecks.cluster(result, sources.variables(), sources.name(), forOtherHost));
+    problems.addAll(StartupChecks.unsafeToIgnore(result));
     if (forOtherHost) {
       problems.stream().filter(HostDependentErrors::isHostDependent).forEach(result.warnings::add);
       problems.removeIf(HostDependentErrors::isHostDependent);

@@ -66,7 +66,7 @@ public record SentinelConfig(
 
   static SentinelConfig of(ParsedConfig result, Supplier<String> newId) {
     return new SentinelConfig(
-        result.server.build(),
+        result.server.build(result.state.verifiesHostnames),
         result.server.defaultUser(),
         result.state.build(result.state.myId.orElseGet(newId)),
         result.state.myId.isEmpty(),

@@ -13,6 +13,8 @@ import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.resp.acl.AclValidator;
 import io.sentinelha.resp.acl.AclValidator.Login;
 import io.sentinelha.resp.lines.InvalidValueException;
+import io.sentinelha.resp.net.PeerNames;
+import io.sentinelha.resp.net.TlsFiles;
 import io.sentinelha.resp.server.CommandTable;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -45,6 +47,7 @@ final class ServerDraft extends ConfigDraft {
   int backlog = 511;
   Optional<String> unixSocket = Optional.empty();
   int unixSocketMode;
+  String unixSocketGroup = "";
 
   boolean protectedMode;
   long maxClients = 10_000;
@@ -126,6 +129,7 @@ final class ServerDraft extends ConfigDraft {
       case "tcp-backlog" -> backlog = args.intAtLeast(0, 0);
       case "unixsocket" -> unixSocket = nonEmpty(args.text(0));
       case "unixsocketperm" -> unixSocketMode = octal(args.text(0));
+      case "unixsocketgroup" -> unixSocketGroup = args.line(0, "");
       case "protected-mode" -> protectedMode = args.yesNo(0);
       case "requirepass" -> requirePass = nonEmpty(args.value(0));
       case Directive.USER -> addUser(args.text(0), args.from(1).values());
@@ -167,13 +171,27 @@ final class ServerDraft extends ConfigDraft {
       case "tls-replication" -> tlsLinks = args.yesNo(0);
       case "tls-key-file-pass", "tls-client-key-file-pass" -> tls.put(name, args.value(0));
       case "tls-auth-clients" -> tls.put(name, args.choice(0, List.of("yes", "no", "optional")));
-      case "tls-protocols" -> tls.put(name, args.line(0, ""));
+      case "tls-auth-clients-user" -> tls.put(name, args.choice(0, List.of("off", "cn", "uri")));
+      case "tls-protocols", "tls-ciphers", "tls-ciphersuites", "tls-groups" ->
+          tls.put(name, args.line(0, ""));
+      case "tls-expected-peer-name" -> tls.put(name, peerNames(args.line(0, "")));
+      case "tls-session-caching" -> tls.put(name, args.yesNo(0) ? "yes" : "no");
+      case "tls-session-cache-size", "tls-session-cache-timeout" ->
+          tls.put(name, Integer.toString(args.intAtLeast(0, 0)));
       default -> {
         String path = args.line(0, "");
         tls.put(name, path.isEmpty() ? "" : directory.resolve(path).toString());
       }
     }
     tls.remove(name, directive.defaultValue());
+  }
+
+  private static String peerNames(String value) throws InvalidValueException {
+    try {
+      return String.join(" ", PeerNames.parse(value));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidValueException(String.valueOf(e.getMessage()), value);
+    }
   }
 
   private void setCluster(String name, DirectiveArguments args) throws InvalidValueException {
@@ -286,9 +304,17 @@ final class ServerDraft extends ConfigDraft {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  ServerSettings build() {
+  /**
+   * The {@code sentinel tls-verify-hostnames} line is not a server directive, so it is passed in.
+   */
+  ServerSettings build(boolean verifiesHostnames) {
+    Map<String, String> allTls = new LinkedHashMap<>(tls);
+    if (verifiesHostnames) {
+      allTls.put(TlsFiles.VERIFY_HOSTNAMES, "yes");
+    }
     return new ServerSettings(
-        new ServerSettings.Listen(port, bind, sourceAddress, backlog, unixSocket, unixSocketMode),
+        new ServerSettings.Listen(
+            port, bind, sourceAddress, backlog, unixSocket, unixSocketMode, unixSocketGroup),
         new ServerSettings.Clients(
             protectedMode,
             maxClients,
@@ -303,7 +329,7 @@ final class ServerDraft extends ConfigDraft {
         new ServerSettings.Metrics(metricsPort, metricsBind, metricsTokenFile, metricsTls),
         requirePass,
         new ServerSettings.Users(users, aclFile, allChannels),
-        new ServerSettings.Tls(tlsPort, tlsLinks, tls),
+        new ServerSettings.Tls(tlsPort, tlsLinks, allTls),
         ClusterSettingsFactory.build(cluster, directory),
         podLabels);
   }

@@ -2,6 +2,7 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.PodLabels;
+import io.sentinelha.resp.net.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -80,6 +81,13 @@ public record ServerSettings(
       return port != 0 || onLinks;
     }
 
+    /** Whether outgoing connections use TLS without checking the name in the certificate. */
+    public boolean acceptsAnyName() {
+      return onLinks
+          && !directives.containsKey(TlsFiles.VERIFY_HOSTNAMES)
+          && !directives.containsKey("tls-expected-peer-name");
+    }
+
     /** Omits the values, which may be passwords. */
     @Override
     public String toString() {
@@ -106,6 +114,7 @@ public record ServerSettings(
    * @param sourceAddress the local address of outgoing connections; empty lets the system choose
    * @param unixSocket relative to {@link Daemon#directory}
    * @param unixSocketMode permission bits; 0 leaves them to the umask
+   * @param unixSocketGroup the group that owns the socket; empty for the default
    */
   public record Listen(
       int port,
@@ -113,7 +122,8 @@ public record ServerSettings(
       Optional<String> sourceAddress,
       int backlog,
       Optional<String> unixSocket,
-      int unixSocketMode) {
+      int unixSocketMode,
+      String unixSocketGroup) {
 
     /** The error message for {@link #isNowhere}. */
     public static final String NOWHERE =
@@ -121,6 +131,16 @@ public record ServerSettings(
 
     public Listen {
       bind = List.copyOf(bind);
+    }
+
+    public Listen(
+        int port,
+        List<String> bind,
+        Optional<String> sourceAddress,
+        int backlog,
+        Optional<String> unixSocket,
+        int unixSocketMode) {
+      this(port, bind, sourceAddress, backlog, unixSocket, unixSocketMode, "");
     }
 
     public boolean isTcp() {

@@ -1,14 +1,14 @@
 package io.sentinelha.core.config;
 
-import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.core.config.cluster.ClusterConfigProblem;
 import io.sentinelha.core.config.cluster.ClusterConfigValidator;
 import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.resp.acl.AclValidator;
+import io.sentinelha.resp.lines.DataServerDirectives;
 import io.sentinelha.resp.net.TlsFiles;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +67,28 @@ final class StartupChecks {
     }
   }
 
+  /** Rejects data server directives that would promise a protection which the supervisor lacks. */
+  static List<Problem> unsafeToIgnore(ParsedConfig result) {
+    Map<String, ConfigStatement> last = new LinkedHashMap<>();
+    result.withoutEffect.forEach(statement -> last.put(statement.name(), statement));
+    boolean hasPlainBus = result.server.cluster.isEnabled() && !result.server.tlsLinks;
+    List<Problem> errors = new ArrayList<>();
+    for (ConfigStatement statement : last.values()) {
+      String name = statement.name();
+      String value = String.join(" ", statement.arguments());
+      String rule = "";
+      if (name.equals("socket-mark-id") && !value.equals("0")) {
+        rule = DataServerDirectives.NO_SOCKET_MARKS;
+      } else if (name.equals("tls-cluster") && value.equalsIgnoreCase("yes") && hasPlainBus) {
+        rule = "does not encrypt the supervisors' cluster bus: set tls-replication yes";
+      }
+      if (!rule.isEmpty()) {
+        errors.add(new Problem(statement.origin(), name, Optional.empty(), rule, Optional.empty()));
+      }
+    }
+    return errors;
+  }
+
   /** Loads the certificates, and reports a failure at the directive that enables TLS. */
   static Optional<Problem> tls(ParsedConfig result) {
     ServerDraft server = result.server;
@@ -82,12 +104,10 @@ final class StartupChecks {
       }
       if (server.tlsLinks) {
         directive = "tls-replication";
-        SslContextBuilder builder = SslContextBuilder.forClient();
-        files.toClient(builder);
-        builder.build();
+        files.client();
       }
       return Optional.empty();
-    } catch (IllegalArgumentException | IOException e) {
+    } catch (IllegalArgumentException e) {
       return Optional.of(result.problem(directive, "cannot be enabled: " + e.getMessage()));
     }
   }

@@ -27,6 +27,7 @@ final class StateDraft extends ConfigDraft {
   int announcePort;
   Credentials peerLogin = Credentials.NONE;
   boolean denyScriptsReconfig = true;
+  boolean verifiesHostnames;
   boolean resolvesNames;
   boolean announcesNames;
   String zone = "";
@@ -51,6 +52,7 @@ final class StateDraft extends ConfigDraft {
       case "deny-scripts-reconfig" -> denyScriptsReconfig = args.yesNo(0);
       case "resolve-hostnames" -> resolvesNames = args.yesNo(0);
       case "announce-hostnames" -> announcesNames = args.yesNo(0);
+      case "tls-verify-hostnames" -> verifiesHostnames = args.yesNo(0);
       case "zone" -> zone = zone(args.text(0));
       case "known-address" -> addAddress(args.text(0), args.text(1));
       case "state-config-file" ->
@@ -73,7 +75,7 @@ final class StateDraft extends ConfigDraft {
       case "announce-hostnames" -> line(identity.announcesNames() ? "yes" : "no");
       case "zone" -> line(identity.zone());
       case "known-address" -> lines(state.addresses());
-      case "deny-scripts-reconfig", "state-config-file" -> List.of();
+      case "deny-scripts-reconfig", "tls-verify-hostnames", "state-config-file" -> List.of();
       default -> throw unhandled(directive);
     };
   }

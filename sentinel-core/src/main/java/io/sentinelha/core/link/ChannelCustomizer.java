@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.AttributeKey;
+import io.sentinelha.resp.net.TlsFiles;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
@@ -17,11 +18,13 @@ import java.util.function.Supplier;
 /** Configures Lettuce's Netty channels: TLS, source address, buffers and early error capture. */
 final class ChannelCustomizer implements NettyCustomizer {
 
-  private static final AttributeKey<EarlyErrorCapture> LISTENER =
-      AttributeKey.valueOf("last-words");
+  /** One connection: its listener, and the peer's host before name resolution. */
+  private record Target(EarlyErrorCapture listener, String host) {}
+
+  private static final AttributeKey<Target> TARGET = AttributeKey.valueOf("link-target");
 
   /** Works because Lettuce sets up a connection on the calling thread, before it returns. */
-  private static final ThreadLocal<EarlyErrorCapture> NEXT = new ThreadLocal<>();
+  private static final ThreadLocal<Target> NEXT = new ThreadLocal<>();
 
   private final Optional<String> sourceAddress;
   private final Optional<Supplier<SslContext>> tls;
@@ -33,8 +36,8 @@ final class ChannelCustomizer implements NettyCustomizer {
   }
 
   /** Connects with the listener installed before the first byte. */
-  <T> T listening(EarlyErrorCapture listener, Supplier<T> connect) {
-    NEXT.set(listener);
+  <T> T listening(EarlyErrorCapture listener, String host, Supplier<T> connect) {
+    NEXT.set(new Target(listener, host));
     try {
       return connect.get();
     } finally {
@@ -49,7 +52,7 @@ final class ChannelCustomizer implements NettyCustomizer {
     }
     // After a failed write, keep reading: the server may have sent an error before closing.
     bootstrap.option(ChannelOption.AUTO_CLOSE, false);
-    bootstrap.attr(LISTENER, NEXT.get()); // Null sets no attribute.
+    bootstrap.attr(TARGET, NEXT.get()); // Null sets no attribute.
     sourceAddress.ifPresent(host -> bootstrap.localAddress(new InetSocketAddress(host, 0)));
   }
 
@@ -61,12 +64,14 @@ final class ChannelCustomizer implements NettyCustomizer {
   @Override
   public void afterChannelInitialized(Channel channel) {
     loops.add(channel.eventLoop());
-    EarlyErrorCapture listener = channel.attr(LISTENER).get();
-    if (listener != null) {
-      channel.pipeline().addFirst(listener);
+    Target target = channel.attr(TARGET).get();
+    if (target != null) {
+      channel.pipeline().addFirst(target.listener());
     }
+    String host = target == null ? "localhost" : target.host(); // The warm-up has no target.
     // Not Lettuce's TLS, which builds a context for every attempt to connect.
     tls.ifPresent(
-        context -> channel.pipeline().addFirst(context.get().newHandler(channel.alloc())));
+        context ->
+            channel.pipeline().addFirst(TlsFiles.clientHandler(context.get(), channel, host)));
   }
 }

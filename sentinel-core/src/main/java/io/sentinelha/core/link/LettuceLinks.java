@@ -201,7 +201,8 @@ public final class LettuceLinks implements AutoCloseable {
     Effect.Open effect = conversation.effect();
     conversation.expireAfter(resources.timer(), effect.timeoutMillis(), this::ioBarrier);
     customizer
-        .listening(conversation.earlyErrors(), () -> connectOrFail(effect, host))
+        .listening(
+            conversation.earlyErrors(), effect.address().host(), () -> connectOrFail(effect, host))
         .whenComplete(
             (connection, failure) -> {
               if (connection != null) {

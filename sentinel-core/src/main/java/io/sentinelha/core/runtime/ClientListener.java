@@ -69,12 +69,20 @@ final class ClientListener implements AutoCloseable {
     net = new NetServer(group, server, sockets, RequestPrefetcher.NONE);
     listen(settings.listen());
     if (settings.tls().isOn()) {
-      settings.tls().directives().forEach(this::set);
+      settings.tls().directives().forEach(this::setTls);
     }
     set("tls-port", Integer.toString(settings.tls().port()));
     configureClients(settings.clients(), config.state().primaries().size());
     rename(settings.clients());
     configureUsers();
+  }
+
+  private void setTls(String name, String value) {
+    if (name.equals(TlsFiles.VERIFY_HOSTNAMES)) {
+      net.settings().tls().verifyHostnames(value.equals("yes"));
+    } else {
+      set(name, value);
+    }
   }
 
   private void listen(Listen listen) {
@@ -86,6 +94,7 @@ final class ClientListener implements AutoCloseable {
     if (listen.unixSocket().isPresent()) {
       Path file = settings.daemon().directory().resolve(listen.unixSocket().get());
       set("unixsocket", file.toString());
+      set("unixsocketgroup", listen.unixSocketGroup());
       set("unixsocketperm", Integer.toOctalString(listen.unixSocketMode()));
     }
   }

@@ -69,6 +69,14 @@ final class SelfCheck {
             warning ->
                 found.add(
                     Finding.advice("config", warning.toString(), "change the file, and restart")));
+    if (config.server().tls().acceptsAnyName()) {
+      found.add(
+          Finding.advice(
+              "tls-names-unchecked",
+              "sends passwords to any server with a certificate of a trusted CA, whatever its name",
+              "add 'sentinel tls-verify-hostnames yes' if the certificates contain the nodes'"
+                  + " addresses, or else 'tls-expected-peer-name NAME'; then restart"));
+    }
     long wanted = config.server().clients().most();
     long allowed =
         FileDescriptorBudget.clients(wanted, view.primaries().size(), FileDescriptorBudget.limit());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.net.TlsFiles;
 import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,34 @@ final class ClusterBusTlsTest {
               "check that both use TLS, and that each trusts the other's certificate authority");
       assertThat(b.received).isEmpty();
     }
+  }
+
+  @Test
+  void theExpectedNameIsRequiredInBothDirections() throws Exception {
+    TestAuthority root = TestAuthority.root(folder, "root");
+    TestAuthority member = root.issue("member", "DNS:bus.example");
+    TestAuthority other = root.issue("other", "DNS:other.example");
+    try (BusTestNode a = BusTestNode.named("a").tls(expecting(root, member)).start();
+        BusTestNode b = BusTestNode.named("b").tls(expecting(root, member)).start();
+        BusTestNode c = BusTestNode.named("c").tls(expecting(root, other)).start()) {
+      b.send(a, "hello");
+      a.awaitReceived("b: hello");
+      c.send(b, "hello");
+      assertThat(c.awaitReason()).contains("TLS");
+      a.send(c, "hello");
+      assertThat(a.awaitReason()).contains("identity mismatch", "DNS:other.example");
+      assertThat(b.received).isEmpty();
+    }
+  }
+
+  private static TlsFiles expecting(TestAuthority root, TestAuthority own) {
+    return new TlsFiles(
+        Map.of(
+            "tls-cert-file", own.certificateFile().toString(),
+            "tls-key-file", own.keyFile().toString(),
+            "tls-ca-cert-file", root.certificateFile().toString(),
+            "tls-auth-clients", "no",
+            "tls-expected-peer-name", "bus.example"));
   }
 
   @Test

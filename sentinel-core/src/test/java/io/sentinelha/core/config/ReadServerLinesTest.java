@@ -258,7 +258,7 @@ class ReadServerLinesTest {
                     save 900 1
                     save
                     replicaof 10.0.0.1 1
-                    tls-ciphers a
+                    tls-cluster no
                     loadmodule m.so a b
                     module.setting 5
                     """)
@@ -269,7 +269,7 @@ class ReadServerLinesTest {
             "sentinel.conf:2: save",
             "sentinel.conf:3: save",
             "sentinel.conf:4: replicaof",
-            "sentinel.conf:5: tls-ciphers",
+            "sentinel.conf:5: tls-cluster",
             "sentinel.conf:6: loadmodule",
             "sentinel.conf:7: module.setting");
   }

@@ -158,6 +158,6 @@ public final class RdbKeyInserter implements RdbVisitor {
 
   @Override
   public void empty(byte[] key) {
-    log.warn("skipping empty key: {}", Slice.of(key));
+    log.warn("skipping an empty key"); // Without its name, which is user data.
   }
 }

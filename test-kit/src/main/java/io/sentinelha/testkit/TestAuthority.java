@@ -1,0 +1,169 @@
+package io.sentinelha.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import javax.security.auth.x500.X500Principal;
+
+/** A certificate with its key and PEM files, which can issue others. Needs no external program. */
+public final class TestAuthority {
+
+  // DER tags, and fixed elements of RFC 5280.
+  private static final int SEQUENCE = 0x30;
+  private static final byte[] VERSION_AND_SERIAL = hex("a003020102020101");
+  private static final byte[] ECDSA_SHA256 = hex("300a06082a8648ce3d040302");
+  private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
+  private static final byte[] ALTERNATIVE_NAMES = hex("0603551d11");
+
+  private final Path directory;
+  private final String name;
+  private final KeyPair keys;
+  private final X509Certificate certificate;
+
+  private TestAuthority(Path directory, String name, KeyPair keys, X509Certificate certificate)
+      throws IOException, GeneralSecurityException {
+    this.directory = directory;
+    this.name = name;
+    this.keys = keys;
+    this.certificate = certificate;
+    Files.writeString(certificateFile(), pem("CERTIFICATE", certificate.getEncoded()));
+    Files.writeString(keyFile(), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+  }
+
+  /** Creates a self-signed certificate. The name is its CN and the base name of its files. */
+  public static TestAuthority root(Path directory, String name)
+      throws IOException, GeneralSecurityException {
+    KeyPair keys = newKeys();
+    return new TestAuthority(directory, name, keys, sign(name, keys, name, keys));
+  }
+
+  /**
+   * Issues a certificate.
+   *
+   * @param alternativeNames such as {@code DNS:a.example}, {@code IP:127.0.0.1} or {@code URI:x:y}
+   */
+  public TestAuthority issue(String subject, String... alternativeNames)
+      throws IOException, GeneralSecurityException {
+    KeyPair own = newKeys();
+    return new TestAuthority(
+        directory, subject, own, sign(subject, own, name, keys, alternativeNames));
+  }
+
+  public X509Certificate certificate() {
+    return certificate;
+  }
+
+  public Path certificateFile() {
+    return directory.resolve(name + ".crt");
+  }
+
+  public Path keyFile() {
+    return directory.resolve(name + ".key");
+  }
+
+  /** A context that presents only this certificate, and trusts only the given one. */
+  public SSLContext context(TestAuthority trusted) throws IOException, GeneralSecurityException {
+    char[] password = "test".toCharArray();
+    KeyStore own = emptyStore();
+    own.setKeyEntry(name, keys.getPrivate(), password, new X509Certificate[] {certificate});
+    KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("SunX509");
+    keyManagers.init(own, password);
+    KeyStore roots = emptyStore();
+    roots.setCertificateEntry(trusted.name, trusted.certificate);
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(roots);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    return store;
+  }
+
+  private static KeyPair newKeys() throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(256);
+    return generator.generateKeyPair();
+  }
+
+  private static X509Certificate sign(
+      String subject, KeyPair keys, String issuer, KeyPair issuerKeys, String... alternativeNames)
+      throws IOException, GeneralSecurityException {
+    ByteArrayOutputStream names = new ByteArrayOutputStream();
+    for (String entry : alternativeNames) {
+      String value = entry.substring(entry.indexOf(':') + 1);
+      names.writeBytes(
+          entry.startsWith("IP:")
+              ? der(0x87, InetAddress.getByName(value).getAddress())
+              : der(entry.startsWith("DNS:") ? 0x82 : 0x86, value.getBytes(UTF_8)));
+    }
+    byte[] nameExtension =
+        names.size() == 0
+            ? new byte[0]
+            : der(SEQUENCE, ALTERNATIVE_NAMES, der(0x04, der(SEQUENCE, names.toByteArray())));
+    byte[] signed =
+        der(
+            SEQUENCE,
+            VERSION_AND_SERIAL,
+            ECDSA_SHA256,
+            new X500Principal("CN=" + issuer).getEncoded(),
+            der(
+                SEQUENCE,
+                der(0x17, "200101000000Z".getBytes(UTF_8)),
+                der(0x18, "99991231235959Z".getBytes(UTF_8))),
+            new X500Principal("CN=" + subject).getEncoded(),
+            keys.getPublic().getEncoded(),
+            der(0xa3, der(SEQUENCE, IS_CA, nameExtension)));
+    Signature signature = Signature.getInstance("SHA256withECDSA");
+    signature.initSign(issuerKeys.getPrivate());
+    signature.update(signed);
+    byte[] all = der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, new byte[1], signature.sign()));
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(all));
+  }
+
+  private static byte[] der(int tag, byte[]... parts) {
+    int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(tag);
+    if (length > 0xff) {
+      out.write(0x82);
+      out.write(length >> 8);
+    } else if (length > 0x7f) {
+      out.write(0x81);
+    }
+    out.write(length);
+    Arrays.stream(parts).forEach(out::writeBytes);
+    return out.toByteArray();
+  }
+
+  private static byte[] hex(String digits) {
+    return HexFormat.of().parseHex(digits);
+  }
+
+  private static String pem(String kind, byte[] content) {
+    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+    return "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n";
+  }
+}
