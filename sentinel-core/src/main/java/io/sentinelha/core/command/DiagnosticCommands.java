@@ -1,5 +1,6 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.status.Overview;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
-/** SENTINEL STATUS, WHATIF and PRECHECK, whose replies wait for the data nodes. */
+/** SENTINEL STATUS, CKQUORUM, WHATIF and PRECHECK, whose replies wait for nodes or peers. */
 final class DiagnosticCommands {
 
   private static final int NAME = 2;
@@ -37,6 +38,26 @@ final class DiagnosticCommands {
         call,
         overview.status(count > NAME ? Optional.of(name(call)) : Optional.empty()),
         ReplyBuffer::bulk);
+  }
+
+  void checkQuorum(CommandCall call) {
+    String name = name(call);
+    answer(
+        call,
+        overview.viewWithCurrentVoters(),
+        (reply, view) -> {
+          SupervisorView.PrimaryView master = view.primaries().get(name);
+          if (master == null) {
+            reply.error(InspectionCommands.NO_SUCH_MASTER.text());
+            return;
+          }
+          QuorumCheck check = view.checkQuorum(master);
+          if (check.isPassed()) {
+            reply.simple(check.text());
+          } else {
+            reply.error(check.text());
+          }
+        });
   }
 
   private String name(CommandCall call) {

@@ -1,7 +1,6 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -75,17 +74,6 @@ final class InspectionCommands {
     long now = clock.getAsLong();
     reply.array(master.peers().size());
     master.peers().forEach(peer -> InstanceFields.write(reply, master, peer, now));
-  }
-
-  void checkQuorum(CommandCall call) {
-    ReplyBuffer reply = call.reply();
-    SupervisorView now = view.get();
-    QuorumCheck check = now.checkQuorum(find(now, call));
-    if (check.isPassed()) {
-      reply.simple(check.text());
-    } else {
-      reply.error(check.text());
-    }
   }
 
   void myId(CommandCall call) {

@@ -65,7 +65,7 @@ public final class SentinelCommands {
         .on("sentinel|replicas", inspection::replicas)
         .on("sentinel|slaves", inspection::replicas)
         .on("sentinel|sentinels", inspection::peers)
-        .on("sentinel|ckquorum", inspection::checkQuorum)
+        .on("sentinel|ckquorum", diagnostics::checkQuorum)
         .on("sentinel|precheck", diagnostics::precheck)
         .on("sentinel|whatif", diagnostics::whatIf)
         .on("sentinel|status", diagnostics::status)

@@ -134,6 +134,28 @@ public record SupervisorView(
           List.of());
     }
 
+    private PrimaryView withPeers(List<PeerView> others) {
+      return new PrimaryView(
+          name,
+          address,
+          node,
+          configEpoch,
+          settings,
+          objectivelyDownSince,
+          failover,
+          forced,
+          guardUnsatisfied,
+          promotable,
+          replicas,
+          others,
+          restraint,
+          lastLoss,
+          outage,
+          eligibility,
+          zones,
+          ignoredHellos);
+    }
+
     /** Whether a replica could replace the master. */
     public Eligibility eligibilityOf(NodeView replica) {
       return eligibility.getOrDefault(replica.address(), Eligibility.ELIGIBLE);
@@ -167,6 +189,30 @@ public record SupervisorView(
                 .count();
     int usable = canVote() && isVoter(myId) ? peers + 1 : peers;
     return QuorumCheck.of(usable, voters(master), master.settings().quorum(), master.restraint());
+  }
+
+  /** A copy with newer information on which peers cannot vote. */
+  public SupervisorView withAbstentions(Map<Endpoint, Boolean> abstains) {
+    Map<String, PrimaryView> masters = new LinkedHashMap<>();
+    primaries.forEach(
+        (name, master) ->
+            masters.put(
+                name,
+                master.withPeers(
+                    master.peers().stream()
+                        .map(p -> p.abstaining(abstains.getOrDefault(p.address(), p.abstains())))
+                        .toList())));
+    return new SupervisorView(
+        myId,
+        currentEpoch,
+        identity,
+        tiltSince,
+        tilts,
+        savingFails,
+        periods,
+        simulatedFailures,
+        masters,
+        electorate);
   }
 
   /** The number of voters from which a majority is computed. */
@@ -260,6 +306,21 @@ public record SupervisorView(
       Epoch votedIn,
       boolean abstains,
       boolean isPlain) {
+
+    private PeerView abstaining(boolean value) {
+      return new PeerView(
+          runId,
+          address,
+          link,
+          sharedBy,
+          downSince,
+          saysPrimaryIsDown,
+          heardAt,
+          votedFor,
+          votedIn,
+          value,
+          isPlain);
+    }
 
     public boolean isDown() {
       return downSince >= 0;

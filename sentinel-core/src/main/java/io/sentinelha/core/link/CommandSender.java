@@ -61,7 +61,14 @@ final class CommandSender {
   void query(List<String> argv, Consumer<Optional<List<String>>> then) {
     AsyncCommand<String, String, List<String>> command =
         command(new StringListOutput(), argv.get(0), argv.stream().skip(1).toArray(String[]::new));
-    command.onComplete((value, failure) -> then.accept(Optional.ofNullable(value)));
+    command.onComplete(
+        (value, failure) -> {
+          if (failure instanceof RedisCommandExecutionException
+              && String.valueOf(failure.getMessage()).startsWith("ERR ")) {
+            errorLog.permitted(argv.get(0));
+          }
+          then.accept(Optional.ofNullable(value));
+        });
     batcher.add(command);
   }
 

@@ -5,10 +5,12 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,8 +100,7 @@ final class NodeErrorLog {
     Logged logged = memory.nodes.get(node);
     if (logged != null) {
       logged.served = true;
-      logged.last =
-          logged.last.filter(text -> text.contains("NOPERM")); // Other errors are resolved.
+      logged.last = logged.last.filter(text -> text.contains("NOPERM")); // Others are resolved.
     }
   }
 
@@ -118,6 +119,11 @@ final class NodeErrorLog {
     boolean isLogin = command.equals(LOGIN) || error.startsWith("NOAUTH ");
     Set<String> logged = memory.of(node, credentials).what;
     logged.add(error);
+    // NOAUTH is only the consequence of a failed login, whose error says more.
+    Logged state = memory.of(node, credentials);
+    if (state.last.isEmpty() || !error.startsWith("NOAUTH ")) {
+      state.last = Optional.of(error);
+    }
     if (logged.add(isLogin ? LOGIN : command + ' ' + error.split(" ", 2)[0])) {
       log(error, command);
     }
@@ -126,13 +132,30 @@ final class NodeErrorLog {
   /** Logs the error that the node sent before it closed the connection. */
   void closed(String text) {
     boolean matters = !text.isEmpty() && !NEEDS_NO_PASSWORD.matcher(text).matches();
-    if (matters && memory.of(node, credentials).what.add(text)) {
+    if (!matters) {
+      forget(last -> !last.contains("NOPERM")); // The node may be down now.
+      return;
+    }
+    Logged state = memory.of(node, credentials);
+    state.last = Optional.of(text);
+    if (state.what.add(text)) {
       log(text, "");
     }
   }
 
+  /** The node has run a command, so an earlier lack of that permission is resolved. */
+  void permitted(String command) {
+    forget(last -> last.contains("'" + command.toLowerCase(Locale.ROOT) + "'"));
+  }
+
+  private void forget(Predicate<String> isResolved) {
+    Logged logged = memory.nodes.get(node);
+    if (logged != null) {
+      logged.last = logged.last.filter(isResolved.negate());
+    }
+  }
+
   private void log(String says, String command) {
-    memory.of(node, credentials).last = Optional.of(says);
     var line = log.atWarn().addKeyValue("node", node).addKeyValue("says", says);
     if (!command.isEmpty()) {
       line = line.addKeyValue("to", command);

@@ -4,6 +4,8 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.history.FailoverHistory;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.StatusJson;
@@ -91,7 +93,14 @@ final class LiveOverview implements Overview, AutoCloseable {
           SupervisorView now = view();
           List<PrimaryView> shown =
               now.primaries().values().stream().filter(p -> names.contains(p.name())).toList();
-          return StatusJson.of(now, shown, clock.getAsLong(), surroundings.get());
+          StatusJson.ProcessFacts facts = surroundings.get();
+          Observations observed =
+              new Observations(
+                  "", false, Map.of(), Map.of(), any -> Optional.empty(), facts.findings());
+          return StatusJson.of(
+              HealthReport.of(now, shown, clock.getAsLong(), observed),
+              facts.version(),
+              facts.wallMillis());
         });
   }
 

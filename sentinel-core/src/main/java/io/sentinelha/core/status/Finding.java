@@ -1,6 +1,8 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
+import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * A problem or a piece of advice for the operator, with its remedy.
@@ -8,9 +10,21 @@ import io.sentinelha.core.engine.Endpoint;
  * @param code a stable identifier for programs; the text may change
  * @param subject the address concerned; with the code, it identifies the finding across supervisors
  * @param since on the engine's clock; -1 if unknown
+ * @param remedy ends with the command, if there is one
+ * @param command a complete shell command that ends the problem
  */
 public record Finding(
-    Severity severity, String code, String subject, String text, long since, String remedy) {
+    Severity severity,
+    Impact impact,
+    String code,
+    String subject,
+    String text,
+    long since,
+    String remedy,
+    Optional<String> command) {
+
+  static final Comparator<Finding> WORST_FIRST =
+      Comparator.comparing(Finding::severity).thenComparing(Finding::impact);
 
   /** The worst first. */
   public enum Severity {
@@ -22,23 +36,69 @@ public record Finding(
     ADVICE
   }
 
+  /** What a finding means for its master, the worst first. */
+  public enum Impact {
+    /** The master is down. */
+    OUTAGE(0),
+    /** The master does not accept writes. */
+    WRITES(1),
+    /** An automatic failover would not work. */
+    FAILOVER(2),
+    NONE(3);
+
+    /** The value in JSON. */
+    final int rank;
+
+    Impact(int rank) {
+      this.rank = rank;
+    }
+  }
+
   public static Finding critical(String code, String text, String remedy) {
-    return new Finding(Severity.CRITICAL, code, "", text, -1, remedy);
+    return of(Severity.CRITICAL, code, text, remedy);
   }
 
   public static Finding warning(String code, String text, String remedy) {
-    return new Finding(Severity.WARNING, code, "", text, -1, remedy);
+    return of(Severity.WARNING, code, text, remedy);
   }
 
   public static Finding advice(String code, String text, String remedy) {
-    return new Finding(Severity.ADVICE, code, "", text, -1, remedy);
+    return of(Severity.ADVICE, code, text, remedy);
+  }
+
+  private static Finding of(Severity severity, String code, String text, String remedy) {
+    return new Finding(severity, Impact.NONE, code, "", text, -1, remedy, Optional.empty());
   }
 
   public Finding about(Endpoint address) {
-    return new Finding(severity, code, address.toString(), text, since, remedy);
+    return about(address.toString());
+  }
+
+  Finding about(String what) {
+    return new Finding(severity, impact, code, what, text, since, remedy, command);
   }
 
   Finding from(long moment) {
-    return new Finding(severity, code, subject, text, moment, remedy);
+    return new Finding(severity, impact, code, subject, text, moment, remedy, command);
+  }
+
+  Finding causing(Impact consequence) {
+    return new Finding(severity, consequence, code, subject, text, since, remedy, command);
+  }
+
+  Finding withText(String other) {
+    return new Finding(severity, impact, code, subject, other, since, remedy, command);
+  }
+
+  /** Appends the command to the remedy. */
+  Finding withCommand(String line) {
+    String whole = remedy.isEmpty() ? line : remedy + ": " + line;
+    return new Finding(severity, impact, code, subject, text, since, whole, Optional.of(line));
+  }
+
+  /** A critical finding that has this one as its cause, and so shares its command. */
+  Finding escalated(String otherCode, String otherText, String remedyPrefix) {
+    return new Finding(
+        Severity.CRITICAL, impact, otherCode, "", otherText, since, remedyPrefix + remedy, command);
   }
 }

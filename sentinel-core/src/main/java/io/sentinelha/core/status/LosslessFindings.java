@@ -24,7 +24,7 @@ final class LosslessFindings {
   }
 
   /** For a master that answers. */
-  static Optional<Finding> fault(PrimaryView primary) {
+  static Optional<Finding> fault(PrimaryView primary, RemedyCommands commands) {
     if (!primary.settings().isLossless() || primary.isFailingOver()) {
       return Optional.empty();
     }
@@ -33,11 +33,10 @@ final class LosslessFindings {
         .map(
             master ->
                 Finding.critical(
-                    "no-term",
-                    "the master confirms no write until a view change has confirmed it",
-                    "start the servers and supervisors that are down; 'sentinel failover "
-                        + primary.name()
-                        + "' proceeds without those servers, and may lose writes"));
+                        "no-term",
+                        "the master confirms no write until a view change has confirmed it",
+                        "start the servers and supervisors that are down. To proceed without those servers, which may lose writes")
+                    .withCommand(commands.sentinel("failover")));
   }
 
   /** Present if the replicas that are up would be too few for a view change without the master. */
@@ -63,9 +62,7 @@ final class LosslessFindings {
                     "without the master, too few of the "
                         + set.members().size()
                         + " servers could prove that they have every acknowledged write",
-                    "start the replicas that are down, or add one; 'sentinel failover "
-                        + master.name()
-                        + "' promotes one anyway, and may lose writes"));
+                    "start the replicas that are down, or add one"));
   }
 
   private static Stream<NodeView> nodes(PrimaryView master) {

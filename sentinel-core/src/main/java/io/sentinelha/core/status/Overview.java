@@ -17,6 +17,11 @@ public interface Overview {
   /** The {@link StatusJson} of one master or all, from fresh INFO unless there are many. */
   CompletableFuture<String> status(Optional<String> name);
 
+  /** The view, after asking the peers whether they can vote now. */
+  default CompletableFuture<SupervisorView> viewWithCurrentVoters() {
+    return CompletableFuture.completedFuture(view());
+  }
+
   /** The fields of a what-if forecast, from fresh INFO replies; empty if the master is unknown. */
   CompletableFuture<Optional<Map<String, Object>>> forecast(String name);
 

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.Ballot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Finds weaknesses in a group's quorum, replicas and guard that would matter in a failure. */
 final class SetupFindings {
@@ -14,19 +15,19 @@ final class SetupFindings {
 
   private SetupFindings() {}
 
-  static List<Finding> of(PrimaryView master, int voters) {
+  static List<Finding> of(PrimaryView master, int voters, RemedyCommands commands) {
     List<Finding> found = new ArrayList<>();
-    votes(master, voters, found);
-    replicas(master, found);
-    guard(master, found);
+    votes(master, voters, commands, found);
+    replicas(master, commands, found);
+    guard(master, commands, found);
     found.addAll(LosslessFindings.weakSpots(master));
     return found;
   }
 
-  private static void votes(PrimaryView master, int voters, List<Finding> found) {
+  private static void votes(
+      PrimaryView master, int voters, RemedyCommands commands, List<Finding> found) {
     int quorum = master.settings().quorum();
-    String toMajority =
-        "sentinel set --all " + master.name() + " quorum " + Ballot.majority(voters);
+    String toMajority = commands.set("quorum", Ballot.majority(voters));
     if (voters < MIN_SUPERVISORS) {
       found.add(
           Finding.advice(
@@ -36,30 +37,33 @@ final class SetupFindings {
     } else if (quorum > Ballot.majority(voters)) {
       found.add(
           Finding.advice(
-              "quorum-high",
-              "the quorum "
-                  + quorum
-                  + " is above the majority of "
-                  + voters
-                  + " supervisors, so fewer supervisor failures are tolerated",
-              toMajority));
+                  "quorum-high",
+                  "the quorum "
+                      + quorum
+                      + " is above the majority of "
+                      + voters
+                      + " supervisors, so fewer supervisor failures are tolerated",
+                  "")
+              .withCommand(toMajority));
     } else if (quorum == 1) {
       found.add(
           Finding.advice(
-              "quorum-low",
-              "with quorum 1, one supervisor with a bad network can fail over a healthy master",
-              toMajority));
+                  "quorum-low",
+                  "with quorum 1, one supervisor with a bad network can fail over a healthy master",
+                  "")
+              .withCommand(toMajority));
     }
   }
 
-  private static void replicas(PrimaryView master, List<Finding> found) {
+  private static void replicas(PrimaryView master, RemedyCommands commands, List<Finding> found) {
     List<NodeView> eligible = master.replicas().stream().filter(r -> r.priority() != 0).toList();
     if (eligible.isEmpty() && !master.replicas().isEmpty()) {
       found.add(
           Finding.advice(
-              "priorities-zero",
-              "every replica has priority 0, so none is ever promoted",
-              "CONFIG SET replica-priority 100 on one of them"));
+                  "priorities-zero", "every replica has priority 0, so none is ever promoted", "")
+              .withCommand(
+                  commands.redis(
+                      master.replicas().get(0).address(), "CONFIG SET replica-priority 100")));
     }
     // Bundled servers copy the last writes from such a replica.
     if (master.settings().isLossless()
@@ -67,21 +71,24 @@ final class SetupFindings {
         && LosslessFindings.report(master.node()).isEmpty()) {
       found.add(
           Finding.advice(
-              "priority-0-confirms",
-              "a replica of priority 0 confirms writes: if it alone has the last write,"
-                  + " nobody is promoted",
-              "CONFIG SET replica-priority 1000 on it; with lossless, the offset outranks"
-                  + " the priority"));
+                  "priority-0-confirms",
+                  "a replica of priority 0 confirms writes: if it alone has the last write,"
+                      + " no replica is promoted",
+                  "give it a high number, as the offset outranks the priority with lossless")
+              .withCommand(
+                  master.replicas().stream()
+                      .filter(replica -> replica.priority() == 0)
+                      .map(r -> commands.redis(r.address(), "CONFIG SET replica-priority 1000"))
+                      .collect(Collectors.joining("; "))));
     }
     boolean priorityDecides = !master.settings().offsetFirst() && !master.settings().isLossless();
     if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
       found.add(
           Finding.advice(
-              "priorities-differ",
-              "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
-              "if writes matter more: sentinel set --all "
-                  + master.name()
-                  + " promotion-order offset"));
+                  "priorities-differ",
+                  "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
+                  "if writes matter more")
+              .withCommand(commands.set("promotion-order", "offset")));
     }
     String host = master.address().host();
     if (!eligible.isEmpty()
@@ -94,7 +101,7 @@ final class SetupFindings {
     }
   }
 
-  private static void guard(PrimaryView master, List<Finding> found) {
+  private static void guard(PrimaryView master, RemedyCommands commands, List<Finding> found) {
     Guard guard = master.settings().enforcedGuard();
     int replicas = master.replicas().size();
     long downAfter = master.settings().downAfterMillis();
@@ -102,9 +109,10 @@ final class SetupFindings {
       if (replicas > 1 && master.node().goodReplicas() < 0) {
         found.add(
             Finding.advice(
-                "no-guard",
-                "a partitioned master keeps accepting writes, which a failover then discards",
-                "sentinel set --all " + master.name() + " write-safety guarded"));
+                    "no-guard",
+                    "a partitioned master keeps accepting writes, which a failover then discards",
+                    "")
+                .withCommand(commands.set("write-safety", "guarded")));
       }
       return;
     }

@@ -11,23 +11,16 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders one supervisor's status as JSON. The keys are a public API. */
 public final class StatusJson {
 
-  /**
-   * Facts that are not in the engine's view.
-   *
-   * @param wallMillis the time of day
-   * @param findings about the process and its machine
-   */
+  /** Facts that are not in the engine's view. */
   public record ProcessFacts(String version, long wallMillis, List<Finding> findings) {}
 
   private final SupervisorView view;
@@ -38,49 +31,23 @@ public final class StatusJson {
     this.now = now;
   }
 
-  /** The status of these masters; {@code now} is on the engine's clock. */
-  public static String of(
-      SupervisorView view, Collection<PrimaryView> primaries, long now, ProcessFacts process) {
-    StatusJson status = new StatusJson(view, now);
+  /** Renders a report; {@code wallMillis} is the time of day. */
+  public static String of(HealthReport report, String version, long wallMillis) {
+    SupervisorView view = report.view();
+    StatusJson status = new StatusJson(view, report.now());
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
-    json.put("id", view.myId()).put("version", process.version());
+    json.put("id", view.myId()).put("version", version).put("connection", report.connection());
     json.put("zone", orNull(view.identity().zone()));
-    json.put("timeMillis", process.wallMillis()).put("epoch", view.currentEpoch().value());
-    status.findings(json, status.own(), process.findings());
+    json.put("timeMillis", wallMillis).put("epoch", view.currentEpoch().value());
+    status.findings(json, report.own());
     ArrayNode masters = json.putArray("masters");
-    primaries.forEach(master -> status.master(masters.addObject(), master));
+    report.masters().forEach(verdict -> status.master(masters.addObject(), verdict));
     return json.toString();
   }
 
-  private List<Finding> own() {
-    List<Finding> found = new ArrayList<>();
-    if (view.savingFails()) {
-      found.add(
-          Finding.warning(
-              "unsaved",
-              "cannot save its state, so it does not vote",
-              "free disk space or fix the file permissions; its log names the file"));
-    }
-    String moreTime = "give the process enough CPU time, and keep it from being swapped out";
-    if (view.tiltSince() >= 0) {
-      found.add(
-          Finding.warning(
-                  "tilt",
-                  "is in tilt mode after a stall of seconds, and starts no failover until that ends",
-                  moreTime)
-              .from(view.tiltSince()));
-    } else if (view.tilts() > 0) {
-      found.add(
-          Finding.advice(
-              "tilted",
-              "has stalled for seconds since it started (tilts: " + view.tilts() + ")",
-              moreTime));
-    }
-    return found;
-  }
-
-  private void master(ObjectNode json, PrimaryView master) {
+  private void master(ObjectNode json, HealthVerdict verdict) {
+    PrimaryView master = verdict.master();
     int voters = view.voters(master);
     boolean isReplaced = !master.address().equals(master.node().address());
     json.put("name", master.name()).put("address", master.address().toString());
@@ -95,9 +62,13 @@ public final class StatusJson {
         .put("failover-timeout", master.settings().failoverTimeoutMillis())
         .put("write-safety", wireName(master.settings().writeSafety()));
     master.settings().zones().options().forEach(settings::put);
-    List<Finding> weakSpots = new ArrayList<>(SetupFindings.of(master, voters));
-    weakSpots.addAll(ZoneFindings.of(view, master));
-    findings(json, FaultFindings.of(view, master, now), weakSpots);
+    json.putObject("health")
+        .put("severity", verdict.cause().map(cause -> wireName(cause.severity())).orElse("ok"))
+        .put("writable", verdict.isWritable())
+        .put("failoverPossible", verdict.isFailoverPossible())
+        .put("rank", verdict.rank())
+        .put("cause", verdict.cause().map(Finding::code).orElse(null));
+    findings(json, verdict.findings());
     nodes(json.putArray("nodes"), master);
     ArrayNode peers = json.putArray("supervisors");
     for (PeerView peer : master.peers()) {
@@ -150,19 +121,19 @@ public final class StatusJson {
     }
   }
 
-  private void findings(ObjectNode json, List<Finding> some, List<Finding> more) {
+  private void findings(ObjectNode json, List<Finding> findings) {
     ArrayNode all = json.putArray("findings");
-    Stream.concat(some.stream(), more.stream())
-        .sorted(Comparator.comparing(Finding::severity))
-        .forEach(
-            finding ->
-                all.addObject()
-                    .put("severity", wireName(finding.severity()))
-                    .put("code", finding.code())
-                    .put("subject", finding.subject())
-                    .put("text", finding.text())
-                    .put("forMillis", age(finding.since()))
-                    .put("remedy", finding.remedy()));
+    findings.forEach(
+        finding ->
+            all.addObject()
+                .put("severity", wireName(finding.severity()))
+                .put("code", finding.code())
+                .put("subject", finding.subject())
+                .put("text", finding.text())
+                .put("forMillis", age(finding.since()))
+                .put("rank", finding.impact().rank)
+                .put("remedy", finding.remedy())
+                .put("command", finding.command().orElse(null)));
   }
 
   private static @Nullable String orNull(String zone) {

@@ -18,11 +18,11 @@ final class ZoneFindings {
 
   private ZoneFindings() {}
 
-  static List<Finding> of(SupervisorView view, PrimaryView master) {
+  static List<Finding> of(SupervisorView view, PrimaryView master, RemedyCommands commands) {
     List<Finding> found = new ArrayList<>();
     supervisors(view, master, found);
-    nodes(master, found);
-    failback(master, found);
+    nodes(master, commands, found);
+    failback(master, commands, found);
     return found;
   }
 
@@ -53,18 +53,17 @@ final class ZoneFindings {
                     + needed
                     + " votes that a failover needs";
             String remedy = "spread the supervisors evenly over at least three zones";
-            found.add(
-                new Finding(Finding.Severity.ADVICE, "zone-majority", zone, text, -1, remedy));
+            found.add(Finding.advice("zone-majority", text, remedy).about(zone));
           }
         });
   }
 
-  private static void nodes(PrimaryView master, List<Finding> found) {
+  private static void nodes(PrimaryView master, RemedyCommands commands, List<Finding> found) {
     ZoneSettings settings = master.settings().zones();
     if (settings.policy() != Policy.NONE || !settings.failbackZone().isEmpty()) {
       addresses(master)
           .filter(address -> master.zoneOf(address).isEmpty())
-          .forEach(address -> found.add(unknownZone(master, address)));
+          .forEach(address -> found.add(unknownZone(master, address, commands)));
     }
     String zone = master.zoneOf(master.address());
     List<String> others =
@@ -79,13 +78,12 @@ final class ZoneFindings {
       if (!others.contains(zone)) {
         found.add(
             Finding.advice(
-                "zone-without-replica",
-                "zone-policy is require, but the master's zone "
-                    + zone
-                    + " has no replica to promote",
-                "add a replica there, or: sentinel set --all "
-                    + master.name()
-                    + " zone-policy prefer"));
+                    "zone-without-replica",
+                    "zone-policy is require, but the master's zone "
+                        + zone
+                        + " has no replica to promote",
+                    "add a replica there, or")
+                .withCommand(commands.set("zone-policy", "prefer")));
       }
     } else if (others.stream().allMatch(zone::equals)) {
       found.add(
@@ -96,26 +94,29 @@ final class ZoneFindings {
     }
   }
 
-  private static Finding unknownZone(PrimaryView master, Endpoint address) {
+  private static Finding unknownZone(
+      PrimaryView master, Endpoint address, RemedyCommands commands) {
     String listed = master.settings().zones().options().getOrDefault("node-zones", "");
     return Finding.advice(
             "zone-unknown",
             "the zone of " + address + " is not known, so it counts as being in no zone",
-            "set availability-zone on it, or: sentinel set --all %s node-zones %s%s=ZONE"
-                .formatted(master.name(), listed.isEmpty() ? "" : listed + ",", address))
+            "set availability-zone on it, or name its ZONE in: "
+                + commands.set(
+                    "node-zones",
+                    RemedyCommands.quote(
+                        (listed.isEmpty() ? "" : listed + ",") + address + "=ZONE")))
         .about(address);
   }
 
-  private static void failback(PrimaryView master, List<Finding> found) {
+  private static void failback(PrimaryView master, RemedyCommands commands, List<Finding> found) {
     String zone = master.settings().zones().failbackZone();
     if (!zone.isEmpty() && addresses(master).map(master::zoneOf).noneMatch(zone::equals)) {
       found.add(
           Finding.advice(
               "failback-zone-empty",
               "failback-zone is " + zone + ", but no node is known to be there",
-              "add a replica there, or: sentinel set --all "
-                  + master.name()
-                  + " failback-zone ZONE"));
+              "add a replica there, or name another ZONE in: "
+                  + commands.set("failback-zone", "ZONE")));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sentinelha.core.whatif;
 
+import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,8 +27,9 @@ public final class ForecastFields {
     put(all, "connection-refused-down-after-milliseconds", f.refusedDownAfterMillis());
     put(all, "tilt-milliseconds", f.tiltMillis());
     put(all, "master-awaited-milliseconds", f.awaitedMillis());
+    boolean promotes = f.isFailover() || f.outcome() == Forecast.Outcome.WRITES_REFUSED;
     all.put("sentinels", f.peers().stream().map(ForecastFields::peer).toList());
-    all.put("replicas", f.replicas().stream().map(ForecastFields::replica).toList());
+    all.put("replicas", f.replicas().stream().map(r -> replica(r, promotes)).toList());
     return all;
   }
 
@@ -42,11 +44,16 @@ public final class ForecastFields {
     return all;
   }
 
-  private static Map<String, Object> replica(Forecast.ReplicaForecast replica) {
+  private static Map<String, Object> replica(Forecast.ReplicaForecast replica, boolean promotes) {
     Map<String, Object> all = new LinkedHashMap<>();
     put(all, "ip", replica.address().host());
     put(all, "port", replica.address().port());
-    put(all, "verdict", replica.judgement().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    String verdict = replica.judgement().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    // Without a failover, even the best replica is not chosen.
+    put(
+        all,
+        "verdict",
+        replica.judgement() == Judgement.CHOSEN && !promotes ? "eligible" : verdict);
     put(all, "text", replica.reason());
     put(all, "slave-priority", replica.priority());
     put(all, "slave-repl-offset", replica.offset());

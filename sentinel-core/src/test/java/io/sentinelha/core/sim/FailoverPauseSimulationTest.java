@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.WhatIf;
@@ -174,12 +175,7 @@ final class FailoverPauseSimulationTest {
     pauseFor(world, 1, PAUSE_MILLIS);
     SimulatedSupervisor asked = world.supervisor(1);
 
-    String status =
-        StatusJson.of(
-            asked.view(),
-            List.of(asked.master(MASTER)),
-            asked.localNow(),
-            new StatusJson.ProcessFacts("test", 0, List.of()));
+    String status = StatusJson.of(HealthReport.of(asked.view(), asked.localNow()), "", 0);
 
     assertThat(status).contains(REASON);
   }

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
@@ -46,11 +47,7 @@ final class ForeignHelloTest {
 
   private String status() {
     SimulatedSupervisor asked = world.supervisor(1);
-    return StatusJson.of(
-        asked.view(),
-        List.of(asked.master(MASTER)),
-        asked.localNow(),
-        new StatusJson.ProcessFacts("test", 0, List.of()));
+    return StatusJson.of(HealthReport.of(asked.view(), asked.localNow()), "", 0);
   }
 
   private void agreeOnMembers() {

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.StatusJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,12 +97,7 @@ final class GrayFailureTest {
     assertThat(supervisor.master(MASTER).outage())
         .extracting(Account.Moment::details)
         .contains(Restraint.REPLICAS_RECEIVE_WRITES);
-    String status =
-        StatusJson.of(
-            supervisor.view(),
-            List.of(supervisor.master(MASTER)),
-            supervisor.localNow(),
-            new StatusJson.ProcessFacts("", 0, List.of()));
+    String status = StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0);
     assertThat(status).contains("postponed for at most another 1 s", "sentinel failover p");
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);
   }

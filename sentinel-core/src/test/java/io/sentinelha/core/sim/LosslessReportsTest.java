@@ -4,10 +4,10 @@ import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.WhatIf;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,11 +31,7 @@ final class LosslessReportsTest {
 
   private String status() {
     SimulatedSupervisor one = world.supervisor(1);
-    return StatusJson.of(
-        one.view(),
-        List.of(one.master(MASTER)),
-        world.scheduler.now(),
-        new StatusJson.ProcessFacts("", 0, List.of()));
+    return StatusJson.of(HealthReport.of(one.view(), world.scheduler.now()), "", 0);
   }
 
   private Account leadersLastRecord() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.Forecast.Outcome;
@@ -109,10 +110,7 @@ final class ZoneLossTest {
 
   private static JsonNode status(ZonedGroup group) throws IOException {
     SimulatedSupervisor first = group.world.supervisor(1);
-    var around = new StatusJson.ProcessFacts("", 0, List.of());
     return new ObjectMapper()
-        .readTree(
-            StatusJson.of(
-                first.view(), List.of(first.master(MASTER)), group.world.scheduler.now(), around));
+        .readTree(StatusJson.of(HealthReport.of(first.view(), group.world.scheduler.now()), "", 0));
   }
 }

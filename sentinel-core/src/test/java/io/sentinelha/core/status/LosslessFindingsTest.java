@@ -37,6 +37,8 @@ final class LosslessFindingsTest {
           + new View(1, TERM, 0, List.of(SET));
   private static final String LEADING = PROMISED + "\r\nreplication_leading:1";
 
+  private static final RemedyCommands COMMANDS = new RemedyCommands("p", Observations.NONE);
+
   private final EngineFixture subject = EngineFixture.fresh();
 
   private PrimaryView group(String level, String masterInfo, String replicaInfo) {
@@ -62,13 +64,14 @@ final class LosslessFindingsTest {
     PrimaryView group =
         group("lossless", LEADING + durability("reboot"), PROMISED + durability("reboot"));
 
-    assertThat(LosslessFindings.fault(group)).isEmpty();
+    assertThat(LosslessFindings.fault(group, COMMANDS)).isEmpty();
     assertThat(LosslessFindings.weakSpots(group)).isEmpty();
   }
 
   @Test
   void aMasterThatLeadsNoTermIsCritical() {
-    Finding found = LosslessFindings.fault(group("lossless", PROMISED, PROMISED)).orElseThrow();
+    Finding found =
+        LosslessFindings.fault(group("lossless", PROMISED, PROMISED), COMMANDS).orElseThrow();
 
     assertThat(found.code()).isEqualTo("no-term");
     assertThat(found.severity()).isEqualTo(Finding.Severity.CRITICAL);
@@ -80,7 +83,7 @@ final class LosslessFindingsTest {
   void withoutAViewTheGuaranteesAreReportedAsNotInEffect(boolean isBundled) {
     PrimaryView group = group("linearizable", isBundled ? BUNDLED : "", "");
 
-    assertThat(LosslessFindings.fault(group)).isEmpty();
+    assertThat(LosslessFindings.fault(group, COMMANDS)).isEmpty();
     assertThat(LosslessFindings.weakSpots(group))
         .singleElement()
         .returns("lossless-inactive", Finding::code)

@@ -1,4 +1,4 @@
-package io.sentinelha.core.runtime;
+package io.sentinelha.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,9 +14,11 @@ final class RemedyTest {
     "BUSY Redis is busy running a script, SCRIPT KILL",
     "ERR unknown command 'CONFIG', rename-command",
     "DENIED Redis is running in protected mode, protected-mode no",
+    "TLS: PKIX path building failed, certificate authority",
+    "ERR max number of clients reached, maxclients",
     "NOAUTH Authentication required, auth-pass"
   })
   void theRemedyFitsTheRefusal(String refusal, String remedy) {
-    assertThat(SelfCheck.remedy(refusal)).contains(remedy);
+    assertThat(Rejections.remedy(refusal)).contains(remedy);
   }
 }

@@ -1,0 +1,94 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.quorum.roster.ClusterStatus;
+import io.sentinelha.quorum.roster.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what is wrong with a supervisor's membership in its cluster. */
+public final class ClusterFindings {
+
+  static final String NO_CLUSTER = "no-cluster";
+
+  private static final int MAX_LISTED = 3;
+
+  private ClusterFindings() {}
+
+  /**
+   * The findings; each text continues the words "this supervisor".
+   *
+   * @param unreachable the last error for each node that the cluster bus cannot reach
+   * @param discoveryError empty if discovery works
+   * @param connection as in {@link Observations}
+   */
+  public static List<Finding> of(
+      ClusterStatus status,
+      Map<NodeName, String> unreachable,
+      String discoveryError,
+      String connection) {
+    if (!status.roster().exists()) {
+      return List.of(outside(status, unreachable, discoveryError, connection));
+    }
+    List<Finding> found = new ArrayList<>();
+    for (ClusterStatus.Row row : status.members()) {
+      NodeName name = row.member().name();
+      if (row.silentMillis() > 0) {
+        String text =
+            "cannot reach the cluster member "
+                + name
+                + ": "
+                + unreachable.getOrDefault(name, "it sends no heartbeats");
+        Finding finding =
+            status.hasMajority()
+                ? Finding.warning("member-down", text, "start it; if it is gone for good")
+                    .withCommand(
+                        "sentinel cluster force-leave "
+                            + RemedyCommands.quote(name.toString())
+                            + " "
+                            + connection)
+                : Finding.critical(
+                    "cluster-no-majority",
+                    "has lost the cluster's majority, and " + text,
+                    "start the members; if they are gone for good, see: sentinel cluster status "
+                        + connection);
+        found.add(finding.about(name.toString()));
+      }
+    }
+    if (!discoveryError.isEmpty()) {
+      found.add(
+          Finding.advice(
+              "discovery",
+              "cannot discover new members: " + discoveryError,
+              "check the cluster.* settings"));
+    }
+    return found;
+  }
+
+  private static Finding outside(
+      ClusterStatus status,
+      Map<NodeName, String> unreachable,
+      String discoveryError,
+      String connection) {
+    if (status.away()) {
+      return Finding.warning(NO_CLUSTER, "has left its cluster", "stop it, or let it rejoin")
+          .withCommand("sentinel discovery enable " + connection);
+    }
+    String reasons =
+        Stream.concat(Stream.of(discoveryError), unreachable.values().stream().sorted())
+            .filter(reason -> !reason.isEmpty())
+            .limit(MAX_LISTED)
+            .collect(Collectors.joining("; "));
+    return reasons.isEmpty()
+        ? Finding.warning(
+            NO_CLUSTER,
+            "has not joined a cluster: it has found too few other supervisors",
+            "start the others, and check cluster.discovery and cluster.bootstrap-expect")
+        : Finding.warning(
+            NO_CLUSTER,
+            "has not joined a cluster: " + reasons,
+            "fix that error, and restart each supervisor whose configuration changes");
+  }
+}

@@ -1,0 +1,222 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.QuorumCheck;
+import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.quorum.Ballot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the first reason why an automatic failover of a master would not work. */
+final class FailoverObstacles {
+
+  private static final int MAX_LISTED = 5;
+
+  private final MasterFacts facts;
+  private final SupervisorView view;
+  private final PrimaryView master;
+  private final RemedyCommands commands;
+
+  private FailoverObstacles(MasterFacts facts) {
+    this.facts = facts;
+    this.view = facts.view();
+    this.master = facts.master();
+    this.commands = facts.commands();
+  }
+
+  static Optional<Finding> first(MasterFacts facts) {
+    FailoverObstacles obstacles = new FailoverObstacles(facts);
+    return obstacles
+        .votes()
+        .or(obstacles::replicas)
+        .or(() -> LosslessFindings.obstacle(facts.master()))
+        .or(obstacles::permission)
+        .or(
+            () ->
+                facts
+                    .master()
+                    .restraint()
+                    .filter(r -> r.until() > facts.now())
+                    .map(obstacles::blocked))
+        .map(finding -> finding.causing(Impact.FAILOVER));
+  }
+
+  private Optional<Finding> votes() {
+    QuorumCheck check = view.checkQuorum(master);
+    if (check.majority() && check.quorum()) {
+      return Optional.empty();
+    }
+    Optional<Finding> cluster =
+        facts.observed().findings().stream()
+            .filter(finding -> finding.code().equals(ClusterFindings.NO_CLUSTER))
+            .findFirst();
+    if (cluster.isPresent()) {
+      return cluster.map(c -> c.escalated("no-majority", "this supervisor " + c.text(), ""));
+    }
+    String usable = "only " + check.usable() + " of the supervisors can vote, ";
+    if (check.majority()) {
+      int quorum = Math.min(check.usable(), Ballot.majority(view.voters(master)));
+      return Optional.of(
+          Finding.critical(
+                  "no-quorum",
+                  usable + "and the quorum is " + master.settings().quorum() + nonVoters(),
+                  "start more supervisors, or lower the quorum")
+              .withCommand(commands.set("quorum", quorum)));
+    }
+    boolean isAnyAbstaining =
+        !view.canVote() || master.peers().stream().anyMatch(p -> !p.isDown() && p.abstains());
+    String text = usable + "which is not a majority" + nonVoters();
+    String remedy =
+        isAnyAbstaining
+            ? "repair the supervisors that cannot vote; their logs name the cause"
+            : "start the missing supervisors";
+    return Optional.of(
+        master.node().isDown() && master.promotable() > 0 && view.canVote()
+            ? Finding.critical(
+                    "no-majority", text, remedy + ". To promote a replica without a vote")
+                .withCommand(commands.sentinel("failover"))
+            : Finding.critical("no-majority", text, remedy));
+  }
+
+  private String nonVoters() {
+    List<String> reasons = new ArrayList<>();
+    if (!view.canVote()) {
+      reasons.add("this one " + (view.savingFails() ? "cannot save its state" : "is in tilt mode"));
+    }
+    for (PeerView peer : master.peers()) {
+      if (peer.isDown()) {
+        reasons.add(
+            peer.address()
+                + (facts.refusal(peer.address()).isEmpty() ? " is down" : " rejects this one"));
+      } else if (peer.abstains()) {
+        reasons.add(peer.address() + " cannot save its state or is in tilt mode");
+      } else if (!view.isVoter(peer.runId())) {
+        reasons.add(peer.address() + " is not a cluster member");
+      }
+    }
+    return listed(reasons.stream());
+  }
+
+  private Optional<Finding> replicas() {
+    if (master.promotable() > 0) {
+      return Optional.empty();
+    }
+    if (master.replicas().isEmpty()) {
+      return Optional.of(noneKnown());
+    }
+    String text =
+        "no replica is eligible"
+            + listed(
+                master.replicas().stream()
+                    .flatMap(r -> exclusion(r).map(why -> r.address() + ": " + why).stream()));
+    Optional<NodeView> excludedByPriority =
+        master.replicas().stream().filter(r -> !r.isDown() && r.priority() == 0).findFirst();
+    if (excludedByPriority.isPresent()) {
+      return Optional.of(
+          Finding.critical("no-replica", text, "allow a replica to be promoted")
+              .withCommand(
+                  commands.redis(
+                      excludedByPriority.get().address(), "CONFIG SET replica-priority 100")));
+    }
+    String remedy =
+        master.replicas().stream()
+            .flatMap(replica -> ReplicaFindings.of(facts, replica).stream())
+            .filter(finding -> finding.command().isEmpty())
+            .map(finding -> "repair " + finding.subject() + ": " + finding.remedy())
+            .findFirst()
+            .orElse("start or repair a replica");
+    return Optional.of(Finding.critical("no-replica", text, remedy));
+  }
+
+  private Optional<String> exclusion(NodeView replica) {
+    return Rejections.of(facts, replica)
+        .map(refusal -> "rejects the supervisors with " + refusal)
+        .or(
+            () ->
+                Optional.of("connected to the master, but unreachable at this address")
+                    .filter(any -> ReplicaFindings.isMisaddressed(master, replica)))
+        .or(() -> master.eligibilityOf(replica).exclusion());
+  }
+
+  private Finding noneKnown() {
+    List<Endpoint> attached = NodeInfo.parse(master.node().infoText()).replicas();
+    return attached.isEmpty()
+        ? Finding.critical(
+            "no-replica",
+            "no replica is known",
+            "add a replica; the supervisors discover it through the master")
+        : Finding.critical(
+            "no-replica",
+            "the master's replica announces "
+                + attached.get(0)
+                + ", which the supervisors cannot use",
+            "correct its replica-announce-ip; a host name must resolve, and needs 'sentinel"
+                + " resolve-hostnames yes'");
+  }
+
+  private Optional<Finding> permission() {
+    List<Endpoint> eligible =
+        master.replicas().stream()
+            .filter(replica -> master.eligibilityOf(replica).exclusion().isEmpty())
+            .map(NodeView::address)
+            .toList();
+    if (eligible.isEmpty()
+        || !eligible.stream().map(facts::refusal).allMatch(Rejections::concernsPromotion)) {
+      return Optional.empty();
+    }
+    String refusal = facts.refusal(eligible.get(0));
+    Finding finding =
+        Finding.critical(
+            "promotion-refused",
+            "every eligible replica would refuse its promotion (" + refusal + ")",
+            Rejections.remedy(refusal));
+    if (!refusal.contains("NOPERM")) {
+      return Optional.of(finding);
+    }
+    String user = RemedyCommands.quote(master.settings().auth().user().orElse("default"));
+    return Optional.of(
+        finding.withCommand(
+            eligible.stream()
+                .map(replica -> commands.redis(replica, "ACL SETUSER " + user + " +slaveof"))
+                .collect(Collectors.joining("; "))));
+  }
+
+  private Finding blocked(Restraint restraint) {
+    String reason = restraint.reason();
+    if (reason.equals(Restraint.LOGIN_REFUSED)) {
+      return Finding.warning("paused", reason, "put its password in MASTER_PASSWORD, and run")
+          .withCommand(commands.set("auth-pass", RemedyCommands.PASSWORD));
+    }
+    String rest = "another " + (restraint.until() - facts.now()) / 1_000 + " s (" + reason + ")";
+    if (reason.equals(Restraint.REPLICAS_RECEIVE_WRITES)) {
+      return Finding.warning(
+              "paused",
+              "postponed for at most " + rest,
+              "repair the network between the supervisors and the master. To fail over now and lose"
+                  + " those writes")
+          .withCommand(commands.sentinel("failover"));
+    }
+    if (reason.startsWith(Restraint.PAUSED)) {
+      return Finding.warning("paused", "blocked for " + rest, "wait, or end the pause")
+          .withCommand(commands.sentinel("resume"));
+    }
+    return master.node().isDown()
+        ? Finding.warning("paused", "blocked for " + rest, "wait, or promote a replica now")
+            .withCommand(commands.sentinel("failover"))
+        : Finding.warning("paused", "blocked for " + rest, "wait");
+  }
+
+  private static String listed(Stream<String> reasons) {
+    String all = reasons.limit(MAX_LISTED).collect(Collectors.joining("; "));
+    return all.isEmpty() ? "" : " (" + all + ")";
+  }
+}

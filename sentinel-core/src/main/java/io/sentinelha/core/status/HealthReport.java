@@ -1,0 +1,79 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Finding.Severity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One supervisor's verdicts at one time. Status, doctor, the status page and metrics all show it.
+ *
+ * @param now on the engine's clock
+ * @param own the findings about the supervisor itself, the worst first
+ * @param masters the worst first, then by name
+ */
+public record HealthReport(
+    SupervisorView view,
+    long now,
+    String connection,
+    List<Finding> own,
+    List<HealthVerdict> masters) {
+
+  private static final Comparator<HealthVerdict> WORST_FIRST =
+      Comparator.comparing(
+              (HealthVerdict v) -> v.cause().map(Finding::severity).orElse(Severity.ADVICE))
+          .thenComparingInt(HealthVerdict::rank)
+          .thenComparing(v -> v.master().name());
+
+  /** Judges all masters from the engine's view alone. */
+  public static HealthReport of(SupervisorView view, long now) {
+    return of(view, view.primaries().values(), now, Observations.NONE);
+  }
+
+  /** Judges the given masters. */
+  public static HealthReport of(
+      SupervisorView view, Collection<PrimaryView> masters, long now, Observations observed) {
+    return new HealthReport(
+        view,
+        now,
+        observed.connection(),
+        Stream.concat(ofEngine(view).stream(), observed.findings().stream())
+            .sorted(Finding.WORST_FIRST)
+            .toList(),
+        masters.stream()
+            .map(master -> HealthVerdict.of(new MasterFacts(view, master, now, observed)))
+            .sorted(WORST_FIRST)
+            .toList());
+  }
+
+  private static List<Finding> ofEngine(SupervisorView view) {
+    List<Finding> found = new ArrayList<>();
+    if (view.savingFails()) {
+      found.add(
+          Finding.warning(
+              "unsaved",
+              "cannot save its state, so it does not vote",
+              "free disk space or fix the file permissions; its log names the file"));
+    }
+    String moreTime = "give the process enough CPU time, and keep it from being swapped out";
+    if (view.tiltSince() >= 0) {
+      found.add(
+          Finding.warning(
+                  "tilt",
+                  "is in tilt mode after a stall of seconds, and starts no failover until that ends",
+                  moreTime)
+              .from(view.tiltSince()));
+    } else if (view.tilts() > 0) {
+      found.add(
+          Finding.advice(
+              "tilted",
+              "has stalled for seconds since it started (tilts: " + view.tilts() + ")",
+              moreTime));
+    }
+    return found;
+  }
+}

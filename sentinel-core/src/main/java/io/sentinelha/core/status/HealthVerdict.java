@@ -1,0 +1,53 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.core.status.Finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The health of one master: whether clients can write now, and whether a failover would work now.
+ * Both answers follow from the findings, so they cannot contradict them.
+ *
+ * @param findings the root cause first, advice last
+ */
+public record HealthVerdict(PrimaryView master, List<Finding> findings) {
+
+  private static final int HEALTHY_RANK = Impact.NONE.rank + 1;
+
+  static HealthVerdict of(MasterFacts facts) {
+    PrimaryView master = facts.master();
+    List<Finding> found = new ArrayList<>(FaultFindings.of(facts));
+    found.addAll(SetupFindings.of(master, facts.view().voters(master), facts.commands()));
+    found.addAll(ZoneFindings.of(facts.view(), master, facts.commands()));
+    found.sort(Finding.WORST_FIRST);
+    return new HealthVerdict(master, List.copyOf(found));
+  }
+
+  /** The first finding, unless it is only advice. */
+  public Optional<Finding> cause() {
+    return findings.stream().findFirst().filter(first -> first.severity() != Severity.ADVICE);
+  }
+
+  public boolean isWritable() {
+    return findings.stream()
+        .noneMatch(f -> f.impact() == Impact.OUTAGE || f.impact() == Impact.WRITES);
+  }
+
+  public boolean isFailoverPossible() {
+    return !has(FaultFindings.OUTAGE)
+        && findings.stream().noneMatch(f -> f.impact() == Impact.FAILOVER);
+  }
+
+  /** Whether there is a finding with this code. */
+  public boolean has(String code) {
+    return findings.stream().anyMatch(finding -> finding.code().equals(code));
+  }
+
+  /** 0 if the master is down, up to 4 if it is healthy. */
+  int rank() {
+    return cause().map(cause -> cause.impact().rank).orElse(HEALTHY_RANK);
+  }
+}

@@ -1,0 +1,22 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+
+/**
+ * Everything from which one master's health is judged.
+ *
+ * @param now on the engine's clock
+ */
+record MasterFacts(SupervisorView view, PrimaryView master, long now, Observations observed) {
+
+  RemedyCommands commands() {
+    return new RemedyCommands(master.name(), observed);
+  }
+
+  /** The last error with which a node or peer refused this supervisor; empty if there is none. */
+  String refusal(Endpoint address) {
+    return observed.refusals().getOrDefault(address, "");
+  }
+}

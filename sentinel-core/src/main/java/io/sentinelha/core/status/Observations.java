@@ -1,0 +1,33 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What a supervisor knows outside its engine.
+ *
+ * @param connection the options with which the command line reaches this supervisor
+ * @param nodesUseTls whether it connects to data nodes with TLS
+ * @param refusals the current error of each node or peer that refuses it
+ * @param minReplicas {@code min-replicas-to-write} as configured on masters
+ * @param lastSwitch the last change of master, by the master's name
+ * @param findings about the process, its machine and its cluster
+ */
+public record Observations(
+    String connection,
+    boolean nodesUseTls,
+    Map<Endpoint, String> refusals,
+    Map<Endpoint, Integer> minReplicas,
+    Function<String, Optional<Switch>> lastSwitch,
+    List<Finding> findings) {
+
+  public static final Observations NONE =
+      new Observations("", false, Map.of(), Map.of(), name -> Optional.empty(), List.of());
+
+  /** A failover or switchover that replaced the master at {@code former}. */
+  public record Switch(String former, Duration age) {}
+}

@@ -1,0 +1,52 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Builds the shell commands in remedies, complete with names and addresses. */
+public final class RemedyCommands {
+
+  /** Makes the shell stop, and not send an empty password, if the variable is unset. */
+  static final String PASSWORD = "\"${MASTER_PASSWORD:?}\"";
+
+  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
+
+  private final String name;
+  private final Observations observed;
+
+  RemedyCommands(String masterName, Observations observed) {
+    this.name = masterName;
+    this.observed = observed;
+  }
+
+  /** Quotes an argument for a POSIX shell, if necessary. */
+  public static String quote(String argument) {
+    return NEEDS_NO_QUOTES.matcher(argument).matches()
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
+  }
+
+  /** The options with which {@code sentinel} and {@code redis-cli} reach an address. */
+  public static String connection(Endpoint address, boolean usesTls) {
+    return "-h " + quote(address.host()) + " -p " + address.port() + (usesTls ? " --tls" : "");
+  }
+
+  /** A subcommand of {@code sentinel} for this master; the arguments must be quoted already. */
+  String sentinel(String subcommand, String... arguments) {
+    List<String> line = new ArrayList<>(List.of("sentinel", subcommand, quote(name)));
+    line.addAll(List.of(arguments));
+    line.add(observed.connection());
+    return String.join(" ", line).strip();
+  }
+
+  /** Changes a setting of this master on all its supervisors. */
+  String set(String setting, Object value) {
+    return sentinel("set --all", setting, value.toString());
+  }
+
+  String redis(Endpoint node, String command) {
+    return "redis-cli " + connection(node, observed.nodesUseTls()) + " " + command;
+  }
+}

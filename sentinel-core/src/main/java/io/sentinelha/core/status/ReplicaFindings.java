@@ -1,0 +1,122 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Finds what is wrong with one replica. */
+final class ReplicaFindings {
+
+  private ReplicaFindings() {}
+
+  static Optional<Finding> of(MasterFacts facts, NodeView replica) {
+    PrimaryView master = facts.master();
+    boolean isStable = !master.node().isDown() && !master.isFailingOver() && replica.infoAt() >= 0;
+    Optional<Finding> found = Optional.empty();
+    if (replica.isDown()) {
+      found = Optional.of(down(facts, replica).from(replica.downSince()));
+    } else if (isStable && replica.reportedRole() == Role.PRIMARY) {
+      found = Optional.of(secondMaster(facts, replica).from(replica.reportedRoleSince()));
+    } else if (isStable && !RoleChecks.follows(master, replica)) {
+      long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
+      found = Optional.of(unlinked(facts, replica).from(since));
+    }
+    return found.map(finding -> finding.about(replica.address()));
+  }
+
+  /** Whether the replica has acknowledged writes since this supervisor marked it as down. */
+  static boolean isMisaddressed(PrimaryView master, NodeView replica) {
+    Endpoint at = replica.address();
+    String line = "ip=" + at.host() + ",port=" + at.port() + ",state=online";
+    return replica.isDown()
+        && !replica.link().connected()
+        && !master.node().isDown()
+        && master.node().infoAt() > replica.downSince() + 2_000
+        && master
+            .node()
+            .infoText()
+            .lines()
+            .anyMatch(l -> l.contains(line) && l.matches(".*,lag=[01](,.*)?"));
+  }
+
+  private static Finding down(MasterFacts facts, NodeView replica) {
+    Endpoint at = replica.address();
+    Optional<String> refusal = Rejections.of(facts, replica);
+    if (refusal.isPresent()) {
+      return Finding.warning(
+          "replica-down",
+          "%s is running but rejects the supervisors (%s); if it is a former master, it still accepts writes"
+              .formatted(at, refusal.get()),
+          Rejections.remedy(refusal.get()));
+    }
+    if (isMisaddressed(facts.master(), replica)) {
+      return Finding.warning(
+          "replica-down",
+          "a replica is connected to the master, but cannot be reached at "
+              + at
+              + ", the address that it announces",
+          "correct its replica-announce-ip and replica-announce-port, or its bind and firewall");
+    }
+    String past =
+        facts
+            .observed()
+            .lastSwitch()
+            .apply(facts.master().name())
+            .filter(change -> change.former().equals(at.toString()))
+            .map(change -> "; it was the master until the failover " + ago(change.age()))
+            .orElse("");
+    return Finding.warning(
+            "replica-down", "replica " + at + " is down" + past, "start it; if it is gone for good")
+        .withCommand(remove(facts, replica));
+  }
+
+  private static String ago(Duration age) {
+    if (age.toMinutes() < 2) {
+      return Math.max(0, age.toSeconds()) + " s ago";
+    }
+    return age.toHours() < 2 ? age.toMinutes() + " min ago" : age.toHours() + " h ago";
+  }
+
+  private static Finding secondMaster(MasterFacts facts, NodeView replica) {
+    return Finding.warning(
+            "second-master",
+            replica.address() + " also reports the master role",
+            "stop writing to it: within seconds, or when a pause ends, it becomes a"
+                + " replica and loses those writes. To keep it out of the group")
+        .withCommand(remove(facts, replica));
+  }
+
+  private static Finding unlinked(MasterFacts facts, NodeView replica) {
+    PrimaryView master = facts.master();
+    String text =
+        "replica "
+            + replica.address()
+            + " does not replicate from the master"
+            + master
+                .eligibilityOf(replica)
+                .exclusion()
+                .map(why -> ", and cannot be promoted: " + why)
+                .orElse("");
+    Endpoint to = master.address();
+    if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
+      String command = "REPLICAOF " + RemedyCommands.quote(to.host()) + " " + to.port();
+      return Finding.warning(
+              "replica-unlinked", text, "wait for the supervisors to reconfigure it, or run")
+          .withCommand(facts.commands().redis(replica.address(), command));
+    }
+    return Finding.warning(
+        "replica-unlinked",
+        text,
+        "unless a full sync is running, check its log for a wrong masterauth, a"
+            + " network fault or an exceeded output buffer limit");
+  }
+
+  private static String remove(MasterFacts facts, NodeView replica) {
+    return facts
+        .commands()
+        .sentinel("remove-replica", RemedyCommands.quote(replica.address().toString()));
+  }
+}

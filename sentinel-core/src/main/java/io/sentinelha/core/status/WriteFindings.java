@@ -1,0 +1,237 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Finding.Impact;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds why clients cannot write to a master that is not marked as down. It relies on the master's
+ * INFO, configuration and errors, and never tries a write.
+ */
+final class WriteFindings {
+
+  /** A new client's buffers count towards maxmemory, so writes fail slightly below it. */
+  private static final long CLIENT_BUFFER_BYTES = 64 * 1024;
+
+  /** Long enough for an ordinary slow command. */
+  private static final long UNRESPONSIVE_MILLIS = 5_000;
+
+  private static final Pattern EXPIRING_KEYS =
+      Pattern.compile("(?m)^db\\d+:keys=\\d+,expires=[1-9]");
+
+  private final MasterFacts facts;
+  private final PrimaryView master;
+  private final NodeView node;
+  private final RemedyCommands commands;
+
+  private WriteFindings(MasterFacts facts) {
+    this.facts = facts;
+    this.master = facts.master();
+    this.node = master.node();
+    this.commands = facts.commands();
+  }
+
+  /** The causes in the order in which to fix them. */
+  static List<Finding> of(MasterFacts facts) {
+    WriteFindings writes = new WriteFindings(facts);
+    // The last INFO of an unreachable master is outdated, and a replica's is about other things.
+    List<Finding> found =
+        writes
+            .unreachable()
+            .or(writes::loading)
+            .or(writes::demoted)
+            .map(List::of)
+            .orElseGet(writes::refusals);
+    return found.stream().map(finding -> finding.causing(Impact.WRITES)).toList();
+  }
+
+  private List<Finding> refusals() {
+    return Stream.of(
+            awaited().or(() -> LosslessFindings.fault(master, commands)),
+            appendFailed(),
+            outOfMemory(),
+            tooFewReplicas(),
+            tooManyClients())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Finding> unreachable() {
+    LinkView link = node.link();
+    boolean isSilent =
+        link.unansweredSince() >= 0
+            && facts.now() - Math.max(link.unansweredSince(), link.lastReply())
+                >= UNRESPONSIVE_MILLIS;
+    if (!link.isLost(facts.now()) && !isSilent) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.critical(
+                "master-unreachable",
+                "master %s does not answer; it is marked as down after %s ms"
+                    .formatted(node.address(), master.settings().downAfterMillis()),
+                "bring the master back, or wait for the failover")
+            .from(link.lastValidReply()));
+  }
+
+  private Optional<Finding> loading() {
+    return Optional.of(node)
+        .filter(NodeView::isLoading)
+        .map(
+            any ->
+                Finding.critical(
+                    "loading",
+                    "the master refuses writes: it is loading its data from disk",
+                    "wait; INFO persistence shows the progress"));
+  }
+
+  private Optional<Finding> demoted() {
+    if (node.reportedRole() != Role.REPLICA || master.isFailingOver()) {
+      return Optional.empty();
+    }
+    String other = node.follows().map(Endpoint::toString).orElse("another server");
+    String text = "the master refuses writes: " + node.address() + " is a replica of " + other;
+    // Detaching it from a live master would create a second master.
+    Finding finding =
+        node.replicationUp()
+            ? Finding.critical(
+                "master-is-replica",
+                text,
+                "unless a failover is under way, name "
+                    + other
+                    + " in 'sentinel monitor' on every supervisor")
+            : Finding.critical("master-is-replica", text, "if it should be the master")
+                .withCommand(commands.redis(node.address(), "REPLICAOF NO ONE"));
+    return Optional.of(finding.from(node.reportedRoleSince()));
+  }
+
+  /** The supervisors may never have seen those replicas, so this relies on the master's INFO. */
+  private Optional<Finding> awaited() {
+    return field("master_awaits_replicas")
+        .map(
+            replicas ->
+                Finding.critical(
+                        "writes-lost",
+                        "the master confirms no write: it came back without data that "
+                            + replicas
+                            + " had",
+                        "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
+                            + " monitor it instead. To give up the missing data")
+                    .withCommand(commands.redis(node.address(), "REPLICAOF NO ONE")));
+  }
+
+  private Optional<Finding> appendFailed() {
+    return field("aof_last_write_status").filter("err"::equals).map(any -> saveFailed(facts, true));
+  }
+
+  static Finding saveFailed(MasterFacts facts, boolean isAof) {
+    Endpoint at = facts.master().node().address();
+    String text = "master " + at + " refuses writes: it cannot save its ";
+    String repair = "free space on its disk, or fix the error in its log";
+    Finding finding =
+        isAof
+            ? Finding.critical("save-failed", text + "append-only file", repair)
+            : Finding.critical(
+                    "save-failed",
+                    text + "snapshot",
+                    repair + ". To accept writes without snapshots")
+                .withCommand(
+                    facts.commands().redis(at, "CONFIG SET stop-writes-on-bgsave-error no"));
+    return finding.causing(Impact.WRITES);
+  }
+
+  private Optional<Finding> outOfMemory() {
+    long limit = number("maxmemory");
+    if (limit == 0) {
+      return Optional.empty();
+    }
+    long used = number("used_memory") - number("mem_not_counted_for_evict");
+    String policy = field("maxmemory_policy").orElse("noeviction");
+    if (used + CLIENT_BUFFER_BYTES < limit || canEvict(policy)) {
+      return Optional.empty();
+    }
+    long megabytes = ((Math.max(used, limit) / 4 * 5) >> 20) + 2;
+    return Optional.of(
+        Finding.critical(
+                "out-of-memory",
+                "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing"
+                    .formatted(used, limit, policy),
+                "delete keys or, if its machine has the memory, raise the limit")
+            .withCommand(
+                commands.redis(node.address(), "CONFIG SET maxmemory " + megabytes + "mb")));
+  }
+
+  private boolean canEvict(String policy) {
+    return policy.startsWith("volatile-")
+        ? EXPIRING_KEYS.matcher(node.infoText()).find()
+        : policy.startsWith("allkeys-") && node.keys().orElse(1) > 0;
+  }
+
+  /** A master reports good replicas only while min-replicas-to-write is on, so it needs one. */
+  private Optional<Finding> tooFewReplicas() {
+    int good = node.goodReplicas();
+    Guard guard = master.settings().enforcedGuard();
+    int needed =
+        guard.isOn()
+            ? guard.minReplicas()
+            : facts.observed().minReplicas().getOrDefault(node.address(), 1);
+    if (good < 0 || good >= needed) {
+      return Optional.empty();
+    }
+    String text =
+        "the master refuses writes: too few replicas keep up (%s, and min-replicas-to-write is %s)"
+            .formatted(good, needed);
+    if (master.settings().isLossless()) {
+      return Optional.of(
+          Finding.critical("writes-refused", text, "bring a replica back, or add one"));
+    }
+    String command = commands.redis(node.address(), "CONFIG SET min-replicas-to-write " + good);
+    if (guard.isOn()) {
+      // Supervisors enforce a guard, but leave the server's setting as it is when it is turned off.
+      command =
+          good > 0
+              ? commands.set("min-replicas-to-write", good)
+              : commands.set("write-safety", "none min-replicas-to-write 0") + "; " + command;
+    }
+    return Optional.of(
+        Finding.critical(
+                "writes-refused", text, "bring a replica back. To accept writes with fewer copies")
+            .withCommand(command));
+  }
+
+  private Optional<Finding> tooManyClients() {
+    long limit = number("maxclients");
+    if (limit == 0 || number("connected_clients") + number("connected_slaves") < limit) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.critical(
+            "max-clients",
+            "the master refuses new clients: it has reached maxclients (" + limit + ")",
+            "close client connections, or raise maxclients on a connection that is open"));
+  }
+
+  private Optional<String> field(String name) {
+    String info = node.infoText();
+    int at = info.indexOf("\n" + name + ":");
+    if (at < 0) {
+      return Optional.empty();
+    }
+    int end = info.indexOf('\n', at + 1);
+    return Optional.of(
+        info.substring(at + name.length() + 2, end < 0 ? info.length() : end).strip());
+  }
+
+  /** 0 if the field is missing or malformed. */
+  private long number(String name) {
+    return field(name).filter(text -> text.matches("\\d{1,18}")).map(Long::parseLong).orElse(0L);
+  }
+}
