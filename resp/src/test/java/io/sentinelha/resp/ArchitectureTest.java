@@ -28,6 +28,8 @@ final class ArchitectureTest {
             "java..",
             "javax.crypto..",
             "javax.net.ssl",
+            "javax.naming..",
+            "javax.security.auth.x500",
             "io.netty..",
             "org.slf4j..",
             "org.jspecify..",
@@ -52,7 +54,9 @@ final class ArchitectureTest {
     List<String> server = with(below, "io.sentinelha.resp.server..");
     List<String> files = with(with(server, "io.sentinelha.resp.lines"), "io.sentinelha.resp.file");
     assertUses("io.sentinelha.resp.acl", files);
-    assertUses("io.sentinelha.resp.net", with(with(files, "javax.net.ssl"), "javax.crypto.."));
+    List<String> certificates = with(with(files, "javax.naming.."), "javax.security.auth.x500");
+    assertUses(
+        "io.sentinelha.resp.net", with(with(certificates, "javax.net.ssl"), "javax.crypto.."));
     assertUses("io.sentinelha.resp.command", with(files, "io.sentinelha.resp.acl"));
   }
 
