@@ -268,8 +268,8 @@ public final class LettuceLinks implements AutoCloseable {
   }
 
   /**
-   * Sends a read-only command to a data node for an operator. The reply bypasses the engine; it is
-   * empty if the node refuses or is not connected.
+   * Sends a command to a data node. The reply bypasses the engine; it is empty if the node refuses
+   * or is not connected.
    */
   public void query(Endpoint node, List<String> args, Consumer<Optional<List<String>>> then) {
     for (LinkConnection conversation : connections.values()) {

@@ -28,6 +28,11 @@ final class StringListOutput extends CommandOutput<String, String, List<String>>
   }
 
   @Override
+  public void set(long integer) {
+    output.add(Long.toString(integer));
+  }
+
+  @Override
   public String toString() {
     return "StringListOutput";
   }

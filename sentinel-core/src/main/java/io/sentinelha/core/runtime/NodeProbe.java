@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -45,9 +46,14 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
     if (node.isDown()) {
       reply.complete(Optional.empty());
     } else {
-      engineThread.execute(() -> links.query(node.address(), words, reply::complete));
+      send(node.address(), words, reply::complete);
     }
     return reply.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Sends any command whose reply bypasses the engine; {@code then} may run on any thread. */
+  void send(Endpoint node, List<String> words, Consumer<Optional<List<String>>> then) {
+    engineThread.execute(() -> links.query(node, words, then));
   }
 
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {

@@ -102,6 +102,7 @@ public final class Supervisor implements AutoCloseable {
   private final SelfCheck selfCheck;
   private final LiveOverview overview;
   private final Optional<PodLabeller> labeller;
+  private final DemotedMasterWatcher demotedMasters;
   private final AtomicLong lastRequest = new AtomicLong();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -159,6 +160,7 @@ public final class Supervisor implements AutoCloseable {
     this.loop =
         new EngineLoop(
             engine, stepper, clock, this::perform, links::ioBarrier, this::broken, observer);
+    this.demotedMasters = new DemotedMasterWatcher(this::view, probe(), clock);
     this.membership =
         settings.cluster().isEmpty()
             ? Optional.empty()
@@ -248,6 +250,7 @@ public final class Supervisor implements AutoCloseable {
     loop.post(new Event.Started());
     loop.start();
     labeller.ifPresent(PodLabeller::start);
+    demotedMasters.start();
     log.info("Sentinel ID is {}", config().state().myId());
     addresses.tryAnnounced(config().state().identity());
   }
@@ -417,6 +420,7 @@ public final class Supervisor implements AutoCloseable {
     membership.ifPresent(Membership::close);
     overview.close();
     labeller.ifPresent(PodLabeller::close);
+    demotedMasters.close();
     scripts.close();
     try {
       loop.stop();
