@@ -1,16 +1,23 @@
 package io.sentinelha.it.metrics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,11 +46,56 @@ final class HaproxyTest {
     }
   }
 
+  /** The supervisors accept connections and never reply, so no check ever succeeds. */
+  @Test
+  void noClientReachesANodeThatNoSupervisorHasConfirmed() throws Exception {
+    List<Integer> ports = Ports.free(2);
+    List<String> redis =
+        List.of("redis-server", "--bind", "127.0.0.1", "--port", "" + ports.get(1));
+    try (ServerSocket supervisors = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        ServerProcess node = ServerProcess.start(redis, directory, "redis", ports.get(1))) {
+      Await.ready(node.port);
+      String text =
+          Files.readString(CheckedCommand.ROOT.resolve("deploy/haproxy.cfg"))
+              .replaceAll("10\\.0\\.0\\.1\\d:9121", "127.0.0.1:" + supervisors.getLocalPort())
+              .replaceAll("10\\.0\\.0\\.\\d:6379", "127.0.0.1:" + node.port)
+              // Keep the first checks pending for the whole test.
+              .replace("timeout check 1s", "timeout check 1h");
+      try (ServerProcess proxy = proxy(text, ports.get(0))) {
+        assertThat(firstReplyByte(proxy.port)).isEqualTo(-1);
+      }
+    }
+  }
+
+  /** Returns -1 if the proxy closes the connection without a reply. */
+  private static int firstReplyByte(int port) {
+    AtomicInteger first = new AtomicInteger();
+    Await.until(
+        "HAProxy accepts a connection",
+        HttpGroup.WAIT_MILLIS,
+        () -> {
+          try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            client.setSoTimeout(HttpGroup.WAIT_MILLIS);
+            client.getOutputStream().write("PING\r\n".getBytes(UTF_8));
+            try {
+              first.set(client.getInputStream().read());
+            } catch (SocketException reset) {
+              first.set(-1);
+            }
+            return true;
+          }
+        });
+    return first.get();
+  }
+
   private ServerProcess proxy(HttpGroup http) throws IOException {
-    int port = Ports.free(1).get(0);
+    return proxy(http.example("haproxy.cfg"), Ports.free(1).get(0));
+  }
+
+  private ServerProcess proxy(String configuration, int port) throws IOException {
     Files.writeString(
         directory.resolve("haproxy.cfg"),
-        http.example("haproxy.cfg").replace("bind :6379", "bind 127.0.0.1:" + port));
+        configuration.replace("bind :6379", "bind 127.0.0.1:" + port));
     return ServerProcess.start(
         List.of("haproxy", "-db", "-n", "100", "-f", "haproxy.cfg"), directory, "haproxy", port);
   }
