@@ -11,7 +11,7 @@ image:
 # One password for data nodes and supervisors. Set it here, or name an existing Secret.
 auth:
   enabled: true
-  password: ""
+  password: "" # Before you change it, read "Change the password" in docs/kubernetes.md.
   existingSecret: ""
   existingSecretPasswordKey: redis-password
 
@@ -38,7 +38,7 @@ sentinel:
   replicaCount: 3
   masterSet: mymaster
   quorum: 2
-  downAfterMilliseconds: 5000
+  downAfterMilliseconds: 5000 # Or a duration such as 5s.
   failoverTimeout: 60000
   parallelSyncs: 1
   configuration: "" # More lines for sentinel.conf.

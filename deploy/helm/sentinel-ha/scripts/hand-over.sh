@@ -17,4 +17,6 @@ while ((SECONDS < 60)); do
   fi
   sleep 2
 done
+echo "Stopping without a switchover: no supervisor accepted the request. If this pod is the master," \
+  "a failover follows. Check the replicas and the password with 'sentinel status'." >&2
 exit 1

@@ -2,22 +2,22 @@
 # Starts the server in the role that a majority of the supervisors report, and never guesses.
 set -eu
 # Their last answer, as "epoch host". It reveals when the supervisors have lost their volumes.
-note=${DATA_DIR:-/data}/last-master
+record=${DATA_DIR:-/data}/last-master
 
 ask() { timeout 3 redis-cli -e -h "$1" -p 26379 sentinel "$2" "$MASTER_SET"; }
 
 # Prints the configuration epoch and the master's host.
-named_by_majority() {
-  local supervisors supervisor fields address said
+majority_answer() {
+  local supervisors supervisor fields address answer
   local -A votes=()
   read -ra supervisors <"${CONFIG_DIR:-/config}/supervisors"
   for supervisor in "${supervisors[@]}"; do
     fields=$(ask "$supervisor" master) && [[ $fields =~ config-epoch.([0-9]+) ]] || continue
     address=$(ask "$supervisor" get-master-addr-by-name) && [ -n "$address" ] || continue
-    said="${BASH_REMATCH[1]} ${address%%$'\n'*}"
-    votes[$said]=$((${votes[$said]:-0} + 1))
-    if ((2 * ${votes[$said]} > ${#supervisors[@]})); then
-      echo "$said"
+    answer="${BASH_REMATCH[1]} ${address%%$'\n'*}"
+    votes[$answer]=$((${votes[$answer]:-0} + 1))
+    if ((2 * ${votes[$answer]} > ${#supervisors[@]})); then
+      echo "$answer"
       return
     fi
   done
@@ -26,21 +26,21 @@ named_by_majority() {
 
 # Sets $master and saves it. Returns 2 if the supervisors' epoch is older than the saved one.
 learn_master() {
-  local said epoch noted_epoch=0 noted_master=
-  if ! said=$(named_by_majority); then
-    echo "waiting for a majority of the supervisors to name the master"
+  local answer epoch saved_epoch=0 saved_master=
+  if ! answer=$(majority_answer); then
+    echo "Waiting for a majority of the supervisors to agree on the master"
     return 1
   fi
-  read -r epoch master <<<"$said"
-  if [ -s "$note" ]; then read -r noted_epoch noted_master <"$note"; fi
-  if ((epoch < noted_epoch)) && [ "$master" != "$noted_master" ]; then
-    echo "waiting: the supervisors name $master of epoch $epoch, but $noted_master was the master" \
-      "in epoch $noted_epoch, so they have lost their state. Run /config/remind.sh with bash" \
-      "in the data pod that has the highest epoch in $note"
+  read -r epoch master <<<"$answer"
+  if [ -s "$record" ]; then read -r saved_epoch saved_master <"$record"; fi
+  if ((epoch < saved_epoch)) && [ "$master" != "$saved_master" ]; then
+    echo "Not starting: the supervisors have lost their state. They report $master in epoch" \
+      "$epoch, but $saved_master was the master in epoch $saved_epoch. Run 'bash /config/remind.sh'" \
+      "in the data pod that has the highest epoch in $record."
     return 2
   fi
-  if [ "$said" != "$noted_epoch $noted_master" ]; then
-    echo "$said" >"$note.new" && sync "$note.new" && mv "$note.new" "$note"
+  if [ "$answer" != "$saved_epoch $saved_master" ]; then
+    echo "$answer" >"$record.new" && sync "$record.new" && mv "$record.new" "$record"
   fi
   return 0 # A full disk is for the server to report.
 }

@@ -16,10 +16,30 @@ app.kubernetes.io/component: {{ . }}
 {{- end }}
 {{- end }}
 
+{{/* YAML has already changed an unquoted 12345678 or 0123, so the original text is lost. */}}
+{{- define "ha.password" -}}
+{{- if kindIs "float64" .Values.auth.password -}}
+{{- fail "auth.password was read as a number: put it in quotes" -}}
+{{- end -}}
+{{ required "set auth.password or auth.existingSecret, or auth.enabled=false" .Values.auth.password }}
+{{- end }}
+
+{{/* Converts a number or a duration such as 5s to milliseconds. */}}
+{{- define "ha.duration" -}}
+{{- $unit := regexFind "[a-z]+$" (toString .) -}}
+{{- $number := ternary . (trimSuffix $unit (toString .)) (empty $unit) -}}
+{{ mul $number (get (dict "s" 1000 "m" 60000 "h" 3600000) $unit | default 1) }}
+{{- end }}
+
 {{/* A StatefulSet, up to its container. Takes root, component, values and config. */}}
 {{- define "ha.statefulSet" -}}
 {{- $labels := include "ha.labels" (list .root .component) -}}
 {{- $name := include "ha.name" .root -}}
+{{- /* Kubernetes rejects any change to a volume claim template, so an upgrade keeps the size. */ -}}
+{{- $size := .values.persistence.size -}}
+{{- with lookup "apps/v1" "StatefulSet" .root.Release.Namespace (printf "%s-%s" $name .component) -}}
+{{- $size = (first .spec.volumeClaimTemplates).spec.resources.requests.storage -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -36,7 +56,7 @@ spec:
     - metadata: { name: data }
       spec:
         accessModes: [ReadWriteOnce]
-        resources: { requests: { storage: {{ .values.persistence.size }} } }
+        resources: { requests: { storage: {{ $size }} } }
         {{- with .values.persistence.storageClass }}
         storageClassName: {{ . }}
         {{- end }}
@@ -45,6 +65,11 @@ spec:
       labels: {{- $labels | nindent 8 }}
       annotations:
         checksum/config: {{ .config | sha256sum }}
+        {{- if and .root.Values.auth.enabled (not .root.Values.auth.existingSecret) }}
+        {{- /* Hooks and probes have the password of the pod's start, so a new one must replace the
+        pods. derivePassword is scrypt, which makes guessing the password from the checksum slow. */}}
+        checksum/password: {{ derivePassword 1 "maximum" (include "ha.password" .root) $name .root.Release.Namespace | sha256sum }}
+        {{- end }}
     spec:
       enableServiceLinks: false
       imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
@@ -101,13 +126,16 @@ repl-diskless-sync-delay 0
 
 {{- define "ha.sentinelConf" -}}
 {{- $s := .Values.sentinel -}}
+{{- if gt (int $s.quorum) (int $s.replicaCount) -}}
+{{- fail (printf "sentinel.quorum is %v but sentinel.replicaCount is %v, so no failover could start: lower the quorum, or add supervisors" $s.quorum $s.replicaCount) -}}
+{{- end -}}
 metrics-port 9121
 metrics-bind 0.0.0.0
 sentinel resolve-hostnames yes
 sentinel announce-hostnames yes
 sentinel monitor {{ $s.masterSet }} {{ include "ha.name" . }}-redis-0.{{ include "ha.domain" . }} 6379 {{ $s.quorum }}
-sentinel down-after-milliseconds {{ $s.masterSet }} {{ int $s.downAfterMilliseconds }}
-sentinel failover-timeout {{ $s.masterSet }} {{ int $s.failoverTimeout }}
+sentinel down-after-milliseconds {{ $s.masterSet }} {{ include "ha.duration" $s.downAfterMilliseconds }}
+sentinel failover-timeout {{ $s.masterSet }} {{ include "ha.duration" $s.failoverTimeout }}
 sentinel parallel-syncs {{ $s.masterSet }} {{ $s.parallelSyncs }}
 {{- if $s.masterService.enabled }}
 kubernetes-label-pods app.kubernetes.io/instance={{ .Release.Name }},app.kubernetes.io/component=redis

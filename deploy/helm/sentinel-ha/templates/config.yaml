@@ -16,5 +16,5 @@ kind: Secret
 metadata:
   name: {{ include "ha.name" . }}
 stringData:
-  {{ .Values.auth.existingSecretPasswordKey }}: {{ required "set auth.password or auth.existingSecret, or auth.enabled=false" .Values.auth.password | quote }}
+  {{ .Values.auth.existingSecretPasswordKey }}: {{ include "ha.password" . | quote }}
 {{- end }}

@@ -73,11 +73,11 @@ final class ChartScriptsTest {
   void eachSupervisorIsRemindedByAnotherUnlessTheirMasterRuns() throws IOException {
     Files.writeString(note(), "3 pod1\n");
 
-    assertThat(run("remind.sh", 0, "pod0", "master")).contains("would lose what pod1 lacks");
+    assertThat(run("remind.sh", 0, "pod0", "master")).contains("Restoring pod1 would discard");
     assertThat(directory.resolve("hellos")).isEmptyFile();
 
     program("sleep", "");
-    assertThat(run("remind.sh", 0, "pod0", "slave")).contains("c names pod1");
+    assertThat(run("remind.sh", 0, "pod0", "slave")).contains("c reports pod1");
     assertThat(Files.readAllLines(directory.resolve("hellos")).stream().distinct())
         .containsExactly(
             "a c,26379,id-c,3,m,pod1,6379,3",
@@ -91,8 +91,8 @@ final class ChartScriptsTest {
     program("sleep", "");
 
     assertThat(run("remind.sh", 0, "pod0", "slave HEEDED=pod0"))
-        .contains("a still does not name pod1")
-        .doesNotContain("names pod1");
+        .contains("a still does not report pod1")
+        .doesNotContain("reports pod1");
   }
 
   /** The stub accepts the fifth switchover request. */

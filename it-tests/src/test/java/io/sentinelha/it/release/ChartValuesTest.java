@@ -1,0 +1,78 @@
+package io.sentinelha.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sentinelha.it.CheckedCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Renders the Helm chart with the helm program that the variable HELM names. */
+final class ChartValuesTest {
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          auth: {password: 12345678}                 | put it in quotes
+          sentinel: {quorum: 5}                      | no failover could start
+          sentinel: {downAfterMilliseconds: soon}    | downAfterMilliseconds
+          sentinel: {qorum: 2}                       | qorum
+          replica: {podAntiAffinityPreset: required} | podAntiAffinityPreset
+          """)
+  void invalidValuesAreRefused(String values, String message) {
+    assertThatThrownBy(() -> render(values)).hasMessageContaining(message);
+  }
+
+  @Test
+  void durationsAndQuotedPasswordsKeepTheirValues() throws IOException {
+    assertThat(
+            render(
+                """
+                auth: {password: "012345678"}
+                sentinel: {downAfterMilliseconds: 5s, failoverTimeout: 1800000}
+                """))
+        .contains(
+            "redis-password: \"012345678\"",
+            "down-after-milliseconds mymaster 5000",
+            "failover-timeout mymaster 1800000");
+  }
+
+  /** A pod's stop hook uses the password that the pod was started with. */
+  @Test
+  void onlyANewPasswordReplacesThePods() throws IOException {
+    List<String> before = passwordChecksums("OLD");
+
+    assertThat(before).hasSize(2).isEqualTo(passwordChecksums("OLD"));
+    assertThat(passwordChecksums("NEW")).doesNotContainAnyElementsOf(before);
+  }
+
+  private List<String> passwordChecksums(String password) throws IOException {
+    return render("auth: {password: " + password + "}")
+        .lines()
+        .filter(line -> line.contains("checksum/password"))
+        .toList();
+  }
+
+  private String render(String values) throws IOException {
+    Files.writeString(directory.resolve("base.yaml"), "auth: {password: secret}");
+    Files.writeString(directory.resolve("values.yaml"), values);
+    return CheckedCommand.run(
+        directory,
+        Objects.requireNonNull(System.getenv("HELM"), "set HELM, or run bin/test --all"),
+        "template",
+        "cache",
+        CheckedCommand.ROOT.resolve("deploy/helm/sentinel-ha").toString(),
+        "--values=base.yaml,values.yaml");
+  }
+}
