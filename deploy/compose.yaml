@@ -5,7 +5,8 @@
 #   docker compose -f deploy/compose.yaml kill redis-1
 #   docker compose -f deploy/compose.yaml exec sentinel-1 sentinel masters
 #
-# Use "cluster status" instead of "masters" to list the supervisors.
+# Use "cluster status" instead of "masters" to list the supervisors. The status page is at
+# http://127.0.0.1:9121/, or on the port in STATUS_PORT.
 #
 # Nodes are addressed by name, because a container may come back with a new address or without its
 # volume. A supervisor's name must contain a dot, hence the aliases. Variables: SENTINEL_IMAGE and
@@ -16,7 +17,7 @@ x-redis: &redis
   restart: unless-stopped
 
 x-sentinel: &sentinel
-  image: ${SENTINEL_IMAGE:-sentinel-ha}
+  image: ${SENTINEL_IMAGE:-sentinel-ha:0.1.0-SNAPSHOT} # The name that "make dist" gives it.
   build:
     context: ..
     dockerfile: deploy/Dockerfile
@@ -44,6 +45,7 @@ services:
 
   sentinel-1:
     <<: *sentinel
+    ports: ["127.0.0.1:${STATUS_PORT:-9121}:9121"]
     environment: { <<: *secret, SENTINEL_NODE_NAME: sup@sentinel-1.group }
     networks: { default: { aliases: [sentinel-1.group] } }
   sentinel-2:
