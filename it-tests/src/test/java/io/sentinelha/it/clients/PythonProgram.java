@@ -17,7 +17,12 @@ final class PythonProgram {
   private PythonProgram() {}
 
   static SubprocessClient start(ClientSetup setup) throws IOException, InterruptedException {
-    return SubprocessClient.start(List.of(interpreter(), "client.py"), FOLDER, setup);
+    return start("client.py", setup);
+  }
+
+  static SubprocessClient start(String script, ClientSetup setup)
+      throws IOException, InterruptedException {
+    return SubprocessClient.start(List.of(interpreter(), script), FOLDER, setup);
   }
 
   /** Runs a script to completion. */
