@@ -120,6 +120,7 @@ final class Main implements Runnable {
       Security.setProperty("networkaddress.cache.ttl", "0");
       Security.setProperty("networkaddress.cache.negative.ttl", "0");
       GracefulShutdown.PROCESS.install();
+      NativeLibraryDirectory.choose();
     }
     int status = CommandFailedException.FAILED;
     try {

@@ -2,6 +2,8 @@ package io.sentinelha.cli;
 
 import io.sentinelha.core.config.ServerSettings.Supervision;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,13 +56,31 @@ final class SystemdNotifier {
   private static void send(String to, String message) {
     Optional<UnixDatagramSender> datagrams = UnixDatagramSender.open();
     if (datagrams.isEmpty()) {
-      log.warn("Cannot notify systemd: no native transport on this machine");
+      sendThroughProgram(to, message);
       return;
     }
     try (UnixDatagramSender open = datagrams.get()) {
       open.send(to, message);
     } catch (IOException e) {
       log.warn("Cannot notify systemd: {}", e.toString());
+    }
+  }
+
+  /** For hosts where the native library cannot be loaded. The unit needs NotifyAccess=all. */
+  private static void sendThroughProgram(String to, String message) {
+    List<String> command = new ArrayList<>(List.of("systemd-notify"));
+    command.addAll(message.lines().toList());
+    ProcessBuilder program = new ProcessBuilder(command).inheritIO();
+    program.environment().put(VARIABLE, to.replace('\0', '@'));
+    try {
+      program.start();
+      log.info(
+          "Notifying systemd through systemd-notify, which needs NotifyAccess=all in the unit");
+    } catch (IOException e) {
+      log.warn(
+          "Cannot notify systemd: the native library is not available, nor is systemd-notify ({})."
+              + " Set SENTINEL_JAVA_OPTS=-Dio.netty.native.workdir=DIR to a writable directory that is not mounted noexec",
+          e.getMessage());
     }
   }
 }

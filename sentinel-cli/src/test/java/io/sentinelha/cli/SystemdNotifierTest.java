@@ -2,14 +2,21 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.config.ServerSettings.Supervision;
+import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests systemd notifications over a real socket. */
 @NeedsLinux
@@ -48,6 +55,68 @@ final class SystemdNotifierTest {
       SystemdNotifier.of(Supervision.SYSTEMD, null).ready("unheard");
       SystemdNotifier.of(Supervision.SYSTEMD, path).stopping();
       assertThat(systemd.next()).isEqualTo("STOPPING=1");
+    }
+  }
+
+  /** With both directories noexec, the message comes from a stand-in for systemd-notify. */
+  @ParameterizedTest
+  @ValueSource(strings = {"tmp", "tmp work"})
+  void theStartIsReportedDespiteNoexecMounts(String mounted, @TempDir Path folder)
+      throws Exception {
+    Path socket = folder.resolve("notify");
+    Path called = folder.resolve("called");
+    Files.createDirectory(folder.resolve("tmp"));
+    Files.createDirectory(folder.resolve("work"));
+    Path program =
+        Files.writeString(
+            folder.resolve("systemd-notify"),
+            "#!/bin/sh\necho \"$NOTIFY_SOCKET $1\" >>'" + called + "'\n");
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    String script =
+        "for d in $0; do mount -t tmpfs -o noexec none $d || exit; done; cd work && exec \"$@\"";
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                "unshare",
+                "--mount",
+                "sh",
+                "-c",
+                script,
+                mounted,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + folder.resolve("tmp"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "server",
+                "--port",
+                Integer.toString(FreePorts.next()),
+                "--supervised",
+                "systemd")
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("log").toFile());
+    Map<String, String> environment = builder.environment();
+    environment.keySet().removeAll(List.of("RUNTIME_DIRECTORY", "STATE_DIRECTORY"));
+    environment.put("NOTIFY_SOCKET", socket.toString());
+    environment.put("PATH", folder + ":" + System.getenv("PATH"));
+    try (DatagramReceiver systemd = DatagramReceiver.at(socket.toString())) {
+      Process server = builder.start();
+      try {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .untilAsserted(
+                () -> assertThat(folder.resolve("log")).content().contains("Ready to accept"));
+        if (mounted.equals("tmp")) {
+          assertThat(systemd.next()).startsWith("READY=1");
+        } else {
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .untilAsserted(() -> assertThat(called).hasContent(socket + " READY=1"));
+        }
+      } finally {
+        server.destroyForcibly().waitFor();
+      }
     }
   }
 
