@@ -2,6 +2,20 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: {{ $name }} }
+{{- if regexMatch "(?im)^ *cluster[.]discovery +.?k8s" (default "" .Values.sentinel.configuration) }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: {{ $name }}-discovery }
+rules:
+  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: {{ $name }}-discovery }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-discovery }
+subjects: [{ kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote .Release.Namespace }} }]
+{{- end }}
 {{- if .Values.sentinel.masterService.enabled }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -60,12 +60,28 @@ public sealed interface Discovery {
       Duration ttl,
       Optional<Path> authority,
       Optional<Path> certificate,
-      Optional<Path> key)
+      Optional<Path> key,
+      Optional<Secret> keyPassphrase,
+      Optional<EtcdLogin> login)
       implements Discovery {
     public Etcd {
       endpoints = List.copyOf(endpoints);
     }
+
+    /** Without a passphrase or a login. */
+    public Etcd(
+        List<URI> endpoints,
+        String prefix,
+        Duration ttl,
+        Optional<Path> authority,
+        Optional<Path> certificate,
+        Optional<Path> key) {
+      this(endpoints, prefix, ttl, authority, certificate, key, Optional.empty(), Optional.empty());
+    }
   }
+
+  /** The credentials for an etcd that has authentication enabled. */
+  record EtcdLogin(String user, Secret password) {}
 
   /**
    * The pods behind a Kubernetes service.

@@ -2,7 +2,7 @@ package io.sentinelha.core.cluster;
 
 import java.nio.charset.StandardCharsets;
 
-/** The shared secret of a cluster. {@link #toString} hides it. */
+/** A password, or the shared secret of a cluster. {@link #toString} hides it. */
 public record Secret(String text) {
 
   public byte[] bytes() {

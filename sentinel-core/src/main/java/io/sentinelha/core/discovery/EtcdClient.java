@@ -1,64 +1,88 @@
 package io.sentinelha.core.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.cluster.Discovery.EtcdLogin;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A client for etcd's v3 JSON gateway. It tries each endpoint, starting with the last one that
- * worked, so a request may be executed twice.
+ * worked, so a request may be executed twice. It logs in whenever etcd asks for a new token.
  */
 final class EtcdClient {
 
   private final List<URI> endpoints;
   private final JsonHttpClient client;
+  private final Optional<EtcdLogin> login;
+  private volatile String token = "";
   private volatile int last;
 
-  EtcdClient(List<URI> endpoints, JsonHttpClient client) {
+  EtcdClient(List<URI> endpoints, JsonHttpClient client, Optional<EtcdLogin> login) {
     this.endpoints = endpoints;
     this.client = client;
+    this.login = login;
   }
 
   /** Posts to {@code /v3/path}; the exception lists the error of each endpoint. */
   JsonNode post(String path, ObjectNode body) throws IOException {
     List<String> reasons = new ArrayList<>();
+    boolean isRefused = false;
     int first = last;
     for (int i = 0; i < endpoints.size(); i++) {
       int at = (first + i) % endpoints.size();
       try {
-        JsonNode answer = post(endpoints.get(at), path, body);
+        JsonNode answer = postWithLogin(endpoints.get(at), path, body);
         last = at;
         return answer;
       } catch (InterruptedIOException e) {
         throw e;
       } catch (IOException e) {
+        isRefused |= e instanceof EtcdException;
         reasons.add(endpoints.get(at) + ": " + e.getMessage());
       }
     }
-    throw new IOException("etcd does not answer: " + String.join("; ", reasons));
+    throw new IOException(
+        (isRefused ? "etcd refuses the request: " : "etcd does not answer: ")
+            + String.join("; ", reasons));
   }
 
-  private JsonNode post(URI endpoint, String path, ObjectNode body) throws IOException {
+  private JsonNode postWithLogin(URI endpoint, String path, ObjectNode body) throws IOException {
+    try {
+      return send(endpoint, path, body, token);
+    } catch (EtcdException e) {
+      if (login.isEmpty() || !e.needsLogin()) {
+        throw e;
+      }
+      token = ""; // If authentication has been disabled, the next request must have no token.
+      ObjectNode credentials =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("name", login.get().user())
+              .put("password", login.get().password().text());
+      String fresh = send(endpoint, "auth/authenticate", credentials, "").path("token").asText();
+      if (!fresh.matches("[!-~]+")) {
+        throw new IOException("the response to the login has no valid token", e);
+      }
+      token = fresh;
+      return send(endpoint, path, body, fresh);
+    }
+  }
+
+  private JsonNode send(URI endpoint, String path, ObjectNode body, String authorization)
+      throws IOException {
+    URI address = URI.create(endpoint.toString().replaceAll("/+$", "") + "/v3/" + path);
     JsonHttpClient.Answer answer =
-        client.send(
-            JsonHttpClient.to(endpoint.toString().replaceAll("/+$", "") + "/v3/" + path)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
-                .build());
-    if (answer.status() == 200) {
-      return answer.json();
+        client.send(new GatewayPost(address, body.toString(), authorization));
+    // A streaming call, such as lease/keepalive, may report an error with status 200.
+    if (answer.status() != 200 || answer.json().has("error")) {
+      throw new EtcdException(answer);
     }
-    String message = answer.json().path("message").asText();
-    if (answer.status() == 404 && message.isEmpty()) {
-      throw new IOException(
-          "it does not speak version 3 of the protocol at /v3/ (404): etcd 3.4 or later is needed");
-    }
-    throw new IOException(
-        "it refuses (" + answer.status() + (message.isEmpty() ? ")" : "): " + message));
+    return answer.json();
   }
 }

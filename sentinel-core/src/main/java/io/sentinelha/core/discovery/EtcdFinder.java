@@ -37,8 +37,14 @@ final class EtcdFinder implements NodeFinder {
   EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings, Duration timeout) {
     this.prefix = settings.prefix() + "/" + cluster.name() + "/nodes/";
     HttpTlsFiles trust =
-        new HttpTlsFiles(settings.authority(), settings.certificate(), settings.key(), false);
-    this.etcd = new EtcdClient(settings.endpoints(), new JsonHttpClient(trust, timeout));
+        new HttpTlsFiles(
+            settings.authority(),
+            settings.certificate(),
+            settings.key(),
+            settings.keyPassphrase(),
+            false);
+    this.etcd =
+        new EtcdClient(settings.endpoints(), new JsonHttpClient(trust, timeout), settings.login());
     String self = cluster.self().toString();
     EtcdLease lease = new EtcdLease(etcd, base64(prefix + self), base64(self), settings.ttl());
     this.registration = new LeaseRefresher(lease, settings.ttl().dividedBy(3));

@@ -4,24 +4,37 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.resp.lines.IoReason;
+import io.sentinelha.resp.net.CertificateAndKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * The TLS configuration of an HTTP client, as PEM files with the key in PKCS#8.
+ * The TLS configuration of an HTTP client, as PEM files.
  *
  * @param authority the CA certificate; the system's trust store if empty
  * @param certificate the client certificate, with {@code key}
+ * @param passphrase of the key, if it is encrypted
  * @param insecure whether to accept any server certificate
  */
 record HttpTlsFiles(
-    Optional<Path> authority, Optional<Path> certificate, Optional<Path> key, boolean insecure) {
+    Optional<Path> authority,
+    Optional<Path> certificate,
+    Optional<Path> key,
+    Optional<Secret> passphrase,
+    boolean insecure) {
+
+  HttpTlsFiles(
+      Optional<Path> authority, Optional<Path> certificate, Optional<Path> key, boolean insecure) {
+    this(authority, certificate, key, Optional.empty(), insecure);
+  }
 
   record Contents(String authority, String certificate, String key) {}
 
@@ -53,11 +66,16 @@ record HttpTlsFiles(
       } else if (authority.isPresent()) {
         builder.trustManager(stream(contents.authority));
       }
-      if (certificate.isPresent()) {
-        builder.keyManager(stream(contents.certificate), stream(contents.key));
+      if (certificate.isPresent() && key.isPresent()) {
+        CertificateAndKey own =
+            CertificateAndKey.read(
+                certificate.get().toFile(),
+                key.get().toFile(),
+                passphrase.map(Secret::text).orElse(null));
+        builder.keyManager(own.key(), own.certificates());
       }
       return ((JdkSslContext) builder.build()).context();
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(
           "authority, certificate or key cannot be used: " + cause.getMessage(), e);

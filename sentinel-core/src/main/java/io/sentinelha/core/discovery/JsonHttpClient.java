@@ -3,20 +3,28 @@ package io.sentinelha.core.discovery;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,19 +33,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonHttpClient {
 
-  /** A response with any status; {@code json} is a missing node if the body is not JSON. */
+  /** A response with any status; an error body that is not a JSON object becomes a text node. */
   record Answer(int status, JsonNode json) {}
 
   /** A refusal that stands for the server's response until its Retry-After has passed. */
   private record Backoff(Answer refusal, long untilNanos) {}
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ExecutorService GATEWAY_THREADS =
+      Executors.newCachedThreadPool(new DefaultThreadFactory("etcd", true));
+  private static final int MAX_ERROR_BYTES = 200;
   private static final long MAX_RETRY_AFTER_SECONDS = 60;
 
   private final HttpTlsFiles trust;
   private final Duration timeout;
   private HttpTlsFiles.@Nullable Contents files;
+  private @Nullable SSLContext context;
   private @Nullable HttpClient client;
+  private @Nullable SSLSocketFactory sockets;
   private volatile @Nullable Backoff backoff;
 
   /**
@@ -62,14 +75,23 @@ final class JsonHttpClient {
     if (current != null && System.nanoTime() - current.untilNanos() < 0) {
       return current.refusal();
     }
-    CompletableFuture<HttpResponse<byte[]>> coming =
-        client().sendAsync(request, head -> new BoundedBodySubscriber());
+    HttpResponse<byte[]> answer =
+        await(client().sendAsync(request, head -> new BoundedBodySubscriber()));
+    Answer parsed = parse(answer.statusCode(), answer.body());
+    Duration wait = retryAfter(answer);
+    backoff = wait.isZero() ? null : new Backoff(parsed, System.nanoTime() + wait.toNanos());
+    return parsed;
+  }
+
+  /** As {@link #send(HttpRequest)}, without Retry-After. */
+  Answer send(GatewayPost request) throws IOException {
+    SSLSocketFactory tls = sockets();
+    return await(GATEWAY_THREADS.submit(() -> request.send(tls, timeout)));
+  }
+
+  private <T> T await(Future<T> coming) throws IOException {
     try {
-      HttpResponse<byte[]> answer = coming.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      Answer parsed = new Answer(answer.statusCode(), json(answer));
-      Duration wait = retryAfter(answer);
-      backoff = wait.isZero() ? null : new Backoff(parsed, System.nanoTime() + wait.toNanos());
-      return parsed;
+      return coming.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
     } catch (ExecutionException e) {
@@ -92,35 +114,62 @@ final class JsonHttpClient {
   }
 
   private synchronized HttpClient client() throws IOException {
-    HttpTlsFiles.Contents now = trust.read();
-    if (client == null || !now.equals(files)) {
+    SSLContext current = context();
+    if (client == null) {
       client =
           HttpClient.newBuilder()
               .version(HttpClient.Version.HTTP_1_1)
               .connectTimeout(timeout)
-              .sslContext(trust.context(now))
+              .sslContext(current)
               .build();
-      files = now;
     }
     return client;
   }
 
+  /** One factory for all requests, because connections are reused only with the same one. */
+  private synchronized SSLSocketFactory sockets() throws IOException {
+    SSLContext current = context();
+    if (sockets == null) {
+      sockets = current.getSocketFactory();
+    }
+    return sockets;
+  }
+
+  private synchronized SSLContext context() throws IOException {
+    HttpTlsFiles.Contents now = trust.read();
+    if (context == null || !now.equals(files)) {
+      context = trust.context(now);
+      files = now;
+      client = null;
+      sockets = null;
+    }
+    return context;
+  }
+
   /** An error response may be any text, but a successful one must be JSON. */
-  private static JsonNode json(HttpResponse<byte[]> answer) throws IOException {
+  static Answer parse(int status, byte[] body) throws IOException {
+    boolean isSuccess = status / 100 == 2;
     try {
-      return JSON.readTree(answer.body());
+      JsonNode json = JSON.readTree(body);
+      return new Answer(status, isSuccess || json.isObject() ? json : printableStart(body));
     } catch (JsonProcessingException e) {
-      if (answer.statusCode() / 100 == 2) {
+      if (isSuccess) {
         throw new IOException(
             "the response is invalid or truncated JSON: " + e.getOriginalMessage(), e);
       }
-      return JSON.missingNode();
+      return new Answer(status, printableStart(body));
     }
+  }
+
+  private static JsonNode printableStart(byte[] body) {
+    String text =
+        new String(body, 0, Math.min(body.length, MAX_ERROR_BYTES), StandardCharsets.UTF_8);
+    return TextNode.valueOf(text.replaceAll("[^ -~]+", " ").strip());
   }
 
   private static String reason(@Nullable Throwable cause) {
     for (Throwable at = cause; at != null; at = at.getCause()) {
-      if (at instanceof UnresolvedAddressException) {
+      if (at instanceof UnresolvedAddressException || at instanceof UnknownHostException) {
         return "the host name is unknown";
       }
     }

@@ -1,15 +1,11 @@
 package io.sentinelha.core.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.core.discovery.ServiceEndpoints.PodAddress;
 import io.sentinelha.quorum.roster.NodeName;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 
 /** Discovers nodes from the endpoints of a Kubernetes service. */
 final class KubernetesFinder implements NodeFinder {
@@ -17,39 +13,29 @@ final class KubernetesFinder implements NodeFinder {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Discovery.Kubernetes settings;
-  private final String endpoints;
-  private final JsonHttpClient client;
+  private final boolean isOwnAddressV6;
+  private final ServiceEndpoints endpoints;
   private final NodeNameExtractor extractor = new NodeNameExtractor();
   private final WarnOnceLog warnings = new WarnOnceLog();
 
-  KubernetesFinder(Discovery.Kubernetes settings) {
-    this(settings, TIMEOUT);
+  KubernetesFinder(NodeName self, Discovery.Kubernetes settings) {
+    this(self, settings, TIMEOUT);
   }
 
-  KubernetesFinder(Discovery.Kubernetes settings, Duration timeout) {
+  KubernetesFinder(NodeName self, Discovery.Kubernetes settings, Duration timeout) {
     this.settings = settings;
-    this.endpoints =
-        settings.server().toString().replaceAll("/+$", "")
-            + "/api/v1/namespaces/"
-            + settings.namespace()
-            + "/endpoints/"
-            + settings.service();
-    Path authority = settings.account().resolve("ca.crt");
-    this.client =
-        new JsonHttpClient(
-            new HttpTlsFiles(
-                Optional.of(authority), Optional.empty(), Optional.empty(), settings.insecure()),
-            timeout);
+    this.isOwnAddressV6 = !self.host().matches("(\\d+[-.]){3}\\d+(\\..*)?");
+    this.endpoints = new ServiceEndpoints(settings, timeout);
   }
 
   @Override
   public List<NodeName> find() throws IOException {
     try {
-      return extractor.names(addresses(ask()), this::name);
+      return extractor.names(usable(endpoints.read()), this::name);
     } catch (IOException e) {
       throw new IOException(
           "cannot get the Kubernetes endpoints of %s (%s): %s"
-              .formatted(service(), endpoints, e.getMessage()),
+              .formatted(service(), settings.server(), e.getMessage()),
           e);
     }
   }
@@ -58,64 +44,31 @@ final class KubernetesFinder implements NodeFinder {
     return settings.namespace() + "/" + settings.service();
   }
 
-  private JsonNode ask() throws IOException {
-    if (!endpoints.toLowerCase(Locale.ROOT).startsWith("https:") && !settings.insecure()) {
-      throw new IOException("the API server must use https, unless insecure is allowed");
-    }
-
-    JsonHttpClient.Answer answer =
-        client.send(
-            JsonHttpClient.to(endpoints)
-                .header("Authorization", "Bearer " + ServiceAccount.token(settings.account()))
-                .build());
-    if (answer.status() != 200) {
-      throw new IOException(reason(answer));
-    }
-    if (!answer.json().path("kind").asText().equals("Endpoints")) {
-      throw new IOException("the response is not an Endpoints object: is this the API server?");
-    }
-    return answer.json();
-  }
-
-  private static String reason(JsonHttpClient.Answer answer) {
-    String hint =
-        switch (answer.status()) {
-          case 401 -> "the service account's token is not accepted";
-          case 403 -> "the service account may not get endpoints: grant that in a Role";
-          case 404 -> "there is no such service in that namespace";
-          default -> "the API server failed";
-        };
-    String message = answer.json().path("message").asText();
-    return hint + " (" + answer.status() + (message.isEmpty() ? "" : ": " + message) + ")";
-  }
-
-  private List<JsonNode> addresses(JsonNode answer) {
-    List<JsonNode> all = new ArrayList<>();
-    boolean someAreNotReady = false;
-    for (JsonNode subset : answer.path("subsets")) {
-      subset.path("addresses").forEach(all::add);
-      someAreNotReady |= !subset.path("notReadyAddresses").isEmpty();
-      if (settings.notReady()) {
-        subset.path("notReadyAddresses").forEach(all::add);
-      }
-    }
-    if (all.isEmpty()) {
+  private List<PodAddress> usable(List<PodAddress> all) {
+    List<PodAddress> ready =
+        all.stream().filter(pod -> pod.isReady() || settings.notReady()).toList();
+    if (ready.isEmpty()) {
       warnings.warn(
           "no pods found",
           service(),
-          someAreNotReady
-              ? "no pod is ready: set publishNotReadyAddresses, or discover not-ready pods too"
-              : "the service selects no pods");
+          all.isEmpty()
+              ? "the service selects no pods, or does not exist"
+              : "no pod is ready: set publishNotReadyAddresses, or discover not-ready pods too");
     }
-    return all;
+    // A dual-stack service lists each pod twice, but a member has only one name.
+    List<PodAddress> ownFamily =
+        ready.stream().filter(pod -> pod.ip().contains(":") == isOwnAddressV6).toList();
+    return ownFamily.isEmpty() || settings.addressType() == Discovery.AddressType.HOSTNAME
+        ? ready
+        : ownFamily;
   }
 
   /** Must match the node name that the pod is configured with. */
-  private NodeName name(JsonNode address) {
+  private NodeName name(PodAddress address) {
     String host =
         switch (settings.addressType()) {
-          case IP -> address.path("ip").asText();
-          case DNS -> qualify(address.path("ip").asText().replace('.', '-').replace(':', '-'), "");
+          case IP -> address.ip();
+          case DNS -> qualify(address.ip().replace('.', '-').replace(':', '-'), "");
           case HOSTNAME -> qualify(hostname(address), settings.service() + ".");
         };
     return new NodeName(settings.app(), host, 0);
@@ -133,12 +86,12 @@ final class KubernetesFinder implements NodeFinder {
     return host + "." + service + settings.namespace() + "." + settings.suffix();
   }
 
-  private static String hostname(JsonNode address) {
-    String hostname = address.path("hostname").asText();
+  private static String hostname(PodAddress address) {
+    String hostname = address.hostname();
     if (hostname.isEmpty()) {
       throw new IllegalArgumentException(
           "the pod at "
-              + address.path("ip").asText()
+              + address.ip()
               + " has no hostname: pods of a StatefulSet"
               + " with this service as their serviceName have one");
     }

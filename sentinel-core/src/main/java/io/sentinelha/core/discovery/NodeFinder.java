@@ -54,7 +54,7 @@ public interface NodeFinder extends AutoCloseable {
       return new EtcdFinder(settings, etcd);
     }
     if (where instanceof Discovery.Kubernetes kubernetes) {
-      return new KubernetesFinder(kubernetes);
+      return new KubernetesFinder(settings.self(), kubernetes);
     }
     throw new AssertionError("no finder for " + where);
   }

@@ -251,6 +251,9 @@ class ClusterLinesTest {
                         cluster.etcd.ssl.cacertfile ca.pem
                         cluster.etcd.ssl.certfile own.pem
                         cluster.etcd.ssl.keyfile key.pem
+                        cluster.etcd.ssl.password phrase
+                        cluster.etcd.username sup
+                        cluster.etcd.password "a, b"
                         """)
                 .discovery())
         .isEqualTo(
@@ -260,7 +263,9 @@ class ClusterLinesTest {
                 Duration.ofSeconds(3),
                 Optional.of(folder.resolve("ca.pem")),
                 Optional.of(folder.resolve("own.pem")),
-                Optional.of(folder.resolve("key.pem"))));
+                Optional.of(folder.resolve("key.pem")),
+                Optional.of(new Secret("phrase")),
+                Optional.of(new Discovery.EtcdLogin("sup", new Secret("a, b")))));
   }
 
   @Test

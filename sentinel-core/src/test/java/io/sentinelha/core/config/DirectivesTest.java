@@ -137,6 +137,8 @@ class DirectivesTest {
             "user",
             "tls-key-file-pass",
             "tls-client-key-file-pass",
-            "cluster.secret");
+            "cluster.secret",
+            "cluster.etcd.password",
+            "cluster.etcd.ssl.password");
   }
 }

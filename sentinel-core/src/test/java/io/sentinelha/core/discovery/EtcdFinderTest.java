@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.core.cluster.Discovery.EtcdLogin;
+import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
@@ -15,6 +19,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +101,67 @@ final class EtcdFinderTest {
     return node(self, "a", at(ttl, address()));
   }
 
+  private EtcdClient client(Optional<EtcdLogin> login) {
+    HttpTlsFiles plain =
+        new HttpTlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), false);
+    return new EtcdClient(
+        List.of(URI.create(address())), new JsonHttpClient(plain, PATIENCE), login);
+  }
+
+  private static Optional<EtcdLogin> login(String user, String password) {
+    return Optional.of(new EtcdLogin(user, new Secret(password)));
+  }
+
+  private EtcdFinder loggingIn(String user, String password) {
+    return node(
+        "s1@10.0.0.1",
+        "a",
+        new Discovery.Etcd(
+            List.of(URI.create(address())),
+            "sentinel",
+            LONG,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            login(user, password)));
+  }
+
+  private static ObjectNode json(String... namesAndValues) {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      object.put(namesAndValues[i], namesAndValues[i + 1]);
+    }
+    return object;
+  }
+
+  @Test
+  void itLogsInAgainWhenItsTokenIsLostAndExplainsRefusals() throws IOException {
+    EtcdFinder finder = loggingIn("root", "secret");
+    assertFinds(finder, "[]"); // Authentication is still disabled.
+    EtcdClient admin = client(Optional.empty());
+    admin.post("auth/user/add", json("name", "root", "password", "secret"));
+    admin.post("auth/user/add", json("name", "guest", "password", "guest"));
+    admin.post("auth/role/add", json("name", "root"));
+    admin.post("auth/user/grant", json("user", "root", "role", "root"));
+    admin.post("auth/enable", json());
+
+    finder.register();
+    assertThat(finder.find()).hasToString("[s1@10.0.0.1]");
+    assertThatThrownBy(node("s2@10.0.0.2", LONG)::find)
+        .hasMessageContainingAll("etcd refuses", "user name is empty", "set cluster.etcd.username");
+    assertThatThrownBy(loggingIn("root", "mistyped")::find)
+        .hasMessageContaining("authentication failed")
+        .hasMessageNotContaining("mistyped");
+    assertThatThrownBy(loggingIn("guest", "guest")::find)
+        .hasMessageContainingAll("permission denied", "readwrite");
+
+    // Setting a password invalidates the user's tokens.
+    client(login("root", "secret"))
+        .post("auth/user/changepw", json("name", "root", "password", "secret"));
+    assertThat(finder.find()).hasToString("[s1@10.0.0.1]");
+  }
+
   private static void assertFinds(NodeFinder finder, String names) {
     await()
         .atMost(PATIENCE.multipliedBy(3))
@@ -125,11 +191,7 @@ final class EtcdFinderTest {
     second.close();
     assertThat(first.find()).hasToString("[s1@10.0.0.1]");
 
-    JsonHttpClient client =
-        new JsonHttpClient(
-            new HttpTlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), false),
-            PATIENCE);
-    EtcdClient direct = new EtcdClient(List.of(URI.create(address())), client);
+    EtcdClient direct = client(Optional.empty());
     // "sentinel/a/nodes/s3@10.0.0.3" and "s3@10.0.0.3".
     new EtcdLease(
             direct,
@@ -191,6 +253,15 @@ final class EtcdFinderTest {
     etcd.close();
     Certificate server = Certificate.make(folder, "server");
     Certificate client = Certificate.make(folder, "client");
+    Path traditional = folder.resolve("traditional.key");
+    Process openssl =
+        new ProcessBuilder(
+                "openssl", "ec", "-in", client.key().toString(), "-out", traditional.toString())
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    assertThat(openssl.waitFor()).isZero();
+    Files.copy(traditional, client.key(), StandardCopyOption.REPLACE_EXISTING);
+    assertThat(client.key()).content().contains("BEGIN EC PRIVATE KEY");
     Path both = folder.resolve("both.crt"); // The server is a client of its own, too.
     Files.writeString(
         both, Files.readString(server.certificate()) + Files.readString(client.certificate()));
@@ -245,7 +316,7 @@ final class EtcdFinderTest {
       String address = "http://127.0.0.1:" + old.getAddress().getPort();
       assertThatThrownBy(node("s1@10.0.0.1", "a", at(LONG, address))::find)
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("etcd 3.4 or later is needed");
+          .hasMessageContainingAll("404 page not found", "etcd 3.4 or later is needed");
     } finally {
       old.stop(0);
     }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Discovery.AddressType;
+import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,7 +35,23 @@ final class KubernetesFinderTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  private static final NodeName SELF = NodeName.parse("app@10.0.0.1");
+
   private static final String PODS =
+      """
+      {"kind": "EndpointSliceList", "apiVersion": "discovery.k8s.io/v1", "metadata": {},
+       "items": [
+         {"addressType": "IPv4", "endpoints": [
+           {"addresses": ["10.0.0.2"], "hostname": "sup-1", "conditions": {"ready": true}},
+           {"addresses": ["10.0.0.1"], "hostname": "sup-0", "conditions": {"ready": true}},
+           {"addresses": ["10.0.0.3"], "conditions": {"ready": false}},
+           {"addresses": ["10.0.0.4"], "conditions": {"terminating": true, "ready": true}}]},
+         {"addressType": "IPv6", "endpoints": [
+           {"addresses": ["fd00::2"], "hostname": "sup-1", "conditions": {"ready": true}}]},
+         {"addressType": "IPv4", "endpoints": null}]}
+      """;
+
+  private static final String ENDPOINTS =
       """
       {"kind": "Endpoints", "apiVersion": "v1", "metadata": {"name": "sup", "namespace": "prod"},
        "subsets": [
@@ -54,6 +71,8 @@ final class KubernetesFinderTest {
   private volatile int status = 200;
   private volatile String body = PODS;
   private volatile String asked = "";
+  private volatile String nextPage = "";
+  private volatile boolean forbidsSlices;
   private volatile boolean hangs;
 
   @BeforeAll
@@ -83,8 +102,10 @@ final class KubernetesFinderTest {
     if (hangs) {
       return;
     }
-    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(status, bytes.length);
+    byte[] bytes =
+        (asked.contains("&continue=a%2Fb") ? nextPage : body).getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(
+        forbidsSlices && asked.contains("/endpointslices") ? 403 : status, bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();
   }
@@ -111,7 +132,7 @@ final class KubernetesFinderTest {
 
   private KubernetesFinder finder(
       String scheme, AddressType type, String suffix, boolean notReady, boolean insecure) {
-    return new KubernetesFinder(settings(scheme, type, suffix, notReady, insecure), PATIENCE);
+    return new KubernetesFinder(SELF, settings(scheme, type, suffix, notReady, insecure), PATIENCE);
   }
 
   private KubernetesFinder finder() {
@@ -131,11 +152,47 @@ final class KubernetesFinderTest {
       AddressType type, String suffix, String first, String second) throws IOException {
     assertThat(finder("https", type, suffix, false, false).find())
         .hasToString("[" + first + ", " + second + "]");
+    assertThat(asked)
+        .isEqualTo(
+            "GET /apis/discovery.k8s.io/v1/namespaces/prod/endpointslices"
+                + "?labelSelector=kubernetes.io%2Fservice-name%3Dsup&limit=10 Bearer first");
+  }
+
+  @Test
+  void aDualStackServiceYieldsTheFamilyOfTheOwnAddress() throws IOException {
+    NodeName self = new NodeName("app", "fd00::1", 0);
+    assertThat(
+            new KubernetesFinder(
+                    self, settings("https", AddressType.IP, "", false, false), PATIENCE)
+                .find())
+        .containsExactly(new NodeName("app", "fd00::2", 0));
+  }
+
+  @Test
+  void allPagesAreReadAndAnEndpointWithoutConditionsIsReady() throws IOException {
+    body = PODS.replace("\"metadata\": {}", "\"metadata\": {\"continue\": \"a/b\"}");
+    nextPage =
+        """
+        {"kind": "EndpointSliceList", "items": [{"addressType": "IPv4", "endpoints": [
+          {"addresses": ["10.0.0.2"]}, {"addresses": ["10.0.0.5"]}]}]}
+        """;
+    assertThat(finder().find()).hasToString("[app@10.0.0.1, app@10.0.0.2, app@10.0.0.5]");
+  }
+
+  @Test
+  void aRoleThatAllowsOnlyEndpointsStillWorks() throws IOException {
+    forbidsSlices = true;
+    body = ENDPOINTS;
+    try (LogLines log = new LogLines()) {
+      assertThat(finder().find()).hasToString("[app@10.0.0.1, app@10.0.0.2]");
+      assertThat(log.all()).singleElement().asString().contains("list endpointslices");
+    }
     assertThat(asked).isEqualTo("GET /api/v1/namespaces/prod/endpoints/sup Bearer first");
+    assertThat(finder("https", AddressType.IP, "", true, false).find()).hasSize(3);
   }
 
   @ParameterizedTest
-  @CsvSource({"DNS, 10-0-0-1", "HOSTNAME, sup-0"})
+  @CsvSource({"DNS, 10-0-0-1", "HOSTNAME, sup-1"})
   void aHostWithoutADotIsNoNameSoTheSuffixIsAskedFor(AddressType type, String host) {
     assertThatThrownBy(finder("https", type, "", false, false)::find)
         .isInstanceOf(IOException.class)
@@ -145,19 +202,19 @@ final class KubernetesFinderTest {
 
   @Test
   void podsThatAreNotReadyAreFoundOnlyWhenAskedFor() throws IOException {
-    body = PODS.replace("\"addresses\"", "\"somethingNew\"");
+    body = PODS.replace("\"ready\": true", "\"ready\": false");
     try (LogLines log = new LogLines()) {
       assertThat(finder().find()).isEmpty();
       assertThat(log.all()).singleElement().asString().contains("no pod is ready");
     }
     assertThat(finder("https", AddressType.IP, "", true, false).find())
-        .hasToString("[app@10.0.0.3]");
+        .hasToString("[app@10.0.0.1, app@10.0.0.2, app@10.0.0.3]");
   }
 
   @ParameterizedTest
   @CsvSource({
     "401, token is not accepted",
-    "403, may not get endpoints",
+    "403, may not list endpointslices",
     "404, no such service",
     "500, API server failed",
   })
@@ -176,14 +233,15 @@ final class KubernetesFinderTest {
     body = PODS.substring(0, 200);
     assertFails(finder, "truncated JSON");
     body = "{}";
-    assertFails(finder, "not an Endpoints object");
+    assertFails(finder, "not an EndpointSliceList object");
     body = "";
-    assertFails(finder, "not an Endpoints object");
+    assertFails(finder, "not an EndpointSliceList object");
     body = " ".repeat(BoundedBodySubscriber.MAX_BYTES + 1);
     assertFails(finder, "longer than 1 MiB");
     hangs = true;
     Discovery.Kubernetes settings = settings("https", AddressType.IP, "", false, false);
-    assertFails(new KubernetesFinder(settings, Duration.ofMillis(500)), "no answer within 500 ms");
+    assertFails(
+        new KubernetesFinder(SELF, settings, Duration.ofMillis(500)), "no answer within 500 ms");
     server.stop(0);
     assertFails(finder, "connection refused");
   }
@@ -203,7 +261,7 @@ final class KubernetesFinderTest {
     assertThat(finder.find()).hasToString("[app@sup-1.sup.prod.svc.cluster.local]");
     body = body.replace(", \"hostname\": \"sup-1\"", "");
     assertFails(finder, "has no hostname");
-    body = "{\"kind\": \"Endpoints\"}";
+    body = "{\"kind\": \"EndpointSliceList\"}";
     try (LogLines log = new LogLines()) {
       assertThat(finder.find()).isEmpty();
       assertThat(log.all()).singleElement().asString().contains("selects no pods");

@@ -189,6 +189,8 @@ public final class ClusterConfigValidator {
     }
     together(ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY);
     together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
+    together(ClusterKeys.ETCD_USER, ClusterKeys.ETCD_PASSWORD);
+    together(ClusterKeys.ETCD_PASSWORD, ClusterKeys.ETCD_USER);
   }
 
   /** The service account token must not be sent in clear text by accident. */

@@ -105,6 +105,10 @@ public final class ClusterKeys {
   static final ClusterKey<Duration> ETCD_TTL =
       key("cluster.etcd.node_ttl", ClusterValueParsers.time(Duration.ofSeconds(1)));
 
+  static final ClusterKey<String> ETCD_USER = key("cluster.etcd.username", text -> text);
+
+  static final ClusterKey<Secret> ETCD_PASSWORD = key("cluster.etcd.password", Secret::new);
+
   static final ClusterKey<Path> ETCD_AUTHORITY =
       key("cluster.etcd.ssl.cacertfile", ClusterValueParsers::path);
 
@@ -113,6 +117,9 @@ public final class ClusterKeys {
 
   static final ClusterKey<Path> ETCD_KEY =
       key("cluster.etcd.ssl.keyfile", ClusterValueParsers::path);
+
+  static final ClusterKey<Secret> ETCD_KEY_PASSPHRASE =
+      key("cluster.etcd.ssl.password", Secret::new);
 
   static final ClusterKey<URI> K8S_SERVER = key("cluster.k8s.apiserver", ClusterValueParsers::url);
 

@@ -2,6 +2,7 @@ package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.core.cluster.Secret;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +69,14 @@ public final class ClusterSettingsFactory {
         draft.get(ClusterKeys.ETCD_TTL),
         draft.find(ClusterKeys.ETCD_AUTHORITY).map(directory::resolve),
         draft.find(ClusterKeys.ETCD_CERTIFICATE).map(directory::resolve),
-        draft.find(ClusterKeys.ETCD_KEY).map(directory::resolve));
+        draft.find(ClusterKeys.ETCD_KEY).map(directory::resolve),
+        draft.find(ClusterKeys.ETCD_KEY_PASSPHRASE),
+        draft
+            .find(ClusterKeys.ETCD_USER)
+            .map(
+                user ->
+                    new Discovery.EtcdLogin(
+                        user, draft.find(ClusterKeys.ETCD_PASSWORD).orElse(new Secret("")))));
   }
 
   private static Discovery kubernetes(ClusterDraft draft, Path directory) {
