@@ -95,7 +95,7 @@ final class Mutant {
         throw new IllegalStateException(
             "mutation '"
                 + mutation.name()
-                + "': the original text must occur exactly once in  "
+                + "': the original text must occur exactly once in "
                 + file);
       }
       return original

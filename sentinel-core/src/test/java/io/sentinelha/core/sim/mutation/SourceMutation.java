@@ -295,18 +295,18 @@ record SourceMutation(
               "empty replica eligible",
               LossWindowChecker.RULE,
               "failover.ReplicaSelection",
-              "ReplicaData::isWronglyEmpty,",
+              "ReplicaDataChecks::isWronglyEmpty,",
               "(r, c) -> false,"),
           engine(
               "replica in a full sync eligible",
               LossWindowChecker.RULE,
               "failover.ReplicaSelection",
-              "ReplicaData::awaitsFullSync,",
+              "ReplicaDataChecks::awaitsFullSync,",
               "(r, c) -> false,"),
           engine(
               "priority of a lagging replica counts",
               LossWindowChecker.RULE,
-              "failover.ReplicaData",
+              "failover.ReplicaDataChecks",
               "return !isCurrent(r, c)",
               "return r.offset() < 0"),
           engine(
