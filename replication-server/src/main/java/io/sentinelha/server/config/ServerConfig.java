@@ -145,8 +145,12 @@ public final class ServerConfig {
         settings.load(statement.name(), statement.words());
       } catch (Settings.RefusedException e) {
         String name = statement.name();
-        String reason = ConfigLint.inName(name).orElse(e.reason());
-        all.add(statement.origin() + ": " + ConfigLint.visiblePart(name) + ": " + reason);
+        String reason =
+            ConfigLint.inName(name)
+                .or(() -> ConfigLint.inInvalidLine(statement.words()))
+                .orElse(e.reason());
+        String shown = ConfigLint.visiblePart(name);
+        all.add(statement.origin() + ": " + (shown.isEmpty() ? "" : shown + ": ") + reason);
       }
     }
     if (!all.isEmpty()) {

@@ -6,6 +6,7 @@ import io.sentinelha.resp.lines.IncludeGlob;
 import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.InvalidValueException;
 import io.sentinelha.resp.lines.IoReason;
+import io.sentinelha.resp.lines.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ final class ServerConfigReader {
       Set.of("requirepass", "masterauth", "primaryauth", "user");
 
   private interface Content {
-    byte[] read() throws IOException;
+    List<String> read() throws IOException;
   }
 
   private final BiConsumer<String, List<String>> statements;
@@ -45,11 +46,11 @@ final class ServerConfigReader {
   }
 
   void read(Path file) {
-    read(file, () -> Files.readAllBytes(file));
+    read(file, () -> ConfigLines.read(file));
   }
 
   void read(InputStream standardInput) {
-    read(Path.of(STANDARD_INPUT), standardInput::readAllBytes);
+    read(Path.of(STANDARD_INPUT), () -> ConfigLines.read(standardInput));
   }
 
   private void read(Path file, Content source) {
@@ -63,12 +64,10 @@ final class ServerConfigReader {
 
   private List<String> load(Path file, String name, Content source) throws InvalidValueException {
     try {
-      byte[] content = source.read();
-      if (ConfigLines.isUtf16(content)) {
-        problems.add(name + ": is saved as UTF-16: save the file as UTF-8");
-        return List.of();
-      }
-      return ConfigLines.of(content);
+      return source.read();
+    } catch (UnreadableTextException e) {
+      problems.add(name + (e.line() == 0 ? "" : ":" + e.line()) + ": " + e.rule());
+      return List.of();
     } catch (IOException e) {
       throw new InvalidValueException(
           "cannot be read (" + IoReason.of(e) + ")", file.toAbsolutePath().toString());
@@ -120,7 +119,7 @@ final class ServerConfigReader {
         reader.include(
             found,
             name,
-            () -> load(found, name, () -> Files.readAllBytes(found)),
+            () -> load(found, name, () -> ConfigLines.read(found)),
             (n, line) -> line(name + ":" + n, line));
       } catch (InvalidValueException e) {
         report(origin + ": include", e);

@@ -45,7 +45,7 @@ final class ServerConfigRewriter implements ConfigStore {
   public void rewrite(Settings settings) throws IOException {
     List<String> before =
         Files.exists(file)
-            ? ConfigLines.of(Files.readAllBytes(file)) // A comment may be in any encoding.
+            ? ConfigLines.read(file) // A comment may be in any encoding.
             : List.of();
     List<String> after = rewritten(before, settings);
     Setting role = settings.find("replicaof");

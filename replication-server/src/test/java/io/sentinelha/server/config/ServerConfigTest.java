@@ -112,7 +112,15 @@ final class ServerConfigTest {
         .isEqualTo("redis.conf:1: dbfilename: must be UTF-8 text");
     assertThat(problems("\ufeffhz 10")).isEqualTo("listens on 0");
     assertThat(problems("hz 10".getBytes(UTF_16LE)))
-        .isEqualTo("redis.conf: is saved as UTF-16: save the file as UTF-8");
+        .isEqualTo("redis.conf: is UTF-16: save it as UTF-8");
+    assertThat(problems("hz 10\u00a0"))
+        .startsWith("redis.conf:1: hz: has an invisible character (U+00A0)");
+  }
+
+  @Test
+  void aPasswordAfterACommentThatEndsInCrIsNotLostSilently() throws IOException {
+    assertThat(problems("# cache\rrequirepass secret\r"))
+        .isEqualTo("redis.conf:1: has CR line endings: convert them to LF");
   }
 
   @Test

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.lines.ConfigLines;
+import io.sentinelha.resp.lines.UnreadableTextException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,7 +21,10 @@ final class AclFile {
    */
   static List<String> read(Path file) {
     try {
-      return ConfigLines.of(Files.readAllBytes(file));
+      return ConfigLines.read(file);
+    } catch (UnreadableTextException e) {
+      throw new IllegalArgumentException(
+          file + (e.line() == 0 ? "" : ":" + e.line()) + ": " + e.rule(), e);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "Error loading ACLs, opening file '" + file + "': " + reason(e), e);

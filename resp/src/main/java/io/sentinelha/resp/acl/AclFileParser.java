@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.lines.ConfigLines;
+import io.sentinelha.resp.lines.ConfigLint;
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,7 +85,9 @@ final class AclFileParser {
           reader.parseLine(line);
         }
       } catch (IllegalArgumentException e) {
-        problems.add(origin + ":" + (i + 1) + ": " + e.getMessage() + ". ");
+        String reason =
+            ConfigLint.inInvalidLine(List.of(ConfigTokens.toAnyText(line))).orElse(e.getMessage());
+        problems.add(origin + ":" + (i + 1) + ": " + reason + ". ");
       }
     }
     if (!problems.isEmpty()) {

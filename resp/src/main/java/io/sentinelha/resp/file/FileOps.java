@@ -2,6 +2,7 @@ package io.sentinelha.resp.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sentinelha.resp.lines.ConfigLines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +16,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -31,6 +33,11 @@ public class FileOps {
 
   public byte[] read(Path file) throws IOException {
     return Files.readAllBytes(file);
+  }
+
+  /** Reads a configuration file; see {@link ConfigLines#read}. */
+  public List<String> readLines(Path file) throws IOException {
+    return ConfigLines.read(file);
   }
 
   public boolean isWritable(Path path) {

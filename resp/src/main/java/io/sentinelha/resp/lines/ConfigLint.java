@@ -1,5 +1,6 @@
 package io.sentinelha.resp.lines;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +17,7 @@ public final class ConfigLint {
 
   /** Unicode spaces, which do not separate arguments, and zero-width characters. */
   private static final String INVISIBLE =
-      "\u00a0\u00ad\u2007\u200b\u200c\u200d\u200e\u200f\u202f\u2060\u3000\ufeff";
+      "\u00a0\u00ad\u2002\u2003\u2007\u2009\u200b\u200c\u200d\u200e\u200f\u202f\u2060\u3000\ufeff";
 
   private static final Pattern UNFILLED = Pattern.compile("\\$\\{[^}]*}|\\{\\{.*}}");
 
@@ -50,6 +51,9 @@ public final class ConfigLint {
       return Optional.of("is followed by '=' instead of a space");
     }
     OptionalInt invisible = invisible(word);
+    if (end == 0) {
+      return inInvalidLine(List.of(word));
+    }
     return invisible.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -58,15 +62,22 @@ public final class ConfigLint {
                 + ") after it instead of a space");
   }
 
+  /** Names an invisible character in a line that was rejected, because it is the likely cause. */
+  public static Optional<String> inInvalidLine(List<String> arguments) {
+    return invisible(String.join(" ", arguments)).stream()
+        .mapToObj(
+            c -> "has an invisible character (" + code(c) + "): retype the line with plain spaces")
+        .findFirst();
+  }
+
+  /** The part before the first invisible character; the rest may be a secret. */
+  public static String beforeInvisible(String word) {
+    return word.split("[" + INVISIBLE + "]", 2)[0];
+  }
+
   /** The part before the first '=' or invisible character; the rest may be a secret. */
   public static String visiblePart(String word) {
-    int end = 0;
-    while (end < word.length()
-        && word.charAt(end) != '='
-        && INVISIBLE.indexOf(word.charAt(end)) < 0) {
-      end++;
-    }
-    return word.substring(0, end);
+    return beforeInvisible(word).split("=", 2)[0];
   }
 
   private static OptionalInt invisible(String text) {

@@ -230,7 +230,7 @@ public final class ConfigFile {
 
   private List<String> currentLines(Path file) throws StepFailed {
     try {
-      return ConfigLines.of(sources.files().read(file));
+      return sources.files().readLines(file);
     } catch (NoSuchFileException e) {
       LOG.atWarn().addKeyValue("file", file).log("configuration file was deleted; recreating it");
       return lines;

@@ -53,7 +53,7 @@ final class ConfigInputs {
 
   private static List<String> readStdin(ConfigSource source) throws ConfigException {
     try {
-      return ConfigLines.of(source.stdin().readAllBytes());
+      return ConfigLines.read(source.stdin());
     } catch (IOException e) {
       throw ConfigException.ofFile("stdin", "cannot be read (" + IoReason.of(e) + ")");
     }

@@ -1,10 +1,10 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.directives.Directives;
-import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.IoReason;
+import io.sentinelha.resp.lines.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -68,10 +68,6 @@ final class ConfigReader {
       throw new ConfigException(problems);
     }
     expansion.statements().forEach(statement -> warnOfPasteErrors(statement, result));
-    if (lines.size() == 1 && lines.get(0).indexOf('\r') >= 0) {
-      String rule = "has CR line endings, so it is read as one line: convert them to LF";
-      result.warnings.add(Problem.ofFile(sources.name(), rule));
-    }
     ConfigWarnings.checkValues(result);
     if (sources.hasFile()) {
       ConfigWarnings.checkFile(result, sources);
@@ -87,7 +83,7 @@ final class ConfigReader {
     boolean hasMaster = isSentinel && Directives.master(directive).isPresent();
     Optional<String> master =
         hasMaster && arguments.size() > 1
-            ? Optional.of(ConfigTokens.toAnyText(arguments.get(1)))
+            ? Optional.of(ConfigLint.beforeInvisible(ConfigTokens.toAnyText(arguments.get(1))))
             : Optional.empty();
     for (String word : arguments) {
       ConfigLint.inValue(ConfigTokens.toAnyText(word))
@@ -100,11 +96,10 @@ final class ConfigReader {
       return List.of();
     }
     try {
-      byte[] content = sources.files().read(sources.file());
-      if (ConfigLines.isUtf16(content)) {
-        throw ConfigException.ofFile(sources.name(), "is UTF-16: save it as UTF-8");
-      }
-      return ConfigLines.of(content);
+      return sources.files().readLines(sources.file());
+    } catch (UnreadableTextException e) {
+      throw new ConfigException(
+          List.of(Problem.ofLine(new Origin(sources.name(), e.line()), e.rule())));
     } catch (IOException e) {
       throw ConfigException.ofFile(sources.name(), "cannot be read (" + IoReason.of(e) + ")");
     }

@@ -1,7 +1,7 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A configuration line, split into a directive name and its arguments.
@@ -30,7 +30,7 @@ record ConfigStatement(
 
   /** The directive of a {@code sentinel} line: its first argument, in lower case. */
   String subcommand() {
-    return arguments.get(0).toLowerCase(Locale.ROOT);
+    return ConfigTokens.lowerCase(arguments.get(0));
   }
 
   boolean isExternal() {

@@ -110,7 +110,11 @@ final class DirectiveInterpreter {
       result.state.apply(directive, values(statement, Optional.empty()));
       recordOrigin(statement, directive, "sentinel " + directive.name(), !word.endsWith("epoch"));
     } catch (InvalidValueException e) {
-      result.report(statement, word, Optional.empty(), mask(known, e));
+      result.report(
+          statement,
+          ConfigLint.visiblePart(ConfigTokens.toAnyText(word)),
+          Optional.empty(),
+          mask(known, e));
     }
   }
 

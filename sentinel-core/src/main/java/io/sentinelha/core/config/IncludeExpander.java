@@ -177,7 +177,7 @@ final class IncludeExpander {
         return known;
       }
       try {
-        List<String> lines = ConfigLines.of(files.read(file));
+        List<String> lines = files.readLines(file);
         contents.put(file, lines);
         if (started) {
           includedAfterStart.add(file);

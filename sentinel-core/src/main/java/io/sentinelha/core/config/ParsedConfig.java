@@ -1,6 +1,8 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.resp.lines.ConfigLint;
+import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,8 +55,23 @@ final class ParsedConfig {
   }
 
   void report(ConfigStatement statement, Problem problem) {
-    faults.add(
-        new ExpandedConfig.Fault(statement.position(), statement.responsibleLine(), problem));
+    // The rest of such a line was split wrongly, so any part of it may be a password.
+    Problem shown =
+        ConfigLint.inInvalidLine(
+                statement.arguments().stream()
+                    .skip(statement.name().equals("sentinel") ? 1 : 0)
+                    .map(ConfigTokens::toAnyText)
+                    .toList())
+            .map(
+                rule ->
+                    new Problem(
+                        problem.origin(),
+                        problem.directive(),
+                        problem.primary().map(ConfigLint::beforeInvisible),
+                        rule,
+                        Optional.empty()))
+            .orElse(problem);
+    faults.add(new ExpandedConfig.Fault(statement.position(), statement.responsibleLine(), shown));
   }
 
   /** Creates a problem located at the line that last set a server directive. */

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Injects a failure into one step of a save; a failing write leaves half of the content. An
@@ -53,6 +54,12 @@ final class FailingFileOps extends FileOps {
   public byte[] read(Path file) throws IOException {
     at(Step.READ, file);
     return DISK.read(file);
+  }
+
+  @Override
+  public List<String> readLines(Path file) throws IOException {
+    at(Step.READ, file);
+    return DISK.readLines(file);
   }
 
   @Override

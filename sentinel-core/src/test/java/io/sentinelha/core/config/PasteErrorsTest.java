@@ -61,9 +61,22 @@ final class PasteErrorsTest {
   }
 
   @Test
-  void linesThatEndInCrAloneAreWarnedOf() throws Exception {
-    assertThat(warnings(utf8("# a comment\r" + MONITOR.replace('\n', '\r'))))
-        .contains("CR line endings");
+  void linesThatEndInCrAloneAreRefused() throws Exception {
+    assertThat(refusal(utf8("# a comment\r" + MONITOR.replace('\n', '\r'))))
+        .contains("s.conf:1: has CR line endings");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sentinel auth-pass~m~secret7, auth-pass has",
+    "sentinel auth-pass m~secret7, auth-pass has",
+    "port 26379~, port has",
+    "~~requirepass secret7, has"
+  })
+  void aNoBreakSpaceAnywhereInARejectedLineIsNamed(String line, String start) throws Exception {
+    assertThat(refusal(utf8(MONITOR + line.replace('~', '\u00a0'))))
+        .contains("s.conf:2: " + start + " an invisible character (U+00A0)")
+        .doesNotContain("secret7");
   }
 
   @Test

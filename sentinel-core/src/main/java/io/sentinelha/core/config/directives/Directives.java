@@ -37,7 +37,7 @@ public final class Directives {
     Map<Scope, List<Directive>> byScope = new EnumMap<>(Scope.class);
     try (InputStream table = Directives.class.getResourceAsStream("directives.txt")) {
       Scope scope = Scope.SERVER;
-      for (String line : ConfigLines.of(table.readAllBytes())) {
+      for (String line : ConfigLines.read(table)) {
         if (SECTIONS.containsKey(line)) {
           scope = SECTIONS.get(line);
         } else if (!ConfigLines.isBlankOrComment(line)) {
