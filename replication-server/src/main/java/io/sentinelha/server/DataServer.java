@@ -7,6 +7,7 @@ import io.sentinelha.resp.net.NetServer;
 import io.sentinelha.resp.net.NetworkSettings;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.resp.server.loop.ServerClock;
+import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
@@ -91,20 +92,11 @@ public final class DataServer implements AutoCloseable {
     List<HelperThread> helpers = List.of(snapshots, syncs, transfers, names);
     try {
       NetworkSettings sockets = new NetworkSettings();
-      List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
-      families.add(registry -> sockets.register(registry.common()));
       ProcessSettings process = new ProcessSettings(onLogLevel);
-      families.add(process::register);
-      families.add(MigrateCommand::register);
-      families.add(IgnoredDirectives::register);
       Persistence persistence = new Persistence(snapshots, syncs);
       Replication replication = new Replication(persistence);
-      // Before persistence, so that replicas get a write without waiting for fsync.
-      families.add(replication);
-      families.add(persistence);
       DataEngine engine =
-          new DataEngine(
-              ServerClock.SYSTEM, new SecureRandom(), NetServer.scheduler(group), families);
+          engine(NetServer.scheduler(group), sockets, process, replication, persistence);
       engine.diagnostics().hostUsage(new ProcHostUsage());
       engine.configFile(config.store());
       config.apply(engine.settings());
@@ -139,6 +131,51 @@ public final class DataServer implements AutoCloseable {
       helpers.forEach(HelperThread::close);
       group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
       throw e;
+    }
+  }
+
+  private static DataEngine engine(
+      TaskScheduler scheduler,
+      NetworkSettings sockets,
+      ProcessSettings process,
+      Replication replication,
+      Persistence persistence) {
+    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
+    families.add(registry -> sockets.register(registry.common()));
+    families.add(process::register);
+    families.add(MigrateCommand::register);
+    families.add(IgnoredDirectives::register);
+    // Before persistence, so that replicas get a write without waiting for fsync.
+    families.add(replication);
+    families.add(persistence);
+    return new DataEngine(ServerClock.SYSTEM, new SecureRandom(), scheduler, families);
+  }
+
+  /**
+   * Validates a configuration as a start would, but opens no port and no data file.
+   *
+   * @param withFiles whether to load the ACL file, users and certificates as well
+   * @return the directives that have no effect on this server
+   */
+  public static Set<String> check(ServerConfig config, boolean withFiles)
+      throws ServerConfigException {
+    IoEventLoopGroup group = EventLoops.forScripts("check");
+    try (HelperThread helper = new HelperThread("check", false)) {
+      Persistence persistence = new Persistence(helper, helper);
+      DataEngine engine =
+          engine(
+              NetServer.scheduler(group),
+              new NetworkSettings(),
+              new ProcessSettings(level -> {}),
+              new Replication(persistence),
+              persistence);
+      config.apply(engine.settings());
+      if (withFiles) {
+        open(engine);
+      }
+      return config.unheeded(engine.settings());
+    } finally {
+      group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     }
   }
 

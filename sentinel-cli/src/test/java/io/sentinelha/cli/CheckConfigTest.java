@@ -6,8 +6,12 @@ import io.sentinelha.testkit.NeedsLinux;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests check-config, which must validate a file without changing it. */
 final class CheckConfigTest {
@@ -205,6 +209,65 @@ final class CheckConfigTest {
     assertThat(outcome.err())
         .startsWith(file + ":2: tls-port cannot be enabled: ")
         .contains("the key in " + other + " does not belong to the certificate in " + certificate);
+  }
+
+  private CliResult check(String name, String text, String... options) throws Exception {
+    Path file = Files.writeString(folder.resolve(name), text);
+    return CliResult.of(
+        Stream.concat(Stream.of("check-config", file.toString()), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sentinel.conf | # nothing                   | 1 | has no directives
+          redis.conf    | ''                          | 1 | has no directives
+          redis.conf    | maxmemory 1gb               | 0 | configures a data server
+          6379.conf     | appendfsync sometimes       | 1 | 6379.conf:1: appendfsync:
+          redis.conf    | user app on +nosuch         | 1 | Unknown command
+          redis.conf    | tls-replication yes         | 0 | needs tls-port
+          users.acl     | user app on >p ~* +get      | 0 | defines 1 user for a data server
+          users         | user app on >p +sentinel    | 0 | defines 1 user for a supervisor
+          users.acl     | user app on >p +nosuch      | 1 | users.acl:1: Unknown command
+          users.acl     | user\u00a0app on            | 1 | users.acl:1: has an invisible character
+          users.acl     | user app on >p\u00a0~* +get | 0 | users.acl:1: user has an invisible
+          """)
+  void eachKindOfFileIsRecognizedAndChecked(String name, String text, int status, String expected)
+      throws Exception {
+    CliResult outcome = check(name, text);
+    assertThat(outcome.out() + outcome.err()).contains(expected);
+    assertThat(outcome.status()).isEqualTo(status);
+  }
+
+  @Test
+  void checkingARedisConfCreatesNoFiles() throws Exception {
+    assertThat(check("node", "appendonly yes\ndir '" + folder + "'\n", "--type", "server").status())
+        .isZero();
+    assertThat(folder.toFile().list()).containsExactly("node");
+    assertThat(check("redis.conf", "dir /no/such/directory\n").status()).isEqualTo(1);
+    assertThat(check("redis.conf", "dir /no/such/directory\n", "--elsewhere").status()).isZero();
+  }
+
+  @Test
+  void tlsReplicationWithOnlyAPlainPortCannotReachAQuorum() throws Exception {
+    String text = "tls-replication yes\nsentinel monitor m 127.0.0.1 6379 ";
+    CliResult group = check("s.conf", text + 2, "--elsewhere");
+    assertThat(group.status()).isEqualTo(1);
+    assertThat(group.err()).contains("s.conf:1: tls-replication needs tls-port");
+    assertThat(check("s.conf", text + 1, "--elsewhere").status()).isZero();
+  }
+
+  @Test
+  void aHugeLineIsRefusedWithFileAndLine() throws Exception {
+    assertThat(check("big.conf", "port 1\nrequirepass " + "x".repeat(17 << 20)).err())
+        .contains("big.conf:2: is longer than");
+    for (String name : List.of("sentinel.conf", "redis.conf")) {
+      assertThat(check(name, "include '" + folder.resolve("big.conf") + "'").err())
+          .contains("big.conf", "2", "is longer than");
+    }
   }
 
   @Test

@@ -24,6 +24,7 @@ final class ConfigWarnings {
     checks.overriddenRequirePass();
     checks.noUsableUser();
     checks.implicitHostNames();
+    checks.unusableAnnouncedPort();
     for (MasterDraft master : result.state.masters.values()) {
       checks.lagWindow(master);
       checks.lagWithoutGuard(master);
@@ -108,6 +109,18 @@ final class ConfigWarnings {
           first,
           "uses a host name, so 'sentinel resolve-hostnames yes' is assumed; Redis"
               + " Sentinel requires that line",
+          "");
+    }
+  }
+
+  /** Peers have the same tls-replication, so they connect to this supervisor as it does to them. */
+  private void unusableAnnouncedPort() {
+    ServerDraft server = result.server;
+    if (server.tlsLinks && server.tlsPort == 0 && result.state.announcePort == 0) {
+      warn(
+          "tls-replication",
+          Optional.empty(),
+          "needs tls-port: other supervisors connect with TLS, which the plain port does not speak",
           "");
     }
   }

@@ -1,7 +1,9 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.resp.acl.AclValidator;
 import io.sentinelha.resp.file.FileOps;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -31,6 +33,11 @@ public record SentinelConfig(
     warnings = List.copyOf(warnings);
     withoutEffect = List.copyOf(withoutEffect);
     origins = Map.copyOf(origins);
+  }
+
+  /** Validates a supervisor's ACL file; throws as {@link AclValidator#read(Path)} does. */
+  public static void checkAclFile(Path file) {
+    ServerDraft.aclReader().read(file);
   }
 
   /** A directive and where it appears. */
