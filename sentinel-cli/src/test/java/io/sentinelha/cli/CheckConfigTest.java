@@ -232,6 +232,8 @@ final class CheckConfigTest {
           users.acl     | user app on >p ~* +get      | 0 | defines 1 user for a data server
           users         | user app on >p +sentinel    | 0 | defines 1 user for a supervisor
           users.acl     | user app on >p +nosuch      | 1 | users.acl:1: Unknown command
+          users.acl     | user default\toff           | 1 | users.acl:1: the username contains invalid
+          users.acl     | user default\u00a0off       | 1 | users.acl:1: has an invisible character
           users.acl     | user\u00a0app on            | 1 | users.acl:1: has an invisible character
           users.acl     | user app on >p\u00a0~* +get | 0 | users.acl:1: user has an invisible
           """)

@@ -288,7 +288,7 @@ public final class Acl implements AccessControl {
    * @throws IllegalArgumentException if a rule is invalid; the user is then unchanged
    */
   public void set(String name, List<String> words) {
-    if (name.chars().anyMatch(c -> c == 0 || c == ' ' || (c >= '\t' && c <= '\r'))) {
+    if (hasSpaces(name)) {
       throw new IllegalArgumentException("Usernames can't contain spaces or null characters");
     }
     ServerUser before = users.get(name);
@@ -379,5 +379,9 @@ public final class Acl implements AccessControl {
   /** Creates or replaces a user from a {@code user} directive. */
   void define(String name, List<String> words) {
     put(rules.user(name, words));
+  }
+
+  static boolean hasSpaces(String name) {
+    return name.chars().anyMatch(c -> c == 0 || c == ' ' || (c >= '\t' && c <= '\r'));
   }
 }

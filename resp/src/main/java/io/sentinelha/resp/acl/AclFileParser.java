@@ -106,6 +106,12 @@ final class AclFileParser {
     int from = startOfWord(line, KEYWORD.length());
     int to = endOfWord(line, from);
     String name = new String(line.substring(from, to).getBytes(ISO_8859_1), UTF_8);
+    // Otherwise "default<TAB>off" would define another user and leave the default one open.
+    if (Acl.hasSpaces(name)
+        || (!name.equals("default") && ConfigLint.beforeInvisible(name).equals("default"))) {
+      throw new IllegalArgumentException(
+          "the username contains invalid characters: separate the rules with spaces, not tabs");
+    }
     if (users.put(name, entry(name, line, to)) != null) {
       throw new IllegalArgumentException("WARNING: user '" + name + "' found more than once");
     }
