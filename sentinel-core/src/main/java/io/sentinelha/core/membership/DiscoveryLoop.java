@@ -18,7 +18,7 @@ final class DiscoveryLoop implements AutoCloseable {
   private final Duration pause;
   private final Consumer<List<NodeName>> found;
   private final Thread thread = new Thread(this::run, "discovery");
-  private String last = "";
+  private volatile String last = "";
 
   DiscoveryLoop(NodeFinder finder, Duration pause, Consumer<List<NodeName>> found) {
     this.finder = finder;
@@ -29,6 +29,11 @@ final class DiscoveryLoop implements AutoCloseable {
   void start() {
     thread.setDaemon(true);
     thread.start();
+  }
+
+  /** The error of the last attempt; empty if it succeeded. */
+  String error() {
+    return last;
   }
 
   private void run() {

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -48,6 +49,7 @@ import java.util.stream.Collectors;
 public final class Membership implements AutoCloseable {
 
   private static final long HEARTBEAT_MILLIS = 1_000;
+  private static final int MAX_UNREACHABLE = 100;
   private static final int TICKS_PER_SECOND = 10;
 
   /** What membership needs from its supervisor. */
@@ -95,6 +97,7 @@ public final class Membership implements AutoCloseable {
   private final long born = System.currentTimeMillis();
 
   private final Map<Long, Consumer<Outcome>> commands = new HashMap<>();
+  private final Map<NodeName, String> unreachable = new ConcurrentHashMap<>();
   private final Deque<Held> held = new ArrayDeque<>();
   private final SharedSettingsApplier installer;
   private DurableClusterState saved;
@@ -219,6 +222,16 @@ public final class Membership implements AutoCloseable {
   /** The most recent status snapshot. */
   public ClusterStatus status() {
     return status;
+  }
+
+  /** The last error for each node that the bus cannot reach. */
+  public Map<NodeName, String> unreachable() {
+    return Map.copyOf(unreachable);
+  }
+
+  /** Why discovery fails; empty if it works. */
+  public String discoveryError() {
+    return discovery.error();
   }
 
   private void act(Consumer<ClusterNode> action) {
@@ -381,6 +394,7 @@ public final class Membership implements AutoCloseable {
   private final class BusCallbacks implements ClusterBus.Owner {
     @Override
     public void onMessage(NodeName from, byte[] message) {
+      unreachable.remove(from);
       EnvelopeTransport.read(from, message)
           .ifPresent(envelope -> act(cluster -> receive(cluster, envelope)));
     }
@@ -395,6 +409,10 @@ public final class Membership implements AutoCloseable {
 
     @Override
     public void unreachable(NodeName name, String why) {
+      if (unreachable.size() >= MAX_UNREACHABLE) {
+        unreachable.clear(); // Discovery can return ever new names.
+      }
+      unreachable.put(name, why);
       act(cluster -> cluster.unreachable(clock.getAsLong(), name, why));
     }
   }

@@ -36,6 +36,7 @@ final class AddressCheck {
   private final BooleanSupplier isAnnounced;
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
+  private volatile Optional<String> outboundHost = Optional.empty();
   private volatile Optional<Finding> finding = Optional.empty();
 
   /** The configured announce-ip and announce-port; empty and 0 if unset. */
@@ -103,6 +104,9 @@ final class AddressCheck {
           listening.stream().anyMatch(a -> !ALL.contains(a) && IpLiteral.canonical(a).isEmpty());
       boolean reachable =
           isNameBound || listening.contains(host) || listening.stream().anyMatch(ALL::contains);
+      if (reachable) {
+        outboundHost = Optional.of(host);
+      }
       if (!reachable && !isAnnounced.getAsBoolean() && warned.add(host)) {
         unreachableAt(new Endpoint(host, port));
         log.warn(
@@ -122,6 +126,15 @@ final class AddressCheck {
                 "announce",
                 "announces " + announced + ", where it does not listen",
                 "make 'bind', 'sentinel announce-ip' and 'sentinel announce-port' agree"));
+  }
+
+  /** The address at which an operator on another machine most likely reaches this supervisor. */
+  Endpoint ownAddress(DurableState.Identity identity) {
+    return new Endpoint(
+        identity.announceIp().isEmpty()
+            ? outboundHost.orElseGet(this::localHost)
+            : identity.announceIp(),
+        identity.announcePort() == 0 ? port : identity.announcePort());
   }
 
   /** The last problem found. */

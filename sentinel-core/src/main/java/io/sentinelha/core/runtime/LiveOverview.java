@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -43,6 +44,8 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long BALANCER_MILLIS = 1_000;
   private static final long LONGEST_WAIT_MILLIS = 250;
   private static final long SWEEP_MILLIS = 1_000;
+  private static final long FLEET_CONFIG_MILLIS = 10_000;
+  private static final long SCRAPE_WAIT_MILLIS = 25;
   private static final long POLL_NANOS = 2_000_000;
 
   /** With more masters than this, the status uses their last INFO replies. */
@@ -52,8 +55,9 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final LongSupplier clock;
   private final Consumer<Event> engine;
   private final FailoverHistory history;
-  private final Supplier<StatusJson.ProcessFacts> surroundings;
+  private final ProcessObserver process;
   private final Supplier<NodeProbe> probe;
+  private final HealthProbe healthProbe;
   private final AtomicLong sweepsUntil = new AtomicLong();
   private final BackgroundExecutor background = new BackgroundExecutor("what-if");
 
@@ -62,13 +66,14 @@ final class LiveOverview implements Overview, AutoCloseable {
       LongSupplier clock,
       Consumer<Event> engine,
       FailoverHistory history,
-      Supplier<StatusJson.ProcessFacts> surroundings,
+      ProcessObserver process,
       Supplier<NodeProbe> probe) {
     this.view = view;
     this.clock = clock;
     this.engine = engine;
     this.history = history;
-    this.surroundings = surroundings;
+    this.process = process;
+    this.healthProbe = new HealthProbe(probe, clock);
     this.probe = probe;
   }
 
@@ -89,24 +94,53 @@ final class LiveOverview implements Overview, AutoCloseable {
     Collection<String> names = name.map(Set::of).orElseGet(() -> view().primaries().keySet());
     return afterInfo(
         names.size() <= MAX_REFRESHED ? names : List.of(),
-        () -> {
-          SupervisorView now = view();
-          List<PrimaryView> shown =
-              now.primaries().values().stream().filter(p -> names.contains(p.name())).toList();
-          StatusJson.ProcessFacts facts = surroundings.get();
-          Observations observed =
-              new Observations(
-                  "", false, Map.of(), Map.of(), any -> Optional.empty(), facts.findings());
-          return StatusJson.of(
-              HealthReport.of(now, shown, clock.getAsLong(), observed),
-              facts.version(),
-              facts.wallMillis());
-        });
+        () ->
+            StatusJson.of(
+                health(names, LONGEST_WAIT_MILLIS, true),
+                process.version(),
+                System.currentTimeMillis()));
+  }
+
+  /** For metrics, whose thread also serves health checks: it waits briefly and reads no file. */
+  HealthReport healthWithoutAdvice() {
+    return health(view().primaries().keySet(), SCRAPE_WAIT_MILLIS, false);
+  }
+
+  /**
+   * Judges these masters from their last INFO replies, and the probe's replies that come in time.
+   */
+  private HealthReport health(Collection<String> names, long waitMillis, boolean withAdvice) {
+    long maxAge = names.size() <= MAX_REFRESHED ? FRESH_MILLIS : FLEET_CONFIG_MILLIS;
+    var voters = healthProbe.abstentions(view(), FRESH_MILLIS);
+    CompletableFuture.allOf(
+            voters,
+            healthProbe.readMinReplicas(select(view(), names), maxAge),
+            healthProbe.recheck(process.refusals(), maxAge))
+        .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS)
+        .join();
+    SupervisorView current = view().withAbstentions(voters.getNow(Map.of()));
+    Observations observed = process.observe(current, healthProbe.minReplicas(), withAdvice);
+    return HealthReport.of(current, select(current, names), clock.getAsLong(), observed);
+  }
+
+  private static List<PrimaryView> select(SupervisorView view, Collection<String> names) {
+    return view.primaries().values().stream().filter(p -> names.contains(p.name())).toList();
+  }
+
+  @Override
+  public CompletableFuture<SupervisorView> viewWithCurrentVoters() {
+    return healthProbe
+        .abstentions(view(), FRESH_MILLIS)
+        .thenApply(abstains -> view().withAbstentions(abstains));
   }
 
   @Override
   public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
-    return forecast(name, () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
+    return forecast(
+        name,
+        () ->
+            WhatIf.of(viewWithCurrentVoters().join(), name, clock.getAsLong())
+                .map(ForecastFields::of));
   }
 
   private <T> CompletableFuture<T> forecast(String name, Supplier<T> answer) {
@@ -124,7 +158,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     return forecast(
         name,
         () -> {
-          SupervisorView seen = view();
+          SupervisorView seen = viewWithCurrentVoters().join();
           return Optional.ofNullable(seen.primaries().get(name))
               .map(master -> new ZoneLoss(seen, master, zone, clock.getAsLong()).fields());
         });

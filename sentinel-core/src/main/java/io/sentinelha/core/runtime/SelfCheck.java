@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.Rejections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,11 +40,9 @@ final class SelfCheck {
   }
 
   /**
-   * Does file I/O, so it must not run on the engine thread.
-   *
    * @param refusals the current error of each node or peer that refuses this supervisor
    */
-  List<Finding> findings(SupervisorView view, Map<Endpoint, String> refusals) {
+  List<Finding> faults(SupervisorView view, Map<Endpoint, String> refusals) {
     List<Finding> found = new ArrayList<>();
     duplicateId.ifPresent(
         other ->
@@ -61,8 +60,14 @@ final class SelfCheck {
                     Finding.warning(
                             "refused",
                             "is refused by " + node + ": " + refusals.get(node),
-                            remedy(refusals.getOrDefault(node, "")))
+                            Rejections.remedy(refusals.getOrDefault(node, "")))
                         .about(node)));
+    return found;
+  }
+
+  /** Does file I/O, so it must not run on an event loop. */
+  List<Finding> advice(SupervisorView view) {
+    List<Finding> found = new ArrayList<>();
     config
         .warnings()
         .forEach(
@@ -126,20 +131,5 @@ final class SelfCheck {
     } catch (IOException e) {
       return false; // Only Linux has this file.
     }
-  }
-
-  static String remedy(String refusal) {
-    if (refusal.contains("MISCONF")) {
-      return "it cannot write its files: see its log, and free space on its disk";
-    }
-    if (refusal.contains("BUSY")) {
-      return "a script keeps it busy: wait, or end it with SCRIPT KILL";
-    }
-    if (refusal.contains("unknown command")) {
-      return "if the command is renamed there, configure that with 'sentinel rename-command'";
-    }
-    return refusal.contains("DENIED")
-        ? "it is in protected mode: give it a password, or set protected-mode no"
-        : "correct auth-user, auth-pass or sentinel-pass, or grant the user that permission";
   }
 }

@@ -23,15 +23,13 @@ import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.state.StateSaver;
 import io.sentinelha.core.status.Controls;
-import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Overview;
-import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.net.EventLoops;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -128,7 +126,7 @@ public final class Supervisor implements AutoCloseable {
     this.selfCheck = new SelfCheck(config, file.history().folder());
     this.overview =
         new LiveOverview(
-            this::view, clock::millis, this::post, history, this::surroundings, this::probe);
+            this::view, clock::millis, this::post, history, processObserver(settings), this::probe);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new ClientListener(config, commands(), group, observer);
@@ -331,10 +329,20 @@ public final class Supervisor implements AutoCloseable {
     return new NodeProbe(links, loop::execute);
   }
 
-  private StatusJson.ProcessFacts surroundings() {
-    List<Finding> findings = selfCheck.findings(view(), links.refusals());
-    addresses.finding().ifPresent(findings::add);
-    return new StatusJson.ProcessFacts(owner.version(), System.currentTimeMillis(), findings);
+  private ProcessObserver processObserver(ServerSettings settings) {
+    return new ProcessObserver(
+        owner.version(),
+        settings,
+        selfCheck,
+        history,
+        () -> addresses,
+        () -> links,
+        () -> membership);
+  }
+
+  /** The health of all masters, without advice on the machine; may block for 25 ms. */
+  public HealthReport health() {
+    return overview.healthWithoutAdvice();
   }
 
   /** Whether clients are served without authentication; this can change at run time. */

@@ -59,7 +59,10 @@ final class FaultFindings {
     }
     Optional<Finding> rejection = Rejections.ofMaster(facts);
     if (master.node().isDown()) {
-      found.add(outage(rejection).causing(Impact.OUTAGE).from(master.node().downSince()));
+      found.add(
+          outage(rejection.or(() -> WriteFindings.demotedMaster(facts)))
+              .causing(Impact.OUTAGE)
+              .from(master.node().downSince()));
       return;
     }
     found.addAll(rejection.map(List::of).orElseGet(() -> WriteFindings.of(facts)));
@@ -71,7 +74,7 @@ final class FaultFindings {
     }
   }
 
-  private Finding outage(Optional<Finding> rejection) {
+  private Finding outage(Optional<Finding> ofRunningMaster) {
     Optional<Finding> obstacle =
         FailoverObstacles.first(facts)
             .or(this::disagreement)
@@ -81,11 +84,11 @@ final class FaultFindings {
     if (obstacle.isEmpty()) {
       return Finding.critical(
           "failing-over",
-          rejection.map(Finding::text).orElse(down) + "; a failover is under way",
+          ofRunningMaster.map(Finding::text).orElse(down) + "; a failover is under way",
           "wait a moment, then see the result with: " + explain());
     }
-    if (rejection.isPresent()) {
-      Finding cause = rejection.get();
+    if (ofRunningMaster.isPresent()) {
+      Finding cause = ofRunningMaster.get();
       return cause.escalated(
           OUTAGE, cause.text() + "; it counts as DOWN and cannot be failed over", "");
     }

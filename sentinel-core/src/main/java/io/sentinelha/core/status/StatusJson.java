@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Renders one supervisor's status as JSON. The keys are a public API. */
 public final class StatusJson {
 
-  /** Facts that are not in the engine's view. */
-  public record ProcessFacts(String version, long wallMillis, List<Finding> findings) {}
-
   private final SupervisorView view;
   private final long now;
 

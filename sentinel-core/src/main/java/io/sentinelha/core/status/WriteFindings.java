@@ -53,6 +53,12 @@ final class WriteFindings {
     return found.stream().map(finding -> finding.causing(Impact.WRITES)).toList();
   }
 
+  /** Present if a master that answers is marked as down because it has become a replica. */
+  static Optional<Finding> demotedMaster(MasterFacts facts) {
+    WriteFindings writes = new WriteFindings(facts);
+    return writes.unreachable().isPresent() ? Optional.empty() : writes.demoted();
+  }
+
   private List<Finding> refusals() {
     return Stream.of(
             awaited().or(() -> LosslessFindings.fault(master, commands)),

@@ -109,6 +109,20 @@ final class LosslessFindingsTest {
         .returns("a " + loss + " of " + named + " counts as a loss of its data", Finding::text);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaOfPriorityZeroIsARiskOnlyWithoutBundledServers(boolean isBundled) {
+    PrimaryView group =
+        group(
+            "lossless",
+            isBundled ? LEADING : "",
+            (isBundled ? PROMISED : "") + "\r\nslave_priority:0");
+
+    assertThat(SetupFindings.of(group, 3, COMMANDS))
+        .filteredOn(finding -> finding.code().equals("priority-0-confirms"))
+        .hasSize(isBundled ? 0 : 1);
+  }
+
   @Test
   void belowLosslessPersistenceIsNotReported() {
     assertThat(LosslessFindings.weakSpots(group("guarded", LEADING + durability("none"), "")))

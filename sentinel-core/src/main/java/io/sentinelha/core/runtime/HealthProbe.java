@@ -1,0 +1,139 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Rejections;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Queries what the health verdict needs beyond the engine's view: whether peers can vote at this
+ * moment, and a master's own min-replicas-to-write. No query changes anything. Thread-safe.
+ */
+final class HealthProbe {
+
+  private static final long TIMEOUT_MILLIS = 250;
+  private static final int MAX_REMEMBERED = 10_000;
+  private static final long FORGET_MILLIS = 60_000;
+
+  private static final List<String> VOTES = List.of("INFO", "server");
+  private static final List<String> MIN_REPLICAS =
+      List.of("CONFIG", "GET", "min-replicas-to-write");
+
+  /** Invalid arguments: the error shows whether the command is permitted. */
+  private static final List<String> PROMOTION = List.of("SLAVEOF", "-", "-");
+
+  private record Query(Endpoint to, List<String> command) {}
+
+  private record Reply(long at, Optional<List<String>> value) {}
+
+  private final Supplier<NodeProbe> nodes;
+  private final LongSupplier clock;
+  private final Map<Query, CompletableFuture<Reply>> replies = new ConcurrentHashMap<>();
+  private final Map<Endpoint, Integer> minReplicas = new ConcurrentHashMap<>();
+
+  HealthProbe(Supplier<NodeProbe> nodes, LongSupplier clock) {
+    this.nodes = nodes;
+    this.clock = clock;
+  }
+
+  /** Asks the peers whether they can vote; the engine asks them only every ten seconds. */
+  CompletableFuture<Map<Endpoint, Boolean>> abstentions(SupervisorView view, long maxAgeMillis) {
+    return ask(
+        view.primaries().values().stream()
+            .flatMap(master -> master.peers().stream())
+            .filter(peer -> !peer.isDown())
+            .map(PeerView::address),
+        VOTES,
+        maxAgeMillis,
+        reply -> Optional.of(NodeInfo.parse(String.join("\n", reply)).abstains()));
+  }
+
+  /** Reads the setting where it is on, and the supervisors do not enforce a value. */
+  CompletableFuture<?> readMinReplicas(Collection<PrimaryView> masters, long maxAgeMillis) {
+    if (minReplicas.size() > MAX_REMEMBERED) {
+      minReplicas.clear(); // Masters can move to ever new addresses.
+    }
+    return ask(
+            masters.stream()
+                .filter(master -> !master.settings().enforcedGuard().isOn())
+                .map(PrimaryView::node)
+                .filter(node -> !node.isDown() && node.goodReplicas() >= 0)
+                .map(NodeView::address),
+            MIN_REPLICAS,
+            maxAgeMillis,
+            reply ->
+                reply.stream()
+                    .skip(1)
+                    .filter(n -> n.matches("\\d{1,9}"))
+                    .map(Integer::valueOf)
+                    .findFirst())
+        .thenAccept(minReplicas::putAll);
+  }
+
+  /** The values last read. */
+  Map<Endpoint, Integer> minReplicas() {
+    return Map.copyOf(minReplicas);
+  }
+
+  /** Tries a missing permission again, so that the links forget the error once it is granted. */
+  CompletableFuture<?> recheck(Map<Endpoint, String> refusals, long maxAgeMillis) {
+    return ask(
+        refusals.entrySet().stream()
+            .filter(refusal -> Rejections.concernsPromotion(refusal.getValue()))
+            .map(Map.Entry::getKey),
+        PROMOTION,
+        maxAgeMillis,
+        Optional::of);
+  }
+
+  private <T> CompletableFuture<Map<Endpoint, T>> ask(
+      Stream<Endpoint> targets,
+      List<String> command,
+      long maxAgeMillis,
+      Function<List<String>, Optional<T>> parser) {
+    replies.values().removeIf(reply -> isOlder(reply, FORGET_MILLIS));
+    Map<Endpoint, CompletableFuture<Reply>> asked = new HashMap<>();
+    targets.distinct().forEach(to -> asked.put(to, reply(new Query(to, command), maxAgeMillis)));
+    return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            done -> {
+              Map<Endpoint, T> values = new HashMap<>();
+              asked.forEach(
+                  (to, reply) ->
+                      reply.join().value().flatMap(parser).ifPresent(v -> values.put(to, v)));
+              return values;
+            });
+  }
+
+  private CompletableFuture<Reply> reply(Query query, long maxAgeMillis) {
+    return replies.compute(
+        query, (any, last) -> last != null && !isOlder(last, maxAgeMillis) ? last : send(query));
+  }
+
+  private CompletableFuture<Reply> send(Query query) {
+    CompletableFuture<Optional<List<String>>> reply = new CompletableFuture<>();
+    nodes.get().send(query.to(), query.command(), reply::complete);
+    return reply
+        .completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .thenApply(value -> new Reply(clock.getAsLong(), value));
+  }
+
+  private boolean isOlder(CompletableFuture<Reply> reply, long millis) {
+    return reply.isDone() && clock.getAsLong() - reply.join().at() > millis;
+  }
+}

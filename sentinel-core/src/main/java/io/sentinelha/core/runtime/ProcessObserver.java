@@ -1,0 +1,81 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.history.FailoverHistory;
+import io.sentinelha.core.link.LettuceLinks;
+import io.sentinelha.core.membership.Membership;
+import io.sentinelha.core.status.ClusterFindings;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.Observations;
+import io.sentinelha.core.status.RemedyCommands;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Gathers the {@link Observations} for the health verdict from the parts of a supervisor. The
+ * suppliers give parts that are created later.
+ */
+record ProcessObserver(
+    String version,
+    ServerSettings settings,
+    SelfCheck selfCheck,
+    FailoverHistory history,
+    Supplier<AddressCheck> addresses,
+    Supplier<LettuceLinks> links,
+    Supplier<Optional<Membership>> membership) {
+
+  /** Aborted attempts may follow the last switch. */
+  private static final int RECORDS_SEARCHED = 5;
+
+  Map<Endpoint, String> refusals() {
+    return links.get().refusals();
+  }
+
+  /** The advice needs file I/O, so it must not be gathered on an event loop. */
+  Observations observe(
+      SupervisorView view, Map<Endpoint, Integer> minReplicas, boolean withAdvice) {
+    Map<Endpoint, String> refusals = refusals();
+    // With tls-replication, the announced port is the TLS port.
+    boolean usesTls = settings.tls().onLinks();
+    String connection =
+        RemedyCommands.connection(addresses.get().ownAddress(view.identity()), usesTls);
+    List<Finding> findings = selfCheck.faults(view, refusals);
+    if (withAdvice) {
+      findings.addAll(selfCheck.advice(view));
+    }
+    addresses.get().finding().ifPresent(findings::add);
+    membership
+        .get()
+        .ifPresent(
+            m ->
+                findings.addAll(
+                    ClusterFindings.of(
+                        m.status(), m.unreachable(), m.discoveryError(), connection)));
+    return new Observations(connection, usesTls, refusals, minReplicas, this::lastSwitch, findings);
+  }
+
+  private Optional<Observations.Switch> lastSwitch(String name) {
+    return history.list(name, RECORDS_SEARCHED).stream()
+        .filter(summary -> "switched".equals(summary.get("outcome")))
+        .findFirst()
+        .flatMap(ProcessObserver::asSwitch);
+  }
+
+  private static Optional<Observations.Switch> asSwitch(Map<String, String> summary) {
+    try {
+      Instant began = Instant.parse(summary.getOrDefault("began", ""));
+      return Optional.of(
+          new Observations.Switch(
+              summary.getOrDefault("old-address", ""), Duration.between(began, Instant.now())));
+    } catch (DateTimeParseException e) {
+      return Optional.empty(); // A record without a timeline has no time.
+    }
+  }
+}
