@@ -50,11 +50,11 @@ final class ManualMasterChange {
       for (Map<String, String> replica : target.request("REPLICAS", name).maps()) {
         print(
             String.format(
-                "  %s priority %s, offset %s, link %s",
+                "  %s priority %s, offset %s, %s",
                 replica.get("name"),
                 replica.get("slave-priority"),
                 replica.get("slave-repl-offset"),
-                replica.get("master-link-status")));
+                state(replica)));
       }
       print("  what-if: " + forecast());
       if (oldMasterRejectsSupervisors()) {
@@ -68,6 +68,17 @@ final class ManualMasterChange {
     if (!isConfirmed && !Prompt.confirm("").orElse(true)) {
       throw new CommandFailedException(CommandFailedException.FAILED, "nothing was done");
     }
+  }
+
+  /** The link status comes from the last INFO, which is outdated for an unreachable replica. */
+  static String state(Map<String, String> replica) {
+    String flags = replica.getOrDefault("flags", "");
+    if (flags.contains("s_down")) {
+      return "DOWN";
+    }
+    return flags.contains("disconnected")
+        ? "unreachable"
+        : "link " + replica.get("master-link-status");
   }
 
   /** Returns true if the old master is marked as down but replies, for example with NOAUTH. */

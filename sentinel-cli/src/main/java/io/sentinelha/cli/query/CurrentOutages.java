@@ -5,36 +5,43 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The status entries of the masters that are down now. Queries print these first. */
-record CurrentOutages(List<JsonNode> masters) {
+record CurrentOutages(List<JsonNode> masters, List<DiagnosticFinding> problems) {
+
+  private static final CurrentOutages NONE = new CurrentOutages(List.of(), List.of());
 
   /** Returns none if the status request fails, so that the calling command still works. */
-  static CurrentOutages at(ConnectionOptions target, Optional<String> name) {
+  static CurrentOutages at(ConnectionOptions target, Optional<String> name, CommandSpec command) {
     try {
       boolean isAnyDown =
           target.request("MASTERS").maps().stream()
               .anyMatch(m -> m.getOrDefault("flags", "").contains("s_down"));
-      return new CurrentOutages(
-          isAnyDown
-              ? SupervisorStatusReply.of(target, name).masters().stream()
-                  .filter(m -> !m.path("state").asText().equals("ok"))
-                  .toList()
-              : List.of());
+      if (isAnyDown) {
+        return of(SupervisorStatusReply.of(target, name), RemedyConnection.of(command));
+      }
     } catch (CommandFailedException e) {
-      return new CurrentOutages(List.of());
+      return NONE;
     }
+    return NONE;
   }
 
-  List<DiagnosticFinding> problems() {
-    return masters.stream()
-        .map(m -> DiagnosticFinding.of(m.path("name").asText(), m.path("findings").path(0)))
-        .sorted(DiagnosticFinding.WORST_FIRST)
-        .toList();
+  private static CurrentOutages of(SupervisorStatusReply reply, RemedyConnection connection) {
+    List<JsonNode> down =
+        reply.masters().stream().filter(m -> !m.path("state").asText().equals("ok")).toList();
+    return new CurrentOutages(
+        down,
+        down.stream()
+            .map(
+                m -> connection.finding(reply, m.path("name").asText(), m.path("findings").path(0)))
+            .sorted(Comparator.comparing(problem -> !problem.code().equals("outage")))
+            .toList());
   }
 
   boolean isAnyStuck() {

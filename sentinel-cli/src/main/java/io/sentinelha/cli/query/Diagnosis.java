@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.query.GroupStatusReplies.SupervisorMasterView;
+import io.sentinelha.core.status.RemedyCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,14 +20,18 @@ final class Diagnosis {
 
   private final List<DiagnosticFinding> found = new ArrayList<>();
 
-  private Diagnosis() {}
+  private final RemedyConnection connection;
+
+  private Diagnosis(RemedyConnection connection) {
+    this.connection = connection;
+  }
 
   /** Returns all findings, the most severe first. */
-  static List<DiagnosticFinding> of(GroupStatusReplies survey) {
-    Diagnosis diagnosis = new Diagnosis();
+  static List<DiagnosticFinding> of(GroupStatusReplies survey, RemedyConnection connection) {
+    Diagnosis diagnosis = new Diagnosis(connection);
     for (Map.Entry<String, List<SupervisorMasterView>> master : survey.views().entrySet()) {
-      diagnosis.merge(master.getKey(), master.getValue());
       diagnosis.compare(master.getKey(), master.getValue());
+      diagnosis.merge(master.getKey(), master.getValue());
     }
     survey.reports().forEach(diagnosis::supervisor);
     survey.silent().forEach(diagnosis::notChecked);
@@ -43,7 +48,7 @@ final class Diagnosis {
   }
 
   private void add(String severity, String code, String master, String text, String remedy) {
-    found.add(new DiagnosticFinding(severity, code, master, text, null, remedy));
+    found.add(new DiagnosticFinding(severity, code, master, text, remedy));
   }
 
   private void notChecked(String address, CommandFailedException why) {
@@ -56,16 +61,17 @@ final class Diagnosis {
   }
 
   private void merge(String name, List<SupervisorMasterView> views) {
-    Map<String, Map<String, JsonNode>> byKey = new LinkedHashMap<>();
+    Map<String, Map<String, DiagnosticFinding>> byKey = new LinkedHashMap<>();
     for (SupervisorMasterView view : views) {
       for (JsonNode finding : view.master().path("findings")) {
         String key = finding.path("code").asText() + " " + finding.path("subject").asText();
-        byKey.computeIfAbsent(key, k -> new LinkedHashMap<>()).put(view.supervisor(), finding);
+        byKey
+            .computeIfAbsent(key, k -> new LinkedHashMap<>())
+            .put(view.supervisor(), connection.finding(view.reply(), name, finding));
       }
     }
-    for (Map<String, JsonNode> bySupervisor : byKey.values()) {
-      DiagnosticFinding problem =
-          DiagnosticFinding.of(name, bySupervisor.values().iterator().next());
+    for (Map<String, DiagnosticFinding> bySupervisor : byKey.values()) {
+      DiagnosticFinding problem = bySupervisor.values().iterator().next();
       found.add(
           bySupervisor.size() == views.size()
               ? problem
@@ -77,14 +83,33 @@ final class Diagnosis {
   private void compare(String name, List<SupervisorMasterView> views) {
     Optional<String> addresses = difference(views, "/address");
     if (addresses.isPresent()) {
-      String text = "the supervisors report different masters: " + addresses.get();
-      String remedy = "if this lasts, check the network between the supervisors";
-      add(DiagnosticFinding.CRITICAL, "disagreement", name, text, remedy);
+      // A failover raises the epoch, so different masters in one epoch come from configuration.
+      boolean isConfigured = difference(views, "/epoch").isEmpty();
+      String text =
+          (isConfigured ? "the supervisors are configured with" : "the supervisors report")
+              + " different masters: "
+              + addresses.get();
+      String remedy =
+          isConfigured
+              ? "name the same master in 'sentinel monitor' on every supervisor, and restart those that change"
+              : "if this lasts, check the network between the supervisors";
+      found.add(
+          new DiagnosticFinding(
+              DiagnosticFinding.CRITICAL,
+              "disagreement",
+              name,
+              text,
+              null,
+              remedy,
+              null,
+              isConfigured ? 0 : 1));
     }
     for (Map.Entry<String, JsonNode> setting :
         views.get(0).master().path("settings").properties()) {
       String key = setting.getKey();
-      String remedy = "sentinel set --all " + name + " " + key + " VALUE";
+      String remedy =
+          "choose one VALUE: sentinel set --all %s %s VALUE %s"
+              .formatted(RemedyCommands.quote(name), key, connection.to(views.get(0).supervisor()));
       difference(views, "/settings/" + key)
           .map(values -> key + " differs: " + values)
           .ifPresent(text -> add(DiagnosticFinding.ADVICE, "settings-differ", name, text, remedy));
@@ -105,7 +130,7 @@ final class Diagnosis {
     report
         .status()
         .path("findings")
-        .forEach(finding -> found.add(DiagnosticFinding.of("", finding).withPrefix(who)));
+        .forEach(finding -> found.add(connection.finding(report, "", finding).withPrefix(who)));
     long ahead = report.clockAheadMillis();
     if (Math.abs(ahead) > CLOCK_TOLERANCE_MILLIS) {
       String gap =

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param master empty if it concerns a supervisor
  * @param forMillis how long it has lasted; null if unknown
+ * @param command the end of the remedy, if that is a complete shell command
+ * @param rank 0 if the master is down, 1 if it refuses writes, 2 if no failover would work, else 3
  */
 record DiagnosticFinding(
     String severity,
@@ -18,15 +22,23 @@ record DiagnosticFinding(
     String master,
     String text,
     @Nullable Long forMillis,
-    String remedy) {
+    String remedy,
+    @Nullable String command,
+    int rank) {
 
   static final String CRITICAL = "critical";
   static final String WARNING = "warning";
   static final String ADVICE = "advice";
+  static final int NO_IMPACT = 3;
 
   static final Comparator<DiagnosticFinding> WORST_FIRST =
-      Comparator.comparing((DiagnosticFinding p) -> !p.code.equals("outage"))
-          .thenComparing(p -> List.of(CRITICAL, WARNING, ADVICE).indexOf(p.severity));
+      Comparator.comparing(
+              (DiagnosticFinding p) -> List.of(CRITICAL, WARNING, ADVICE).indexOf(p.severity))
+          .thenComparingInt(DiagnosticFinding::rank);
+
+  DiagnosticFinding(String severity, String code, String master, String text, String remedy) {
+    this(severity, code, master, text, null, remedy, null, NO_IMPACT);
+  }
 
   static DiagnosticFinding of(String master, JsonNode finding) {
     JsonNode age = finding.path("forMillis");
@@ -36,11 +48,34 @@ record DiagnosticFinding(
         master,
         finding.path("text").asText(),
         age.isNumber() ? age.asLong() : null,
-        finding.path("remedy").asText());
+        finding.path("remedy").asText(),
+        finding.path("command").textValue(),
+        // An older supervisor sends no rank.
+        finding.path("rank").asInt(finding.path("code").asText().equals("outage") ? 0 : NO_IMPACT));
   }
 
   DiagnosticFinding withPrefix(String before) {
-    return new DiagnosticFinding(severity, code, master, before + text, forMillis, remedy);
+    return new DiagnosticFinding(
+        severity, code, master, before + text, forMillis, remedy, command, rank);
+  }
+
+  /** Replaces the connection options in its commands. */
+  DiagnosticFinding withConnection(String reported, String actual) {
+    if (reported.isEmpty()) {
+      return this;
+    }
+    // The look-ahead keeps port 2637 from matching a node's port 26379.
+    Pattern options = Pattern.compile(Pattern.quote(reported) + "(?!\\d)");
+    String replacement = Matcher.quoteReplacement(actual);
+    return new DiagnosticFinding(
+        severity,
+        code,
+        master,
+        text,
+        forMillis,
+        options.matcher(remedy).replaceAll(replacement),
+        command == null ? null : options.matcher(command).replaceAll(replacement),
+        rank);
   }
 
   String sentence() {

@@ -40,7 +40,8 @@ public final class DoctorCommand extends ClientCommand {
   public Integer call() {
     GroupStatusReplies survey = GroupStatusReplies.of(target, filter.get());
     List<DiagnosticFinding> problems =
-        Stream.concat(Diagnosis.of(survey).stream(), precheck(survey).stream())
+        Stream.concat(
+                Diagnosis.of(survey, RemedyConnection.of(spec)).stream(), precheck(survey).stream())
             .sorted(DiagnosticFinding.WORST_FIRST)
             .toList();
     if (target.wantsJson()) {
@@ -64,8 +65,7 @@ public final class DoctorCommand extends ClientCommand {
           if (seen.add(item.code() + item.node() + item.remedy())) {
             String severity = isNow ? DiagnosticFinding.WARNING : DiagnosticFinding.ADVICE;
             found.add(
-                new DiagnosticFinding(
-                    severity, item.code(), name, item.text(), null, item.remedy()));
+                new DiagnosticFinding(severity, item.code(), name, item.text(), item.remedy()));
           }
         }
       }

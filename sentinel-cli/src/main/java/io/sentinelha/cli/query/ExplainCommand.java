@@ -57,7 +57,7 @@ public final class ExplainCommand extends ClientCommand {
   @Override
   public Integer call() {
     Optional<String> master = filter.get();
-    CurrentOutages outages = CurrentOutages.at(target, master);
+    CurrentOutages outages = CurrentOutages.at(target, master, spec);
     String name =
         master
             .or(() -> outages.problems().stream().map(DiagnosticFinding::master).findFirst())

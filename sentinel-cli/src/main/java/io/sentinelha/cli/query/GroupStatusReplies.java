@@ -23,7 +23,16 @@ record GroupStatusReplies(
     List<SupervisorStatusReply> reports, Map<String, CommandFailedException> silent) {
 
   /** One master as one supervisor sees it. */
-  record SupervisorMasterView(String supervisor, String zone, JsonNode master) {}
+  record SupervisorMasterView(SupervisorStatusReply reply, JsonNode master) {
+
+    String supervisor() {
+      return reply.address();
+    }
+
+    String zone() {
+      return reply.status().path("zone").asText("");
+    }
+  }
 
   /** Queries one supervisor, and then all its peers in parallel. */
   static GroupStatusReplies of(ConnectionOptions first, Optional<String> master) {
@@ -70,9 +79,7 @@ record GroupStatusReplies(
     for (SupervisorStatusReply report : reports) {
       for (JsonNode master : report.masters()) {
         all.computeIfAbsent(master.path("name").asText(), name -> new ArrayList<>())
-            .add(
-                new SupervisorMasterView(
-                    report.address(), report.status().path("zone").asText(""), master));
+            .add(new SupervisorMasterView(report, master));
       }
     }
     all.values()

@@ -75,7 +75,7 @@ public final class HistoryCommand extends ClientCommand {
     List<Map<String, String>> all = newestFirst(told);
     PrintWriter out = out();
     if (!target.wantsJson()) {
-      CurrentOutages.at(target, master).print(out, hasColours());
+      CurrentOutages.at(target, master, spec).print(out, hasColours());
     }
     if (all.isEmpty() && !target.wantsJson()) {
       out.println("no failovers on record");

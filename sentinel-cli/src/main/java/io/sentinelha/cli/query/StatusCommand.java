@@ -62,7 +62,7 @@ public final class StatusCommand extends ClientCommand {
   private int show(PrintWriter out) {
     GroupStatusReplies survey = GroupStatusReplies.of(target, filter.get());
     List<DiagnosticFinding> problems =
-        Diagnosis.of(survey).stream()
+        Diagnosis.of(survey, RemedyConnection.of(spec)).stream()
             .filter(p -> !p.severity().equals(DiagnosticFinding.ADVICE))
             .toList();
     if (target.wantsJson()) {

@@ -57,7 +57,7 @@ public final class WhatIfCommand extends ClientCommand {
   @Override
   public Integer call() {
     Optional<String> name = filter.get();
-    CurrentOutages outages = CurrentOutages.at(target, name);
+    CurrentOutages outages = CurrentOutages.at(target, name, spec);
     PrintWriter text =
         new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
     if (!target.wantsJson()) {

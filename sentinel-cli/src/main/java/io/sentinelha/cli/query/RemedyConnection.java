@@ -1,0 +1,46 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.status.RemedyCommands;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Makes the commands in remedies connect as the running command did. A supervisor knows only the
+ * address that it announces, and not the operator's user or certificates.
+ *
+ * @param options the user and TLS options that were given; never the password
+ */
+record RemedyConnection(String options) {
+
+  private static final List<String> REPEATED =
+      List.of("--user", "--tls", "--insecure", "--cacert", "--cert", "--key", "--sni");
+
+  static RemedyConnection of(CommandSpec command) {
+    StringBuilder options = new StringBuilder();
+    for (String name : REPEATED) {
+      OptionSpec given = command.commandLine().getParseResult().matchedOption(name);
+      if (given != null) {
+        options.append(' ').append(name);
+        if (given.arity().max() > 0) {
+          options.append(' ').append(RemedyCommands.quote(given.stringValues().get(0)));
+        }
+      }
+    }
+    return new RemedyConnection(options.toString());
+  }
+
+  /** The options that reach the supervisor at HOST:PORT. */
+  String to(String address) {
+    return Endpoint.parse(address).map(at -> RemedyCommands.connection(at, false)).orElse("")
+        + options;
+  }
+
+  /** Reads a finding from a supervisor's reply. */
+  DiagnosticFinding finding(SupervisorStatusReply reply, String master, JsonNode finding) {
+    return DiagnosticFinding.of(master, finding)
+        .withConnection(reply.status().path("connection").asText(), to(reply.address()));
+  }
+}
