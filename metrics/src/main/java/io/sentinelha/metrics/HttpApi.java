@@ -75,6 +75,7 @@ public final class HttpApi {
   }
 
   CompletableFuture<EndpointResponse> history(EndpointRequest request) {
+    request.allowOnly(List.of("count"));
     int count = (int) request.number("count", 1, MAX_HISTORY).orElse(HISTORY);
     return access.authorizeRead(
         request, () -> list("FailoverList", overview.history(count)).completed());

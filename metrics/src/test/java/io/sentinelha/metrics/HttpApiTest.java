@@ -129,6 +129,12 @@ final class HttpApiTest {
   }
 
   @Test
+  void theHistoryOfAllMastersTakesOnlyACount() throws Exception {
+    assertThat(ask("GET", "/history?count=3", "")).startsWith("200").contains("FailoverList");
+    assertThat(ask("GET", "/history?master=a", "")).startsWith("400");
+  }
+
+  @Test
   void ordersNeedTheToken() throws Exception {
     for (String wrong : List.of("", TOKEN + "0", TOKEN.substring(1))) {
       assertThat(ask("POST", MASTER + "pause", wrong)).startsWith("401").doesNotContain(TOKEN);

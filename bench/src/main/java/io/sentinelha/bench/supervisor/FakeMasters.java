@@ -1,7 +1,6 @@
 package io.sentinelha.bench.supervisor;
 
 import io.netty.channel.IoEventLoopGroup;
-import io.sentinelha.group.Ports;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.server.CommandCall;
@@ -13,21 +12,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Emulates many idle masters in this process, so that one small machine can host hundreds. */
-final class FakeMasters implements AutoCloseable {
+public final class FakeMasters implements AutoCloseable {
+
+  private static final int ZONES = 3;
 
   private final IoEventLoopGroup loops = EventLoops.create(1, "fake");
-  private final List<StandIn> servers = new ArrayList<>();
+  private final List<StandIn> masters = new ArrayList<>();
   private final LongAdder requests = new LongAdder();
 
-  /** Starts the masters; if one cannot listen, stops all of them. */
+  /** The INFO reply by port, which is known only once the server listens. */
+  private final Map<Integer, String> infos = new ConcurrentHashMap<>();
+
+  /** Starts masters without replicas; if one cannot listen, stops all of them. */
   static FakeMasters start(int count) throws ListenException {
+    return start(count, 0);
+  }
+
+  /** Starts masters with this many replicas each, in different zones. They reject REPLICAOF. */
+  public static FakeMasters start(int count, int replicas) throws ListenException {
     FakeMasters all = new FakeMasters();
     try {
-      for (int port : Ports.free(count)) {
-        all.add(port);
+      for (int i = 0; i < count; i++) {
+        all.addGroup(i, replicas);
       }
       return all;
     } catch (ListenException e) {
@@ -36,18 +47,37 @@ final class FakeMasters implements AutoCloseable {
     }
   }
 
-  private void add(int port) throws ListenException {
-    ServerIdentity identity = new ServerIdentity("7.0.15", "standalone", Optional.of("master"));
-    servers.add(
-        StandIn.start(loops, identity, port, Map.of(), List.of(registry -> add(registry, port))));
+  private void addGroup(int index, int replicas) throws ListenException {
+    StandIn master = listen("master");
+    masters.add(master);
+    StringBuilder role = new StringBuilder("role:master\nconnected_slaves:" + replicas);
+    for (int i = 0; i < replicas; i++) {
+      int port = listen("replica").port();
+      role.append("\nslave" + i + ":ip=127.0.0.1,port=" + port + ",state=online,offset=0,lag=0");
+      String link =
+          "role:slave\nmaster_host:127.0.0.1\nmaster_port:"
+              + master.port()
+              + "\nmaster_link_status:up\nslave_repl_offset:0\nslave_priority:100";
+      infos.put(port, info(port, index + i + 1, link, master.port()));
+    }
+    infos.put(master.port(), info(master.port(), index, role.toString(), master.port()));
   }
 
-  private void add(CommandRegistry registry, int port) {
+  private StandIn listen(String role) throws ListenException {
+    ServerIdentity identity = new ServerIdentity("7.0.15", "standalone", Optional.of(role));
+    AtomicInteger port = new AtomicInteger();
+    StandIn server =
+        StandIn.start(loops, identity, 0, Map.of(), List.of(registry -> add(registry, port)));
+    port.set(server.port());
+    return server;
+  }
+
+  private void add(CommandRegistry registry, AtomicInteger port) {
     registry
         .line("info|-1||0 0 0||||server|1.0.0||Describes the server")
         .line("publish|3|pubsub|0 0 0||||pubsub|2.0.0||Sends a message")
         .on("ping", this::ping)
-        .on("info", call -> info(port, call.reply()))
+        .on("info", call -> info(port.get(), call.reply()))
         .on("publish", this::publish);
   }
 
@@ -64,28 +94,30 @@ final class FakeMasters implements AutoCloseable {
 
   private void info(int port, ReplyBuffer reply) {
     requests.increment();
-    String id = String.format("%040x", port);
-    reply.verbatim(
-        "txt",
-        String.join(
-            "\r\n",
+    reply.verbatim("txt", infos.getOrDefault(port, ""));
+  }
+
+  private static String info(int port, int zone, String role, int masterPort) {
+    return String.join(
+            "\n",
             "# Server",
             "redis_version:7.0.15",
-            "run_id:" + id,
+            String.format("run_id:%040x", port),
             "tcp_port:" + port,
+            "availability_zone:zone-" + (char) ('a' + zone % ZONES),
             "# Replication",
-            "role:master",
-            "connected_slaves:0",
-            "master_replid:" + id,
+            role,
+            String.format("master_replid:%040x", masterPort),
             "master_replid2:" + "0".repeat(40),
             "master_repl_offset:0",
             "second_repl_offset:-1",
-            ""));
+            "")
+        .replace("\n", "\r\n");
   }
 
-  /** In ascending order. */
-  List<Integer> ports() {
-    return servers.stream().map(StandIn::port).sorted().toList();
+  /** The masters' ports, in ascending order. */
+  public List<Integer> ports() {
+    return masters.stream().map(StandIn::port).sorted().toList();
   }
 
   /** Counts the PING, INFO and PUBLISH requests served. */

@@ -24,6 +24,10 @@ final class Browser implements AutoCloseable {
 
   static final String TAB = "\uE004";
   static final String ENTER = "\uE007";
+  static final String ESCAPE = "\uE00C";
+  static final String DOWN = "\uE015";
+
+  private static final int MAX_TABS = 60;
 
   private static final Duration MAX_WAIT = Duration.ofMillis(HttpGroup.WAIT_MILLIS);
 
@@ -84,6 +88,27 @@ final class Browser implements AutoCloseable {
                     .contains(parts));
   }
 
+  void awaitTrue(String expression) {
+    await(expression).atMost(MAX_WAIT).until(() -> evaluate(expression).equals("true"));
+  }
+
+  String focusedText() throws IOException, InterruptedException {
+    return evaluate("document.activeElement.textContent");
+  }
+
+  void awaitFocus(String text) {
+    await().atMost(MAX_WAIT).untilAsserted(() -> assertThat(focusedText()).isEqualTo(text));
+  }
+
+  /** Presses Tab until the control with this text has the focus, then Enter. */
+  void activate(String text) throws IOException, InterruptedException {
+    for (int tabs = 0; !focusedText().equals(text); tabs++) {
+      assertThat(tabs).as("presses of Tab to reach '%s'", text).isLessThan(MAX_TABS);
+      type(TAB);
+    }
+    type(ENTER);
+  }
+
   void type(String keys) throws IOException, InterruptedException {
     List<Map<String, String>> strokes =
         Stream.of(keys.split(""))
@@ -96,16 +121,19 @@ final class Browser implements AutoCloseable {
         Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", strokes))));
   }
 
-  /** Sets the viewport and colour scheme, and saves a screenshot in target/. */
-  void screenshot(int width, int height, String scheme) throws IOException, InterruptedException {
+  void emulate(int width, int height, String scheme) throws IOException, InterruptedException {
     devTools(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     devTools(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+  }
+
+  /** Saves the viewport as target/NAME.png. */
+  void screenshot(String name) throws IOException, InterruptedException {
     Files.write(
-        Path.of("target", "status-" + width + ".png"),
+        Path.of("target", name + ".png"),
         devTools("Page.captureScreenshot", Map.of()).path("data").binaryValue());
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.it.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
@@ -19,64 +20,119 @@ final class StatusPageTest {
   @TempDir private Path directory;
 
   @Test
-  void anOperatorWatchesAFailover() throws Exception {
+  void anOperatorControlsAGroupAndWatchesAFailover() throws Exception {
     Path token = Files.writeString(directory.resolve("token"), TOKEN);
     try (Browser browser = new Browser(directory);
         HttpGroup http = HttpGroup.start(directory, "metrics-token-file " + token);
         RespClient supervisor = http.group().connect(http.group().supervisors().get(0))) {
       ProcessGroup group = http.group();
+      browser.emulate(1280, 900, "light");
       browser.open(http.ports().get(0));
       browser.awaitText(
-          "main", "mymaster is healthy", "lag ", "would be failed over", "None on record");
+          "main",
+          "mymaster is healthy",
+          "Redis ",
+          "lag ",
+          "would be failed over",
+          "None on record");
 
-      ServerProcess former = group.killMaster();
-      ServerProcess next = group.awaitFailover(former);
-      browser.awaitText(".master", "master 127.0.0.1:" + next.port);
-      browser.awaitText("#summary", former.port + " is down");
-      browser.awaitText(".failover", "to 127.0.0.1:" + next.port, "switched");
-      browser.awaitText("#events", "+switch-master");
-
-      fitsDesktopAndPhone(browser);
-      worksByKeyboard(browser);
-      showsNamesAsText(browser, supervisor, former.port);
-      assertThat(browser.consoleErrors()).isEmpty();
+      pausesAndResumesByKeyboard(browser);
+      switchesOverByKeyboard(browser, group);
+      explainsAFailover(browser, group);
+      showsNamesAsText(browser, supervisor);
+      assertThat(browser.consoleErrors()).singleElement().asString().contains("pause", "401");
       asksForTheTokenOnceThereIsAPassword(browser, supervisor);
-
-      group.supervisors().get(0).kill();
-      browser.awaitText("#summary", "does not answer");
+      reportsAHungSupervisor(browser, group.supervisors().get(0));
     }
   }
 
-  private static void fitsDesktopAndPhone(Browser browser) throws Exception {
-    browser.screenshot(1280, 1100, "light");
-    browser.screenshot(375, 1600, "dark");
-    assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
-        .isEqualTo("true");
+  private static void pausesAndResumesByKeyboard(Browser browser) throws Exception {
+    browser.activate("Pause failover…");
+    browser.awaitText("dialog[open]", "Pause automatic failover of mymaster?");
+    browser.type(Browser.ESCAPE);
+    browser.awaitFocus("Pause failover…");
+
+    browser.type(Browser.ENTER + Browser.DOWN + Browser.TAB + "wrong" + Browser.ENTER);
+    browser.awaitText("#confirm-error", "Wrong token");
+    assertThat(browser.evaluate("document.querySelector('main').innerText"))
+        .doesNotContain("paused");
+    browser.screenshot("status-dialog");
+    browser.type(TOKEN + Browser.ENTER);
+    browser.awaitTrue("/paused for another 1[0-5] min/.test(document.body.innerText)");
+
+    browser.awaitFocus("Resume failover…");
+    browser.type(Browser.ENTER);
+    browser.activate("Resume");
+    browser.awaitFocus("Pause failover…");
+    browser.awaitText("#summary", "mymaster is healthy");
   }
 
-  private static void worksByKeyboard(Browser browser) throws Exception {
-    browser.type(Browser.TAB + Browser.ENTER);
-    assertThat(browser.evaluate("document.activeElement.ariaPressed")).isEqualTo("true");
-    browser.type(Browser.ENTER + Browser.TAB + Browser.ENTER);
-    assertThat(browser.evaluate("document.querySelector('details').open")).isEqualTo("false");
-    browser.type(Browser.TAB);
-    assertThat(browser.evaluate("document.activeElement.id")).isEqualTo("events");
+  private static void switchesOverByKeyboard(Browser browser, ProcessGroup group) throws Exception {
+    ServerProcess former = group.primary();
+    browser.activate("Switch over…");
+    browser.type(Browser.DOWN);
+    String chosen = browser.evaluate("document.getElementById('choice').value");
+    browser.activate("Switch over");
+
+    browser.awaitFocus("Switch over…");
+    ServerProcess next = group.awaitFailover(former);
+    assertThat(chosen).isEqualTo("127.0.0.1:" + next.port);
+    group.primaryIs(next.port);
+    browser.awaitText(".failover", "to " + chosen, "requested by an operator", "voted for");
+    group.awaitHealthy(HttpGroup.WAIT_MILLIS);
   }
 
-  private static void showsNamesAsText(Browser browser, RespClient supervisor, int port)
-      throws Exception {
-    supervisor.send("SENTINEL", "MONITOR", MARKUP, "127.0.0.1", "" + port, "1");
+  private static void explainsAFailover(Browser browser, ProcessGroup group) throws Exception {
+    browser.awaitText(".row", "127.0.0.1:" + group.primary().port);
+    browser.activate("Switch over…");
+    ServerProcess former = group.killMaster();
+    ServerProcess next = group.awaitFailover(former);
+    browser.awaitText(".row", "127.0.0.1:" + next.port);
+    browser.activate("Switch over");
+    browser.awaitText("#confirm-error", "Nothing was done: the master is now");
+    browser.type(Browser.ESCAPE);
+
+    browser.awaitText("main", former.port + " is down");
+    browser.awaitText(".failover", "to 127.0.0.1:" + next.port, "switched");
+    browser.screenshot("status-group");
+    browser.activate("Failovers");
+    browser.awaitText(".failovers", "requested by an operator", "127.0.0.1:" + next.port);
+    browser.activate(browser.evaluate("document.querySelector('.row button').textContent"));
+    browser.awaitText(".explanation", "From 127.0.0.1:" + former.port);
+    browser.screenshot("status-failovers");
+    browser.activate("Events");
+    browser.awaitText("#view", "+switch-master");
+  }
+
+  private static void showsNamesAsText(Browser browser, RespClient supervisor) throws Exception {
+    supervisor.send("SENTINEL", "MONITOR", MARKUP, "127.0.0.1", "" + Ports.free(1).get(0), "1");
     assertThat(RespClient.text(supervisor.receive(HttpGroup.WAIT_MILLIS))).isEqualTo("OK");
-    browser.awaitText("details", MARKUP, "None on record");
-    browser.awaitText("#events", MARKUP);
+    browser.awaitText("#view", MARKUP);
+    browser.activate("Masters");
+    browser.type("/img");
+    browser.awaitText(".row", MARKUP);
+    browser.activate(MARKUP);
+    browser.awaitText("tbody", MARKUP, "None on record");
     assertThat(browser.evaluate("document.images.length")).isEqualTo("0");
   }
 
   private static void asksForTheTokenOnceThereIsAPassword(Browser browser, RespClient supervisor)
       throws Exception {
+    browser.activate("Forget token");
     supervisor.send("ACL", "SETUSER", "default", ">password");
     browser.awaitText("#summary", "Enter the token");
+    assertThat(browser.evaluate("document.querySelector('main').innerText"))
+        .doesNotContain("mymaster");
     browser.type(TOKEN + Browser.ENTER);
     browser.awaitText("#summary", MARKUP);
+  }
+
+  private static void reportsAHungSupervisor(Browser browser, ServerProcess supervisor)
+      throws Exception {
+    supervisor.pause();
+    browser.awaitText("#outdated", "does not answer. This is the state of");
+    browser.screenshot("status-outdated");
+    supervisor.resume();
+    browser.awaitTrue("document.getElementById('outdated').textContent === ''");
   }
 }

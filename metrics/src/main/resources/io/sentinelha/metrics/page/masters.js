@@ -1,0 +1,136 @@
+// The table of masters, and the details of an open row.
+
+import { masterPath } from "./api.js";
+import { badge, button, disclosure, element, note, table } from "./dom.js";
+import { lastFailover } from "./failovers.js";
+import { STATES, findingItem, isFault } from "./problems.js";
+import { bytes, duration, matches, plural } from "./text.js";
+
+const COLUMNS = [
+  ["Master", "name"],
+  ["State", "state"],
+  ["Address", "address.wide"],
+  ["Replicas", "number"],
+  ["Lag", "number.wide"],
+  ["Voters", "number.wide"],
+  ["Zone", "zone.wide"],
+  ["Version", "wide"],
+];
+
+export const masterKey = (name) => `master ${name}`;
+export const replicasOf = (master) => master.nodes.filter((node) => node.role === "replica");
+export const versionOf = (node) => node.version?.replace(/^the /, "");
+
+const searchable = (master) => [
+  master.name,
+  STATES[master.health.rank],
+  master.pausedMillis !== null ? "paused" : "",
+  master.nodes.map((node) => [node.address, node.zone, node.version]),
+  master.findings.filter(isFault).map((finding) => [finding.code, finding.subject]),
+];
+
+export const filtered = (masters, filter) => masters.filter((master) => matches(filter, searchable(master)));
+
+const ratio = (good, all) => element(good < Math.max(1, all) ? "span.short" : "span", `${good}/${all}`);
+
+function row(master, isOpen) {
+  const replicas = replicasOf(master);
+  const lags = replicas.map((node) => node.lagBytes).filter((lag) => lag !== null);
+  const versions = [...new Set(master.nodes.map(versionOf).filter(Boolean))].join(", ");
+  const key = masterKey(master.name);
+  return element(
+    "tr.row",
+    { "data-do": "toggle", "data-target": key },
+    element("th", { scope: "row", title: master.name }, disclosure(key, isOpen, master.name)),
+    element("td", badge(master.health.severity, STATES[master.health.rank]), master.pausedMillis !== null && badge("advice", "paused")),
+    element("td.wide", { title: master.address }, master.address),
+    element("td.number", ratio(replicas.filter((node) => node.state === "ok").length, replicas.length)),
+    element("td.number.wide", lags.length > 0 ? bytes(Math.max(...lags)) : "–"),
+    element("td.number.wide", ratio(master.usable, master.voters)),
+    element("td.wide", master.nodes[0]?.zone ?? "–"),
+    element("td.wide", { title: versions }, versions || "–"),
+  );
+}
+
+function member(tone, name, state, ...facts) {
+  const title = element("div", element("b", name), element("p.note", facts.filter(Boolean).join(" · ")));
+  return element("li.member", title, badge(tone, state));
+}
+
+function dataNode(node, { writable }) {
+  const lag = node.lagBytes !== null && `lag ${bytes(node.lagBytes)}`;
+  const facts = [node.role, node.zone, versionOf(node), lag, node.priority === 0 && "priority 0"];
+  if (node.state === "ok" && node.role === "master" && !writable) return member("critical", node.address, "not writable", ...facts);
+  if (node.state === "ok") return member("ok", node.address, "up", ...facts);
+  const state = node.state === "unlinked" ? "not replicating" : node.state;
+  return member(node.role === "master" ? "critical" : "warning", node.address, state, ...facts);
+}
+
+function supervisor({ address, id, zone, state, findsMasterDown }) {
+  const facts = [id.slice(0, 8), zone, findsMasterDown && state !== "down" && "sees the master down"];
+  return member(state === "ok" ? "ok" : "warning", address, state === "ok" ? "up" : state, ...facts);
+}
+
+const proxy = ({ address, zone, clients }) => member("ok", address, "up", zone, plural(clients, "client"));
+
+const part = (className, title, ...children) => element(`section.${className}`, element("h3", title), children);
+
+function forecast(master, load) {
+  const answer = (isTrue) => element(isTrue ? "b" : "b.short", isTrue ? "yes" : "no");
+  const whatIf = ({ items }) => element("p", `If the master failed now, it ${items[0].headline}.`);
+  const { quorum, "down-after-milliseconds": downAfter, "write-safety": safety } = master.settings;
+  return [
+    element("p", "Clients can write: ", answer(master.health.writable)),
+    element("p", "A failover would work: ", answer(master.health.failoverPossible)),
+    master.state === "ok" && load(masterPath(master.name, "what-if"), whatIf),
+    note(`Quorum ${quorum} · down after ${duration(downAfter)} · epoch ${master.epoch}`),
+    note(`Write safety: ${safety}`),
+  ];
+}
+
+function commands({ name, pausedMillis }) {
+  const isPaused = pausedMillis !== null;
+  return element(
+    "div.buttons",
+    button("", "command", { name, command: "switchover" }, "Switch over…"),
+    button("", "command", { name, command: isPaused ? "resume" : "pause" }, isPaused ? "Resume failover…" : "Pause failover…"),
+    isPaused && note(`Automatic failover is paused for another ${duration(pausedMillis)}.`),
+  );
+}
+
+function details(master, { status, open, load, isSmall }) {
+  const self = { address: "This supervisor", id: status.id, zone: status.zone, state: "ok", findsMasterDown: master.state !== "ok" };
+  // With few masters, the list of problems is right above.
+  const faults = isSmall ? [] : master.findings.filter(isFault);
+  const advice = master.findings.filter((finding) => !isFault(finding));
+  const adviceKey = `advice ${master.name}`;
+  return [
+    commands(master),
+    element("ol", faults.map(findingItem)),
+    element(
+      "div.columns",
+      part("nodes", "Data nodes", element("ul", master.nodes.map((node) => dataNode(node, master.health)))),
+      part("supervisors", "Supervisors", element("ul", [self, ...master.supervisors].map(supervisor))),
+      master.proxies?.length > 0 && part("proxies", "Proxies", element("ul", master.proxies.map(proxy))),
+      part("forecast", "Readiness", forecast(master, load)),
+    ),
+    part("failover", "Last failover", lastFailover(master.name, { open, load })),
+    advice.length > 0 && disclosure(adviceKey, open.has(adviceKey), plural(advice.length, "recommendation")),
+    open.has(adviceKey) && element("ol", advice.map(findingItem)),
+  ];
+}
+
+export function mastersView(page) {
+  const all = page.status.masters;
+  const shown = filtered(all, page.filter).filter((master) => !page.state || STATES[master.health.rank] === page.state);
+  const bodies = shown.map((master) => {
+    const isOpen = page.open.has(masterKey(master.name));
+    const cell = isOpen && element("td", { colspan: page.isNarrow ? 3 : COLUMNS.length }, details(master, page));
+    return element("tbody", { "data-key": master.name }, row(master, isOpen), cell && element("tr.details", cell));
+  });
+  const isFiltered = page.filter || page.state;
+  return [
+    isFiltered && element("p.caption", `${shown.length} of ${plural(all.length, "master")}. `, button("link", "filter", { filter: "" }, "Show all")),
+    shown.length > 0 && table("masters", COLUMNS, bodies),
+  ];
+}
