@@ -12,12 +12,12 @@ import java.util.List;
  * @param host what to listen on; {@code 0.0.0.0} or {@code ::} for all
  * @param isOptional whether it has the prefix {@code -}, and so is skipped if it is unavailable
  */
-record BindAddress(String host, boolean isOptional) {
+public record BindAddress(String host, boolean isOptional) {
 
   private static final String ALL_IPV4 = "0.0.0.0";
   private static final String ALL_IPV6 = "::";
 
-  static List<BindAddress> parse(List<String> entries) {
+  public static List<BindAddress> parse(List<String> entries) {
     List<BindAddress> all = new ArrayList<>();
     for (String entry : entries) {
       boolean optional = entry.startsWith("-");
@@ -35,7 +35,7 @@ record BindAddress(String host, boolean isOptional) {
     return List.copyOf(all);
   }
 
-  InetAddress resolve() throws UnknownHostException {
+  public InetAddress resolve() throws UnknownHostException {
     return InetAddress.getByName(host);
   }
 }

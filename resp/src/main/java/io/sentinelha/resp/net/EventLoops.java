@@ -66,7 +66,7 @@ public final class EventLoops {
     return group.isIoType(EpollIoHandler.class);
   }
 
-  static ChannelFactory<ServerChannel> listener(
+  public static ChannelFactory<ServerChannel> listener(
       IoEventLoopGroup group, SocketProtocolFamily family) {
     return usesEpoll(group)
         ? () -> new EpollServerSocketChannel(family)

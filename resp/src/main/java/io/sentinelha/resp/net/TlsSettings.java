@@ -4,6 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.CommandRegistry;
 import java.security.cert.X509Certificate;
@@ -72,15 +73,24 @@ public final class TlsSettings {
     registry.setting(port.fixed());
     registry.setting(userField);
     settings.forEach(setting -> registry.setting(setting).onChange(this::changed));
-    registry.beforeStart(
-        () -> {
-          state = files().state(); // Before reading, in case a file is replaced meanwhile.
-          if (port.value() != 0) {
-            context = files().server();
-          }
-          warn();
-        });
+    registry.beforeStart(() -> start(port.value() != 0));
     registry.cron(this::reloadIfChanged);
+  }
+
+  /** Declares the directives except {@code tls-port}, for a process without a command server. */
+  public static TlsSettings declare(Settings into) {
+    TlsSettings tls = new TlsSettings();
+    tls.settings.forEach(into::add);
+    return tls;
+  }
+
+  /** Loads the certificates if a port uses TLS. Throws if they are unusable. */
+  public void start(boolean listens) {
+    state = files().state(); // Before reading, in case a file is replaced meanwhile.
+    if (listens) {
+      context = files().server();
+    }
+    warn();
   }
 
   /** A snapshot of the directives. */
@@ -116,7 +126,7 @@ public final class TlsSettings {
   }
 
   /** Reloads changed certificates for new connections, and repeats expiry warnings. */
-  private void reloadIfChanged() {
+  public void reloadIfChanged() {
     ticks++;
     if (ticks % EXPIRY_WARNING_TICKS == 0) {
       warn();
