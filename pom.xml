@@ -25,6 +25,7 @@
     <module>sentinel-core</module>
     <module>metrics</module>
     <module>replication-server</module>
+    <module>proxy</module>
     <module>local-group</module>
     <module>sentinel-cli</module>
     <module>bench</module>
@@ -108,6 +109,11 @@
       <dependency>
         <groupId>io.sentinelha</groupId>
         <artifactId>replication-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sentinelha</groupId>
+        <artifactId>proxy</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

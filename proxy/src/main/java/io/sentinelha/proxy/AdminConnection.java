@@ -1,0 +1,166 @@
+package io.sentinelha.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.proxy.session.InternalCommand;
+import io.sentinelha.resp.ProtocolException;
+import io.sentinelha.resp.ReplyLimits;
+import io.sentinelha.resp.RespReader;
+import io.sentinelha.resp.RespValue;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One connection for the proxy's own commands. It is used on its event loop only. */
+@SuppressWarnings("FutureReturnValueIgnored") // Every failure ends in onClosed.
+final class AdminConnection extends ByteToMessageDecoder {
+  interface Listener {
+    void onOpened(InetSocketAddress remote);
+
+    /** Called once, unless {@link #close} came first. Outstanding commands get no reply. */
+    void onClosed(String reason);
+
+    default void onPush(List<RespValue> items) {}
+  }
+
+  private final ProxyResources resources;
+  private final EventLoop loop;
+  private final Listener listener;
+  private final RespReader reader = new RespReader(ReplyLimits.DEFAULT);
+  private final Queue<Consumer<RespValue>> outstanding = new ArrayDeque<>();
+  private @Nullable Channel channel;
+  private boolean open;
+  private boolean closed;
+  private long waitingSince;
+
+  AdminConnection(ProxyResources resources, EventLoop loop, Listener listener) {
+    this.resources = resources;
+    this.loop = loop;
+    this.listener = listener;
+  }
+
+  void open(HostPort address) {
+    resources.resolver.execute(
+        () -> {
+          InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
+          if (!loop.isShuttingDown()) {
+            loop.execute(() -> open(resolved));
+          }
+        });
+  }
+
+  void open(InetSocketAddress address) {
+    if (address.isUnresolved()) {
+      fail("the host name cannot be resolved");
+    } else if (!closed) {
+      ChannelFuture attempt = resources.connect(loop, address, this);
+      channel = attempt.channel();
+      attempt.addListener(
+          done -> {
+            if (!done.isSuccess()) {
+              fail(String.valueOf(done.cause().getMessage()));
+            } else if (!closed) {
+              open = true;
+              listener.onOpened(address);
+            }
+          });
+    }
+  }
+
+  /** The IP address at which the other side sees this process, unless it is translated. */
+  String localHost() {
+    return channel != null && channel.localAddress() instanceof InetSocketAddress local
+        ? local.getAddress().getHostAddress()
+        : "?";
+  }
+
+  boolean isOpen() {
+    return open;
+  }
+
+  /** Sends a command whose arguments have one character per byte. */
+  void call(List<String> args, Consumer<RespValue> then) {
+    write(args, then);
+    if (channel != null) {
+      channel.flush();
+    }
+  }
+
+  /** Queues a command that leaves with the next {@link #call}. */
+  void write(List<String> args, Consumer<RespValue> then) {
+    if (open && channel != null) {
+      if (outstanding.isEmpty()) {
+        waitingSince = resources.nowMillis();
+      }
+      outstanding.add(then);
+      channel.write(Unpooled.wrappedBuffer(InternalCommand.encode(args)));
+    }
+  }
+
+  /** Gives the connection up if a reply has been outstanding for too long. */
+  void checkTimeout(long millis) {
+    if (!outstanding.isEmpty() && resources.nowMillis() - waitingSince > millis) {
+      fail("no reply within " + millis + " ms");
+    }
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
+      throws ProtocolException {
+    while (!closed) {
+      Optional<RespValue> value = reader.read(in);
+      if (value.isEmpty()) {
+        return;
+      }
+      waitingSince = resources.nowMillis();
+      if (value.get() instanceof RespValue.Push push && !isConfirmation(push)) {
+        listener.onPush(push.items());
+      } else if (!outstanding.isEmpty()) {
+        outstanding.remove().accept(value.get());
+      }
+    }
+  }
+
+  private static boolean isConfirmation(RespValue.Push push) {
+    return !push.items().isEmpty()
+        && push.items().get(0) instanceof RespValue.Bulk kind
+        && kind.text().equals("subscribe");
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+    super.channelInactive(ctx);
+    fail("the connection was closed");
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    fail(String.valueOf(cause.getMessage()));
+  }
+
+  void fail(String reason) {
+    if (!closed) {
+      close();
+      listener.onClosed(reason);
+    }
+  }
+
+  void close() {
+    closed = true;
+    open = false;
+    outstanding.clear();
+    if (channel != null) {
+      channel.close();
+    }
+  }
+}

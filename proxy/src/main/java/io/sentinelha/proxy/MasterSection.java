@@ -1,0 +1,96 @@
+package io.sentinelha.proxy;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.resp.config.Settings;
+import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.lines.ConfigTokens;
+import java.util.Arrays;
+import java.util.List;
+
+/** The directives that apply to one master. They do not change after the start. */
+final class MasterSection {
+  private static final long DAY_MILLIS = 86_400_000;
+
+  final String name;
+  final Settings settings = new Settings();
+  final LongSetting port = port("port", 6379);
+  final LongSetting tlsPort = port("tls-port", 0);
+  final LongSetting replicaPort = port("replica-port", 0);
+  final LongSetting tlsReplicaPort = port("tls-replica-port", 0);
+  final LongSetting replicaMaxLag = millis("replica-max-lag", 10_000, 1_000);
+  final LongSetting holdTimeout = millis("hold-timeout", 10_000, 100);
+  final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
+  final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
+  final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
+  private final TextSetting sentinels =
+      settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
+  private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
+  private final TextSetting sentinelPass = settings.add(TextSetting.of("sentinel-pass", ""));
+  private final TextSetting masterUser = settings.add(TextSetting.of("masteruser", ""));
+  private final TextSetting masterAuth = settings.add(TextSetting.of("masterauth", ""));
+
+  MasterSection(String name) {
+    this.name = name;
+  }
+
+  private LongSetting port(String directive, int value) {
+    return settings.add(LongSetting.of(directive, value, 0, 65535));
+  }
+
+  private LongSetting millis(String directive, long value, long min) {
+    return settings.add(LongSetting.of(directive, value, min, DAY_MILLIS));
+  }
+
+  private static String checked(String addresses) {
+    parse(addresses);
+    return addresses;
+  }
+
+  private static List<HostPort> parse(String addresses) {
+    return Arrays.stream(addresses.split("[, ]+"))
+        .filter(text -> !text.isEmpty())
+        .map(HostPort::parse)
+        .distinct()
+        .toList();
+  }
+
+  List<HostPort> supervisors() {
+    return parse(sentinels.value());
+  }
+
+  List<LongSetting> ports() {
+    return List.of(port, tlsPort, replicaPort, tlsReplicaPort);
+  }
+
+  /** The port by which supervisors show this proxy to operators. */
+  int firstPort() {
+    return ports().stream()
+        .mapToInt(p -> (int) p.value())
+        .filter(p -> p != 0)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  boolean usesReplicas() {
+    return replicaPort.value() != 0 || tlsReplicaPort.value() != 0;
+  }
+
+  /** The AUTH command for supervisors; empty if none is needed. */
+  List<String> supervisorLogin() {
+    return login(sentinelUser, sentinelPass);
+  }
+
+  /** The AUTH command for the proxy's own server connections. Clients log in for themselves. */
+  List<String> serverLogin() {
+    return login(masterUser, masterAuth);
+  }
+
+  private static List<String> login(TextSetting user, TextSetting password) {
+    if (user.value().isEmpty() && password.value().isEmpty()) {
+      return List.of();
+    }
+    String name = user.value().isEmpty() ? "default" : user.value();
+    return List.of("AUTH", ConfigTokens.toBytes(name), ConfigTokens.toBytes(password.value()));
+  }
+}

@@ -1,0 +1,233 @@
+package io.sentinelha.proxy;
+
+import static java.util.Objects.requireNonNull;
+
+import io.netty.channel.EventLoop;
+import io.sentinelha.proxy.routing.Backend;
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.proxy.routing.MasterRouter;
+import io.sentinelha.proxy.routing.ServerReport;
+import io.sentinelha.proxy.routing.SessionRoute;
+import io.sentinelha.proxy.routing.SupervisorReport;
+import io.sentinelha.proxy.session.CursorRegistry;
+import io.sentinelha.proxy.session.ScriptRegistry;
+import io.sentinelha.proxy.session.SessionEffects.Incident;
+import io.sentinelha.proxy.session.SessionLimits;
+import io.sentinelha.resp.lines.ConfigTokens;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Feeds one master's {@link MasterRouter} and hands its routes to the I/O threads. The final fields
+ * that are not private may be used by any thread; all methods run on the control thread.
+ */
+final class MasterService {
+  private static final Logger log = LoggerFactory.getLogger(MasterService.class);
+
+  /** The routes of both ports, numbered so that an I/O thread can say which ones it has applied. */
+  record Routes(long number, long epoch, SessionRoute master, SessionRoute replicas) {}
+
+  final MasterSection section;
+  final SessionLimits limits;
+  final ScriptRegistry scripts;
+  final CursorRegistry cursors = new CursorRegistry();
+  final AtomicInteger clients = new AtomicInteger();
+  final LongAdder requests = new LongAdder();
+  final Map<EventLoop, SessionGroup> groups = new HashMap<>();
+
+  private final ProxyResources resources;
+  private final Map<Incident, Long> incidents = new ConcurrentHashMap<>();
+  private final MasterRouter router;
+  private final List<HostPort> configured;
+  private final Map<HostPort, SupervisorWatcher> watchers = new HashMap<>();
+  private final Map<HostPort, ServerProbe> probes = new HashMap<>();
+  private Routes routes = new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE);
+  private Optional<HostPort> master = Optional.empty();
+  private int busyGroups;
+  private long switches;
+  private long heldSince;
+  private long heldMillis;
+  private boolean closed;
+
+  MasterService(ProxyResources resources, MasterSection section) {
+    this.resources = resources;
+    this.section = section;
+    this.configured = section.supervisors();
+    ProxyConfig config = resources.config;
+    long holdMillis = section.holdTimeout.value();
+    this.limits = new SessionLimits(holdMillis, config.queryBufferLimit.value(), resources.budget);
+    this.scripts = new ScriptRegistry(config.scriptCacheSize.value());
+    this.router =
+        new MasterRouter(
+            new MasterRouter.Policy(
+                holdMillis,
+                section.serverTimeout.value(),
+                section.usesReplicas() ? section.replicaMaxLag.value() : 0,
+                config.zone.value(),
+                configured.size()),
+            resources.nowMillis());
+    for (Incident incident : Incident.values()) {
+      incidents.put(incident, 0L);
+    }
+    resources.io.forEach(
+        loop -> groups.put((EventLoop) loop, new SessionGroup(resources, this, (EventLoop) loop)));
+  }
+
+  void tick() {
+    if (closed) {
+      return;
+    }
+    Set<HostPort> wanted = new HashSet<>(configured);
+    watchers.values().forEach(watcher -> wanted.addAll(watcher.peers()));
+    for (HostPort gone : List.copyOf(watchers.keySet())) {
+      if (!wanted.contains(gone)) {
+        requireNonNull(watchers.remove(gone)).close();
+        router.onSupervisorLost(gone);
+      }
+    }
+    wanted.forEach(
+        at -> watchers.computeIfAbsent(at, a -> new SupervisorWatcher(resources, this, a)));
+    long now = resources.nowMillis();
+    List.copyOf(watchers.values()).forEach(watcher -> watcher.tick(now));
+    List.copyOf(probes.values()).forEach(probe -> probe.tick(now));
+    update(() -> {});
+  }
+
+  void onSupervisor(HostPort address, SupervisorReport report) {
+    update(() -> router.onSupervisor(address, report));
+  }
+
+  void onSupervisorLost(HostPort address) {
+    update(() -> router.onSupervisorLost(address));
+  }
+
+  void onServer(HostPort address, ServerReport report) {
+    update(() -> router.onServer(address, report));
+  }
+
+  void onServerDisconnected(HostPort address) {
+    update(() -> router.onServerDisconnected(address));
+  }
+
+  private void update(Runnable change) {
+    long now = resources.nowMillis();
+    router.tick(now);
+    change.run();
+    if (!router.master().equals(master)) {
+      switches += master.isPresent() ? 1 : 0;
+      master = router.master();
+      log.info(
+          "The master {} is {} (epoch {})", section.name, master.orElseThrow(), router.epoch());
+    }
+    updateProbes(now);
+    SessionRoute toMaster = router.masterRoute();
+    SessionRoute toReplicas = router.replicaRoute();
+    if (!new Routes(routes.number, router.epoch(), toMaster, toReplicas).equals(routes)) {
+      publish(new Routes(routes.number + 1, router.epoch(), toMaster, toReplicas), now);
+    }
+    watchers.values().forEach(SupervisorWatcher::reportProgress);
+  }
+
+  private void updateProbes(long now) {
+    Set<HostPort> wanted = router.serversToProbe();
+    for (HostPort address : List.copyOf(probes.keySet())) {
+      ServerProbe probe = requireNonNull(probes.get(address));
+      if (!wanted.contains(address) || probe.isMaster() != isMaster(address)) {
+        probes.remove(address);
+        probe.close();
+      }
+    }
+    for (HostPort address : wanted) {
+      if (!probes.containsKey(address)) {
+        ServerProbe probe = new ServerProbe(resources, this, address, isMaster(address));
+        probes.put(address, probe);
+        probe.tick(now);
+      }
+    }
+  }
+
+  private boolean isMaster(HostPort address) {
+    return master.equals(Optional.of(address));
+  }
+
+  private void publish(Routes next, long now) {
+    if (next.master.held() && !routes.master.held()) {
+      heldSince = now;
+    } else if (routes.master.held() && !next.master.held()) {
+      heldMillis += now - heldSince;
+      log.info("Held the clients of {} for {} ms", section.name, now - heldSince);
+    }
+    routes = next;
+    busyGroups = groups.size();
+    groups.forEach((loop, group) -> loop.execute(() -> group.apply(next)));
+  }
+
+  /** All sessions of one I/O thread are quiet under these routes. */
+  void onQuiet(long routesNumber) {
+    if (routesNumber == routes.number) {
+      busyGroups--;
+      update(() -> {});
+    }
+  }
+
+  /** The supervisor's hold if the proxy is ready for its next step; otherwise 0. */
+  long quietUnder(HostPort supervisor) {
+    boolean quiet = routes.master.held() && busyGroups == 0 && !routes.master.open().isEmpty();
+    return quiet ? router.holdOf(supervisor) : 0;
+  }
+
+  /** The arguments of SENTINEL PROXY REPORT after the master's name. */
+  List<String> reportFor(HostPort supervisor, String localHost) {
+    return List.of(
+        resources.id,
+        new HostPort(localHost, section.firstPort()).toString(),
+        ConfigTokens.toBytes(resources.config.zone.value()),
+        Integer.toString(clients.get()),
+        Long.toString(quietUnder(supervisor)),
+        Long.toString(Math.max(0, routes.epoch)));
+  }
+
+  void unblock(Backend server, long clientId, Consumer<Boolean> accepted) {
+    master
+        .map(probes::get)
+        .ifPresentOrElse(
+            probe -> probe.unblock(server, clientId, accepted), () -> accepted.accept(false));
+  }
+
+  /** May be called on any thread. */
+  void count(Incident incident) {
+    incidents.merge(incident, 1L, Long::sum);
+  }
+
+  ProxyStatus status() {
+    return new ProxyStatus(
+        section.name,
+        master,
+        routes.epoch,
+        !routes.master.open().isEmpty(),
+        routes.master.held(),
+        router.reachableSupervisors(),
+        routes.replicas.toMaster() ? 0 : routes.replicas.open().size(),
+        clients.get(),
+        requests.sum(),
+        switches,
+        heldMillis,
+        Map.copyOf(incidents));
+  }
+
+  void close() {
+    closed = true;
+    watchers.values().forEach(SupervisorWatcher::close);
+    probes.values().forEach(ServerProbe::close);
+  }
+}

@@ -1,0 +1,72 @@
+package io.sentinelha.proxy;
+
+import io.netty.util.internal.PlatformDependent;
+import io.sentinelha.resp.config.BoolSetting;
+import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.resp.config.Settings;
+import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.net.TlsSettings;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A proxy's directives. They do not change after the start. */
+public final class ProxyConfig {
+  final Settings settings = new Settings();
+  final List<MasterSection> masters = new ArrayList<>();
+  final TlsSettings tls = TlsSettings.declare(settings);
+
+  /** Loopback by default: a server's protected mode cannot see the clients behind a proxy. */
+  final TextSetting bind = settings.add(TextSetting.words("bind", "127.0.0.1", String::strip));
+
+  final TextSetting zone = settings.add(TextSetting.of("zone", ""));
+  final BoolSetting tlsReplication = settings.add(new BoolSetting("tls-replication", false));
+  final LongSetting maxClients = settings.add(LongSetting.of("maxclients", 10_000, 1, 10_000_000));
+  final LongSetting ioThreads =
+      settings.add(LongSetting.of("io-threads", defaultThreads(), 1, 128));
+  final LongSetting queryBufferLimit =
+      settings.add(LongSetting.memory("client-query-buffer-limit", 512 << 20, 1 << 20, 1 << 30));
+  final LongSetting maxMemoryClients =
+      settings.add(
+          LongSetting.memory(
+              "maxmemory-clients",
+              PlatformDependent.maxDirectMemory() / 2,
+              1 << 20,
+              Long.MAX_VALUE));
+  final LongSetting scriptCacheSize =
+      settings.add(LongSetting.memory("script-cache-size", 8 << 20, 0, 1 << 30));
+  final LongSetting shutdownTimeout = settings.add(LongSetting.of("shutdown-timeout", 10, 0, 3600));
+  private final LongSetting metricsPort = settings.add(LongSetting.of("metrics-port", 0, 0, 65535));
+  private final TextSetting metricsBind = settings.add(TextSetting.of("metrics-bind", "127.0.0.1"));
+  private final TextSetting logFile = settings.add(TextSetting.of("logfile", ""));
+  private final TextSetting logLevel =
+      settings.add(
+          TextSetting.oneOf("loglevel", "notice", "debug", "verbose", "notice", "warning"));
+
+  ProxyConfig() {}
+
+  /** Reads {@code [FILE] [--directive value ...]}. */
+  public static ProxyConfig of(List<String> arguments) throws ProxyConfigException {
+    return new ProxyConfigReader().read(arguments);
+  }
+
+  private static int defaultThreads() {
+    return Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
+  }
+
+  /** The port of the HTTP endpoint; 0 if there is none. */
+  public int metricsPort() {
+    return (int) metricsPort.value();
+  }
+
+  public String metricsBind() {
+    return metricsBind.value();
+  }
+
+  public String logFile() {
+    return logFile.value();
+  }
+
+  public String logLevel() {
+    return logLevel.value();
+  }
+}

@@ -1,0 +1,12 @@
+package io.sentinelha.proxy;
+
+import java.io.Serial;
+
+/** The configuration is invalid. The message names the place and never shows a secret. */
+public final class ProxyConfigException extends Exception {
+  @Serial private static final long serialVersionUID = 1L;
+
+  ProxyConfigException(String message) {
+    super(message, null, false, false);
+  }
+}

@@ -1,0 +1,95 @@
+package io.sentinelha.proxy;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.proxy.session.BufferBudget;
+import io.sentinelha.resp.net.EventLoops;
+import java.net.InetSocketAddress;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** The threads, limits and identity that all masters of one proxy share. */
+final class ProxyResources implements AutoCloseable {
+  private static final int CONNECT_MILLIS = 2_000;
+
+  final String id = UUID.randomUUID().toString().replace("-", "");
+  final ProxyConfig config;
+  final IoEventLoopGroup io;
+  final EventLoop control;
+  final BufferBudget budget;
+  final AtomicInteger clients = new AtomicInteger();
+
+  /** For name lookups, which block. */
+  final ExecutorService resolver =
+      Executors.newCachedThreadPool(new DefaultThreadFactory("proxy-dns", true));
+
+  private final IoEventLoopGroup controlGroup = EventLoops.create(1, "proxy-control");
+  private final long startNanos = System.nanoTime();
+  private volatile @Nullable SslContext outgoingTls;
+
+  ProxyResources(ProxyConfig config) {
+    this.config = config;
+    this.io = EventLoops.create((int) config.ioThreads.value(), "proxy-io");
+    this.control = controlGroup.next();
+    this.budget = new BufferBudget(config.maxMemoryClients.value());
+  }
+
+  long nowMillis() {
+    return (System.nanoTime() - startNanos) / 1_000_000;
+  }
+
+  /** Picks up renewed certificates. It looks at files, so I/O threads must not call it. */
+  void refreshOutgoingTls() {
+    if (config.tlsReplication.value()) {
+      outgoingTls = config.tls.clientContext();
+    }
+  }
+
+  /** Connects to a server or a supervisor. */
+  ChannelFuture connect(EventLoop loop, InetSocketAddress address, ChannelHandler handler) {
+    SslContext tls = outgoingTls;
+    return new Bootstrap()
+        .group(loop)
+        .channelFactory(EventLoops.connector(io))
+        .disableResolver()
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+        .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        // After a failed write, the replies that have already arrived are still read.
+        .option(ChannelOption.AUTO_CLOSE, false)
+        .handler(
+            new ChannelInitializer<>() {
+              @Override
+              protected void initChannel(Channel channel) {
+                if (tls != null) {
+                  channel
+                      .pipeline()
+                      .addLast(
+                          tls.newHandler(
+                              channel.alloc(), address.getHostString(), address.getPort()));
+                }
+                channel.pipeline().addLast(handler);
+              }
+            })
+        .connect(address);
+  }
+
+  @Override
+  public void close() {
+    controlGroup.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
+    io.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
+    resolver.shutdownNow();
+  }
+}

@@ -1,0 +1,135 @@
+package io.sentinelha.proxy;
+
+import io.netty.channel.EventLoop;
+import io.sentinelha.proxy.routing.Backend;
+import io.sentinelha.proxy.session.ProxySession;
+import io.sentinelha.resp.RespValue;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Confirms the writes of all clients of one I/O thread with one PUBLISH and WAIT. The PUBLISH is
+ * replicated after every write that the master has answered, and WAIT waits for it.
+ *
+ * <p>That holds only if both connections lead to the same process. A client's connection is
+ * therefore opened after its barrier's, and a barrier never reconnects.
+ */
+final class ReplicationBarrier implements AdminConnection.Listener {
+  private static final long KEEPALIVE_MILLIS = 500;
+
+  private final MasterSection section;
+  private final Backend backend;
+  private final AdminConnection connection;
+  private final Runnable changed;
+  private final RepeatedWarning refused;
+  private List<Consumer<Boolean>> running = List.of();
+  private List<Consumer<Boolean>> next = new ArrayList<>();
+  private boolean closed;
+  private long keepaliveAt;
+
+  /** Calls {@code changed} when the barrier opens or closes. */
+  ReplicationBarrier(
+      ProxyResources resources,
+      EventLoop loop,
+      MasterSection section,
+      Backend backend,
+      RepeatedWarning refused,
+      Runnable changed) {
+    this.section = section;
+    this.backend = backend;
+    this.refused = refused;
+    this.changed = changed;
+    this.connection = new AdminConnection(resources, loop, this);
+  }
+
+  void open() {
+    connection.open(backend.socket());
+  }
+
+  boolean isOpen() {
+    return connection.isOpen();
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  @Override
+  public void onOpened(InetSocketAddress remote) {
+    if (!section.serverLogin().isEmpty()) {
+      connection.call(section.serverLogin(), this::isAccepted);
+    }
+    changed.run();
+  }
+
+  /** Joins the next round, which {@link #flush} starts. A running one may precede the write. */
+  void confirm(Consumer<Boolean> then) {
+    next.add(then);
+  }
+
+  void flush() {
+    if (next.isEmpty() || !running.isEmpty()) {
+      return;
+    }
+    running = next;
+    next = new ArrayList<>();
+    if (closed) {
+      finish(false);
+      return;
+    }
+    long needed = section.waitReplicas.value();
+    boolean[] published = {false};
+    connection.write(
+        List.of("PUBLISH", ProxySession.BARRIER_CHANNEL, ""),
+        reply -> published[0] = isAccepted(reply));
+    connection.call(
+        List.of("WAIT", Long.toString(needed), section.waitTimeout.get()),
+        reply ->
+            finish(
+                isAccepted(reply)
+                    && published[0]
+                    && reply instanceof RespValue.Int count
+                    && count.value() >= needed));
+  }
+
+  private boolean isAccepted(RespValue reply) {
+    if (reply instanceof RespValue.ErrorReply error) {
+      refused.warn(
+          "Cannot confirm writes to {}: the master answers AUTH, PUBLISH or WAIT with {}. Check"
+              + " masteruser and masterauth",
+          section.name,
+          error.code());
+      return false;
+    }
+    return true;
+  }
+
+  private void finish(boolean confirmed) {
+    List<Consumer<Boolean>> done = running;
+    running = List.of();
+    done.forEach(then -> then.accept(confirmed));
+    flush();
+  }
+
+  void tick(long now) {
+    connection.checkTimeout(section.waitTimeout.value() + section.serverTimeout.value());
+    if (running.isEmpty() && now >= keepaliveAt) { // The server may close idle connections.
+      keepaliveAt = now + KEEPALIVE_MILLIS;
+      connection.call(List.of("PING"), reply -> {});
+    }
+  }
+
+  @Override
+  public void onClosed(String reason) {
+    close();
+    changed.run();
+  }
+
+  void close() {
+    closed = true;
+    connection.close();
+    finish(false);
+  }
+}

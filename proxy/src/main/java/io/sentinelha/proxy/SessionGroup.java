@@ -1,0 +1,198 @@
+package io.sentinelha.proxy;
+
+import static java.util.Objects.requireNonNull;
+
+import io.netty.channel.EventLoop;
+import io.sentinelha.proxy.MasterService.Routes;
+import io.sentinelha.proxy.routing.Backend;
+import io.sentinelha.proxy.routing.SessionRoute;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The clients of one master on one I/O thread. All methods run on that thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // Timers end with their event loop.
+final class SessionGroup {
+  private static final long TICK_MILLIS = 50;
+  private static final long BUSY_TICK_MILLIS = 5;
+
+  final ProxyResources resources;
+  final MasterService service;
+  final EventLoop loop;
+
+  private final Set<ProxiedClient> clients = new LinkedHashSet<>();
+  private final Map<Backend, ReplicationBarrier> barriers = new HashMap<>();
+  private final RepeatedWarning barrierRefused = new RepeatedWarning();
+
+  /** The clients that a switchover is waiting for. */
+  private final Set<ProxiedClient> busy = new HashSet<>();
+
+  /** Flushed after all ready sockets were read, so that the server is woken once for many. */
+  private final Queue<ProxiedClient> unflushed = new ArrayDeque<>();
+
+  private final Runnable flushTask = this::flush;
+  private Routes routes = new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE);
+  private List<Backend> masters = List.of();
+  private List<Backend> replicas = List.of();
+  private boolean flushScheduled;
+  private boolean busyTickScheduled;
+  private boolean quietDue;
+  private boolean stopping;
+  private int nextReplica;
+
+  SessionGroup(ProxyResources resources, MasterService service, EventLoop loop) {
+    this.resources = resources;
+    this.service = service;
+    this.loop = loop;
+  }
+
+  void start() {
+    loop.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  void add(ProxiedClient client) {
+    clients.add(client);
+    client.follow();
+    if (stopping) {
+      client.stop();
+    }
+  }
+
+  void remove(ProxiedClient client) {
+    clients.remove(client);
+    onQuiet(client);
+  }
+
+  SessionRoute route(boolean replicaPort) {
+    return replicaPort ? routes.replicas() : routes.master();
+  }
+
+  void apply(Routes next) {
+    routes = next;
+    masters = next.master().open();
+    replicas = next.replicas().open();
+    for (Backend backend : List.copyOf(barriers.keySet())) {
+      if (!next.master().backends().containsKey(backend)) {
+        requireNonNull(barriers.remove(backend)).close();
+      }
+    }
+    quietDue = false;
+    busy.clear();
+    followRoutes();
+    if (next.master().held()) {
+      clients.stream().filter(client -> !client.isQuiet()).forEach(busy::add);
+      quietDue = true;
+      tickBusy();
+    }
+  }
+
+  private void followRoutes() {
+    List.copyOf(clients).forEach(ProxiedClient::follow);
+  }
+
+  /** Where a client connects now; null if it must wait. */
+  @Nullable Backend pick(boolean replicaPort) {
+    List<Backend> open = replicaPort ? replicas : masters;
+    return open.isEmpty() ? null : open.get(Math.floorMod(nextReplica++, open.size()));
+  }
+
+  /** The master's barrier, which may still be connecting; null if writes need no confirmation. */
+  @Nullable ReplicationBarrier barrier(Backend master) {
+    if (service.section.waitReplicas.value() == 0) {
+      return null;
+    }
+    ReplicationBarrier barrier = barriers.get(master);
+    if (barrier == null) {
+      barrier =
+          new ReplicationBarrier(
+              resources,
+              loop,
+              service.section,
+              master,
+              barrierRefused,
+              () -> loop.execute(this::followRoutes));
+      barriers.put(master, barrier);
+      barrier.open();
+    }
+    return barrier;
+  }
+
+  boolean isAwaitingQuiet() {
+    return quietDue;
+  }
+
+  void onQuiet(ProxiedClient client) {
+    busy.remove(client);
+    reportIfQuiet();
+  }
+
+  private void reportIfQuiet() {
+    if (!quietDue || !busy.isEmpty()) {
+      return;
+    }
+    // A subscriber that was quiet may have lost its connection since.
+    clients.stream().filter(client -> !client.isQuiet()).forEach(busy::add);
+    if (busy.isEmpty()) {
+      quietDue = false;
+      long number = routes.number();
+      toControl(() -> service.onQuiet(number));
+    }
+  }
+
+  void toControl(Runnable task) {
+    if (!resources.control.isShuttingDown()) {
+      resources.control.execute(task);
+    }
+  }
+
+  private void tickBusy() {
+    List.copyOf(busy).forEach(ProxiedClient::tick);
+    reportIfQuiet();
+    if (quietDue && !busyTickScheduled) {
+      busyTickScheduled = true;
+      loop.schedule(
+          () -> {
+            busyTickScheduled = false;
+            tickBusy();
+          },
+          BUSY_TICK_MILLIS,
+          TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void tick() {
+    long now = resources.nowMillis();
+    barriers.values().removeIf(ReplicationBarrier::isClosed);
+    barriers.values().forEach(barrier -> barrier.tick(now));
+    clients.stream().filter(ProxiedClient::needsTick).toList().forEach(ProxiedClient::tick);
+  }
+
+  void flushLater(ProxiedClient client) {
+    unflushed.add(client);
+    if (!flushScheduled) {
+      flushScheduled = true;
+      loop.execute(flushTask);
+    }
+  }
+
+  private void flush() {
+    long answered = 0;
+    for (ProxiedClient client; (client = unflushed.poll()) != null; ) {
+      answered += client.flush();
+    }
+    flushScheduled = false;
+    service.requests.add(answered);
+  }
+
+  void stop() {
+    stopping = true;
+    List.copyOf(clients).forEach(ProxiedClient::stop);
+  }
+}

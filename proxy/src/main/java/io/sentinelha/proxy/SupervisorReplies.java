@@ -1,0 +1,79 @@
+package io.sentinelha.proxy;
+
+import static io.sentinelha.resp.client.RespClient.elements;
+import static io.sentinelha.resp.client.RespClient.text;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.proxy.routing.SupervisorReport;
+import io.sentinelha.resp.RespValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Parses supervisors' RESP3 replies. A malformed one throws {@link IllegalArgumentException}. */
+final class SupervisorReplies {
+  private SupervisorReplies() {}
+
+  /** The reply to SENTINEL PROXY REPORT. */
+  static SupervisorReport report(RespValue reply) {
+    Map<HostPort, String> replicas = new HashMap<>();
+    for (RespValue replica : elements(field(reply, "replicas"))) {
+      List<RespValue> parts = elements(replica);
+      replicas.put(pair(replica), parts.size() > 2 ? text(parts.get(2)) : "");
+    }
+    return new SupervisorReport(
+        address(reply),
+        number(reply, "config-epoch"),
+        number(reply, "hold-id"),
+        number(reply, "hold-ms"),
+        replicas);
+  }
+
+  /**
+   * The replies to SENTINEL MASTER, GET-MASTER-ADDR-BY-NAME and REPLICAS, in this order. Late in a
+   * failover, MASTER shows the new epoch with the old address, so only its epoch is used.
+   */
+  static SupervisorReport report(RespValue master, RespValue address, RespValue replicas) {
+    Map<HostPort, String> zones = new HashMap<>();
+    addresses(replicas).forEach(replica -> zones.put(replica, ""));
+    return new SupervisorReport(pair(address), number(master, "config-epoch"), 0, 0, zones);
+  }
+
+  /** The reply to SENTINEL REPLICAS or SENTINELS. */
+  static Set<HostPort> addresses(RespValue reply) {
+    return elements(reply).stream()
+        .filter(instance -> number(instance, "port") != 0)
+        .map(SupervisorReplies::address)
+        .collect(Collectors.toSet());
+  }
+
+  private static HostPort address(RespValue map) {
+    return new HostPort(text(field(map, "ip")), (int) number(map, "port"));
+  }
+
+  private static HostPort pair(RespValue array) {
+    List<RespValue> parts = elements(array);
+    if (parts.size() < 2) {
+      throw new IllegalArgumentException("the reply has no address");
+    }
+    return new HostPort(text(parts.get(0)), Integer.parseInt(text(parts.get(1))));
+  }
+
+  private static long number(RespValue map, String name) {
+    return Long.parseLong(text(field(map, name)));
+  }
+
+  private static RespValue field(RespValue value, String name) {
+    if (value instanceof RespValue.MapValue map) {
+      for (RespValue.Pair pair : map.pairs()) {
+        if (text(pair.key()).equals(name)) {
+          return pair.value();
+        }
+      }
+    }
+    throw new IllegalArgumentException(
+        value instanceof RespValue.ErrorReply error ? error.message() : "the reply has no " + name);
+  }
+}

@@ -1,0 +1,202 @@
+package io.sentinelha.proxy;
+
+import static io.sentinelha.resp.client.RespClient.text;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.proxy.routing.SupervisorReport;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.lines.ConfigTokens;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registers the proxy with one supervisor and asks it about one master. Every report carries the
+ * whole state in both directions, and events only trigger a report, so a lost event costs only
+ * time.
+ */
+final class SupervisorWatcher implements AdminConnection.Listener {
+  private static final long REPORT_MILLIS = 1_000;
+  private static final long REPORT_IN_HOLD_MILLIS = 100;
+  private static final long RETRY_MILLIS = 500;
+  private static final long TIMEOUT_MILLIS = 3_000;
+  private static final List<String> EVENTS =
+      List.of("+switch-master", "+promoted-slave", "+proxy-hold", "+proxy-move", "-proxy-hold");
+
+  private final ProxyResources resources;
+  private final MasterService service;
+  private final HostPort address;
+  private final String name;
+  private final RepeatedWarning unusable = new RepeatedWarning();
+  private final RepeatedWarning restricted = new RepeatedWarning();
+  private @Nullable AdminConnection connection;
+  private Set<HostPort> peers = Set.of();
+  private boolean registers;
+  private boolean asking;
+  private boolean askAgain;
+  private long dueAt;
+  private long peersDueAt;
+  private long reportedHold;
+
+  SupervisorWatcher(ProxyResources resources, MasterService service, HostPort address) {
+    this.resources = resources;
+    this.service = service;
+    this.address = address;
+    this.name = ConfigTokens.toBytes(service.section.name);
+  }
+
+  /** The other supervisors of the master. Any of them may lead the next switchover. */
+  Set<HostPort> peers() {
+    return peers;
+  }
+
+  void tick(long now) {
+    if (connection != null) {
+      connection.checkTimeout(TIMEOUT_MILLIS);
+    }
+    if (now >= dueAt && connection == null) {
+      connection = new AdminConnection(resources, resources.control, this);
+      connection.open(address);
+    } else if (now >= dueAt && !asking) {
+      ask();
+    }
+  }
+
+  @Override
+  public void onOpened(InetSocketAddress remote) {
+    List<String> hello = new ArrayList<>(List.of("HELLO", "3"));
+    hello.addAll(service.section.supervisorLogin());
+    registers = true;
+    asking = true;
+    call(hello, this::onHello);
+  }
+
+  private void onHello(RespValue reply) {
+    if (reply instanceof RespValue.ErrorReply error) {
+      giveUp(error.code() + " in reply to HELLO 3: check sentinel-user and sentinel-pass");
+      return;
+    }
+    EVENTS.forEach(event -> call(List.of("SUBSCRIBE", event), this::warnIfRefused));
+    asking = false;
+    ask();
+  }
+
+  private void warnIfRefused(RespValue reply) {
+    if (reply instanceof RespValue.ErrorReply error && error.code().equals("NOPERM")) {
+      restricted.warn(
+          "Clients may notice switchovers: supervisor {} refuses the proxy's user: {}",
+          address,
+          error.message());
+    }
+  }
+
+  @Override
+  public void onPush(List<RespValue> items) {
+    if (items.size() == 3 && text(items.get(2)).contains(service.section.name + " ")) {
+      ask();
+    }
+  }
+
+  /** Reports at once if the supervisor may be waiting for it. */
+  void reportProgress() {
+    long hold = service.quietUnder(address);
+    if (hold != reportedHold && hold != 0) {
+      ask();
+    }
+    reportedHold = hold;
+  }
+
+  private void ask() {
+    if (connection == null || !connection.isOpen()) {
+      return;
+    }
+    askAgain = asking;
+    if (asking) {
+      return;
+    }
+    asking = true;
+    if (registers) {
+      List<String> report = new ArrayList<>(List.of("SENTINEL", "PROXY", "REPORT", name));
+      report.addAll(service.reportFor(address, connection.localHost()));
+      call(report, this::onReport);
+    } else {
+      askWithoutRegistering();
+    }
+  }
+
+  private void onReport(RespValue reply) {
+    if (reply instanceof RespValue.ErrorReply) {
+      warnIfRefused(reply);
+      askWithoutRegistering();
+      // An unknown subcommand stays unknown; any other refusal is tried again.
+      registers = !text(reply).matches("(?is)ERR unknown .*");
+    } else {
+      deliver(() -> SupervisorReplies.report(reply));
+    }
+  }
+
+  private void askWithoutRegistering() {
+    List<RespValue> replies = new ArrayList<>();
+    call(List.of("SENTINEL", "MASTER", name), replies::add);
+    call(List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name), replies::add);
+    call(
+        List.of("SENTINEL", "REPLICAS", name),
+        last -> deliver(() -> SupervisorReplies.report(replies.get(0), replies.get(1), last)));
+  }
+
+  private void deliver(Supplier<SupervisorReport> parser) {
+    SupervisorReport report;
+    try {
+      report = parser.get();
+    } catch (IllegalArgumentException e) {
+      giveUp(String.valueOf(e.getMessage()));
+      return;
+    }
+    long now = resources.nowMillis();
+    dueAt = now + (report.holdId() == 0 ? REPORT_MILLIS : REPORT_IN_HOLD_MILLIS);
+    if (now >= peersDueAt) {
+      peersDueAt = now + REPORT_MILLIS;
+      call(List.of("SENTINEL", "SENTINELS", name), r -> peers = SupervisorReplies.addresses(r));
+    }
+    service.onSupervisor(address, report);
+    asking = false;
+    if (askAgain) {
+      ask();
+    }
+  }
+
+  private void call(List<String> args, Consumer<RespValue> then) {
+    if (connection != null) {
+      connection.call(args, then);
+    }
+  }
+
+  private void giveUp(String reason) {
+    if (connection != null) {
+      connection.fail(reason);
+    }
+  }
+
+  @Override
+  public void onClosed(String reason) {
+    unusable.warn("Cannot ask supervisor {} about {}: {}", address, service.section.name, reason);
+    connection = null;
+    asking = false;
+    dueAt = resources.nowMillis() + RETRY_MILLIS;
+    service.onSupervisorLost(address);
+  }
+
+  /** Deregisters, so that the next switchover does not wait for this proxy. */
+  void close() {
+    if (connection != null) {
+      if (registers) {
+        call(List.of("SENTINEL", "PROXY", "LEAVE", name, resources.id), reply -> {});
+      }
+      connection.close();
+    }
+  }
+}

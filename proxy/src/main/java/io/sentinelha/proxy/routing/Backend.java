@@ -1,0 +1,10 @@
+package io.sentinelha.proxy.routing;
+
+import java.net.InetSocketAddress;
+
+/**
+ * A server process. After a restart at the same address it is another backend.
+ *
+ * @param runId empty if the proxy may not read INFO
+ */
+public record Backend(InetSocketAddress socket, String runId) {}

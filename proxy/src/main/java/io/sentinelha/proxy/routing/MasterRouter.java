@@ -1,0 +1,233 @@
+package io.sentinelha.proxy.routing;
+
+import io.sentinelha.proxy.routing.SessionRoute.Use;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one master through its switches, and derives the routes of its two ports. */
+public final class MasterRouter {
+  /** How long sessions get to leave the former master after a planned switch. */
+  static final long LEAVE_MILLIS = 2_000;
+
+  /** A longer gap between two ticks is this process's stall, and not a server's silence. */
+  private static final long STALL_MILLIS = 1_000;
+
+  /**
+   * @param holdMillis the longest time for which one hold is obeyed
+   * @param serverTimeoutMillis the silence after which a server counts as gone
+   * @param maxLagMillis how stale a replica may be; 0 if replicas are not used
+   * @param zone the proxy's zone; may be empty
+   * @param supervisors the number of configured supervisors
+   */
+  public record Policy(
+      long holdMillis, long serverTimeoutMillis, long maxLagMillis, String zone, int supervisors) {}
+
+  private record Hold(long id, long since, long until) {}
+
+  private static final class Server {
+    ServerReport report;
+    boolean connected;
+    long heardAt;
+    long freshAt = Long.MIN_VALUE;
+
+    Server(ServerReport report) {
+      this.report = report;
+    }
+  }
+
+  private final Policy policy;
+  private final ReplicaFreshness freshness;
+  private final Map<HostPort, SupervisorReport> reports = new HashMap<>();
+  private final Map<HostPort, Hold> holds = new HashMap<>();
+  private final Map<HostPort, Server> servers = new HashMap<>();
+  private Map<HostPort, String> replicas = Map.of();
+  private @Nullable HostPort master;
+  private long epoch = -1;
+  private @Nullable Backend former;
+  private long formerUntil;
+  private long now;
+
+  public MasterRouter(Policy policy, long now) {
+    this.policy = policy;
+    this.freshness = new ReplicaFreshness(policy.maxLagMillis);
+    this.now = now;
+  }
+
+  /** Sets the time of the following calls. Call it several times a second. */
+  public void tick(long time) {
+    long gap = time - now;
+    if (gap > STALL_MILLIS) {
+      servers.values().forEach(server -> server.heardAt += gap);
+    }
+    now = time;
+  }
+
+  public void onSupervisor(HostPort from, SupervisorReport report) {
+    reports.put(from, report);
+    if (report.epoch() > epoch || isEpochReset(report)) {
+      moveTo(report.master(), report.epoch());
+    }
+    if (report.epoch() == epoch) {
+      Map<HostPort, String> known = new HashMap<>();
+      reports.values().stream()
+          .filter(other -> other.epoch() == epoch)
+          .forEach(o -> o.replicas().forEach((k, v) -> known.merge(k, v, MasterRouter::anyZone)));
+      replicas = known;
+      servers.keySet().retainAll(serversToProbe());
+    }
+    Hold last = holds.remove(from);
+    if (report.holdId() != 0) {
+      long since = last != null && last.id == report.holdId() ? last.since : now;
+      long until = Math.min(now + report.holdMillis(), since + policy.holdMillis);
+      holds.put(from, new Hold(report.holdId(), since, until));
+    }
+  }
+
+  private static String anyZone(String first, String second) {
+    return first.isEmpty() ? second : first;
+  }
+
+  /** Its hold lasts until the lease ends: the master may still be paused. */
+  public void onSupervisorLost(HostPort supervisor) {
+    reports.remove(supervisor);
+  }
+
+  /**
+   * Epochs begin again when the master is removed and monitored anew. A lower epoch is believed
+   * only from a unanimous majority, and only if it names the same master or the current one is
+   * unusable.
+   */
+  private boolean isEpochReset(SupervisorReport report) {
+    return reports.size() > policy.supervisors / 2
+        && reports.values().stream()
+            .allMatch(r -> r.epoch() == report.epoch() && r.master().equals(report.master()))
+        && (report.master().equals(master) || isMasterKnownBad());
+  }
+
+  private boolean isMasterKnownBad() {
+    Server server = servers.get(master);
+    return server == null ? now >= formerUntil : isSilent(server) || server.report.isReplica();
+  }
+
+  private void moveTo(HostPort next, long nextEpoch) {
+    epoch = nextEpoch;
+    if (next.equals(master)) {
+      return;
+    }
+    // After an unplanned switch, whatever the former master still acknowledges is lost.
+    Server old = servers.remove(master);
+    former = old != null && isHeld() ? old.report.backend() : null;
+    formerUntil = now + LEAVE_MILLIS;
+    servers.remove(next); // Its reports as a replica are out of date.
+    master = next;
+  }
+
+  public void onServer(HostPort address, ServerReport report) {
+    Server server = servers.computeIfAbsent(address, key -> new Server(report));
+    if (!report.backend().equals(server.report.backend())) {
+      server.freshAt = Long.MIN_VALUE;
+    }
+    server.report = report;
+    server.connected = true;
+    server.heardAt = now;
+    if (address.equals(master)) {
+      freshness.onMaster(report, now);
+    } else {
+      freshness.freshAt(report).ifPresent(time -> server.freshAt = time);
+    }
+  }
+
+  /** A role change closes all connections, so this alone does not mean that the server is gone. */
+  public void onServerDisconnected(HostPort address) {
+    Server server = servers.get(address);
+    if (server != null) {
+      server.connected = false;
+    }
+  }
+
+  public Optional<HostPort> master() {
+    return Optional.ofNullable(master);
+  }
+
+  /** The config epoch of {@link #master}; -1 until one is known. */
+  public long epoch() {
+    return epoch;
+  }
+
+  public int reachableSupervisors() {
+    return reports.size();
+  }
+
+  public Set<HostPort> serversToProbe() {
+    Set<HostPort> all = new HashSet<>(policy.maxLagMillis > 0 ? replicas.keySet() : Set.of());
+    master().ifPresent(all::add);
+    return all;
+  }
+
+  /** The id of this supervisor's hold while it is obeyed; otherwise 0. */
+  public long holdOf(HostPort supervisor) {
+    Hold hold = holds.get(supervisor);
+    return hold != null && now < hold.until ? hold.id : 0;
+  }
+
+  public boolean isHeld() {
+    return holds.values().stream().anyMatch(hold -> now < hold.until);
+  }
+
+  private boolean isSilent(Server server) {
+    return now - server.heardAt > policy.serverTimeoutMillis;
+  }
+
+  private static boolean takesConnections(Server server) {
+    return server.connected && server.report.ready();
+  }
+
+  public SessionRoute masterRoute() {
+    Map<Backend, Use> uses = new HashMap<>();
+    if (former != null && now < formerUntil) {
+      uses.put(former, Use.LEAVE);
+    }
+    Server server = servers.get(master);
+    if (server != null && !isSilent(server)) {
+      Use use = takesConnections(server) ? Use.OPEN : Use.KEEP;
+      uses.put(server.report.backend(), server.report.isReplica() ? Use.LEAVE : use);
+    }
+    return new SessionRoute(uses, isHeld(), true);
+  }
+
+  /** The fresh replicas of the proxy's zone, or else all fresh replicas, or else the master. */
+  public SessionRoute replicaRoute() {
+    List<HostPort> fresh = replicas.keySet().stream().filter(this::isUsableReplica).toList();
+    List<HostPort> near =
+        fresh.stream()
+            .filter(r -> !policy.zone.isEmpty() && policy.zone.equals(replicas.get(r)))
+            .toList();
+    List<HostPort> chosen = near.isEmpty() ? fresh : near;
+    Map<Backend, Use> uses = new HashMap<>();
+    servers.forEach(
+        (address, server) -> {
+          if (!isSilent(server)) {
+            uses.put(server.report.backend(), chosen.contains(address) ? Use.OPEN : Use.LEAVE);
+          }
+        });
+    if (chosen.isEmpty()) {
+      uses.putAll(masterRoute().backends());
+    }
+    return new SessionRoute(uses, chosen.isEmpty() && isHeld(), chosen.isEmpty());
+  }
+
+  private boolean isUsableReplica(HostPort address) {
+    Server server = servers.get(address);
+    return server != null
+        && !address.equals(master)
+        && !isSilent(server)
+        && takesConnections(server)
+        && server.report.isReplica()
+        && server.freshAt >= now - policy.maxLagMillis;
+  }
+}

@@ -1,0 +1,10 @@
+package io.sentinelha.proxy.routing;
+
+/**
+ * What a server says about itself.
+ *
+ * @param ready false while it is loading its data
+ * @param replicationId the history that the offset belongs to; empty if unknown
+ */
+public record ServerReport(
+    Backend backend, boolean ready, boolean isReplica, String replicationId, long offset) {}

@@ -1,0 +1,32 @@
+package io.sentinelha.proxy.routing;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where the sessions of one port belong. A connection to a backend that is not listed is dropped at
+ * once, as after a crash.
+ *
+ * @param held whether requests wait for a switchover
+ * @param toMaster whether new connections lead to the master
+ */
+public record SessionRoute(Map<Backend, Use> backends, boolean held, boolean toMaster) {
+  public static final SessionRoute NOWHERE = new SessionRoute(Map.of(), false, true);
+
+  public enum Use {
+    /** Takes new connections. */
+    OPEN,
+    /** Keeps its connections, but takes no new ones. */
+    KEEP,
+    /** Its connections end after their outstanding replies. */
+    LEAVE
+  }
+
+  public SessionRoute {
+    backends = Map.copyOf(backends);
+  }
+
+  public List<Backend> open() {
+    return backends.keySet().stream().filter(b -> backends.get(b) == Use.OPEN).toList();
+  }
+}

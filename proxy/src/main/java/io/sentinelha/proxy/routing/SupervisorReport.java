@@ -1,0 +1,13 @@
+package io.sentinelha.proxy.routing;
+
+import java.util.Map;
+
+/**
+ * What one supervisor says about a master.
+ *
+ * @param holdId identifies the supervisor's request to hold all sessions; 0 if there is none
+ * @param holdMillis how long the hold lasts unless another report renews it
+ * @param replicas the zone of each replica, empty where it is unknown
+ */
+public record SupervisorReport(
+    HostPort master, long epoch, long holdId, long holdMillis, Map<HostPort, String> replicas) {}

@@ -1,0 +1,84 @@
+package io.sentinelha.proxy.session;
+
+/** What the proxy must know about a command to keep a session correct through a switch. */
+enum CommandKind {
+  /** Has no effect, so it may be sent again. */
+  READ,
+  /** May change data. Every unknown command is a write. */
+  WRITE,
+  /** Has an effect that is not data, such as PUBLISH or CONFIG SET. */
+  SIDE_EFFECT,
+  /** A write that also adds its script to the server's cache. */
+  EVAL,
+  /** Changes only the script cache, and may be sent again. */
+  SCRIPT,
+  SCAN,
+  MULTI,
+  EXEC,
+  DISCARD,
+  WATCH,
+  UNWATCH,
+  BLOCKING_READ,
+  BLOCKING_WRITE,
+  WAIT,
+  /** AUTH and HELLO. */
+  LOGIN,
+  /** Changes a property of the connection, such as SELECT. */
+  SETTING,
+  SUBSCRIPTION,
+  RESET,
+  /** Ends the rule of one reply per request, such as MONITOR or CLIENT REPLY OFF. */
+  PASS_THROUGH,
+  QUIT,
+  /** An empty line or array, which has no reply. */
+  EMPTY,
+  /** The start of an HTTP request. Like Redis, the proxy hangs up before the body can run. */
+  HTTP,
+  /** Not a request: the stream is invalid from here on, or exceeds a limit. */
+  REJECTED;
+
+  private static final CommandKind[] ALL = values();
+
+  /** A small number that {@link #of} maps back. It is never stored or sent. */
+  @SuppressWarnings("EnumOrdinal")
+  int code() {
+    return ordinal();
+  }
+
+  static CommandKind of(int code) {
+    return ALL[code];
+  }
+
+  /** Whether an acknowledgement of this command promises that data has changed. */
+  boolean writes() {
+    return this == WRITE || this == EVAL || this == EXEC || this == BLOCKING_WRITE;
+  }
+
+  /** Whether executing it twice could differ from executing it once. */
+  boolean hasEffect() {
+    return writes() || this == SIDE_EFFECT;
+  }
+
+  boolean blocks() {
+    return this == BLOCKING_READ || this == BLOCKING_WRITE || this == WAIT;
+  }
+
+  /** Whether later commands depend on its success. */
+  boolean changesSession() {
+    return this == LOGIN
+        || this == SETTING
+        || this == SUBSCRIPTION
+        || this == RESET
+        || this == PASS_THROUGH;
+  }
+
+  /** Whether the proxy handles it without a server. */
+  boolean isLocal() {
+    return this == QUIT || this == EMPTY || this == HTTP || this == REJECTED;
+  }
+
+  /** Whether a server in a transaction queues it instead of executing it. */
+  boolean isQueued() {
+    return this != MULTI && this != EXEC && this != DISCARD && this != WATCH && this != RESET;
+  }
+}

@@ -1,0 +1,164 @@
+package io.sentinelha.proxy.session;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.sentinelha.resp.ProtocolException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Passes a server's replies to the client, and lets the session look at the beginning of each one
+ * first. Consecutive replies leave as one slice of the buffer in which they arrived.
+ *
+ * <p>A small reply is passed only when it is complete, so that a lost server never leaves the
+ * client with half of it. A large one is streamed.
+ */
+final class ReplyRelay {
+  static final int STREAMING_BYTES = 64 << 10;
+
+  private final SessionEffects effects;
+  private final StreamWindow window = new StreamWindow(BufferBudget.UNLIMITED);
+  private final ReplyScanner scanner = new ReplyScanner(window);
+
+  /** The bytes between these two offsets are yet to be written to the client. */
+  private long written;
+
+  private long passed;
+  private boolean complete;
+  private boolean streaming;
+  private boolean forwarding;
+  private long scalarStart;
+  private long scalarEnd;
+
+  ReplyRelay(SessionEffects effects) {
+    this.effects = effects;
+  }
+
+  void append(ByteBuf data) {
+    window.append(data);
+  }
+
+  /** Whether a reply is ready to be inspected. It stays the current one until {@link #pass}. */
+  boolean next() throws ProtocolException {
+    if (streaming) {
+      complete = scanner.scan();
+      pass(forwarding);
+    }
+    if (streaming) {
+      return false;
+    }
+    complete = complete || scanner.scan();
+    return complete || scanner.position() - passed >= STREAMING_BYTES;
+  }
+
+  /** Forwards or drops the current reply, including what is yet to arrive. */
+  void pass(boolean forward) {
+    if (!forward) {
+      write();
+      written = scanner.position();
+    }
+    passed = scanner.position();
+    forwarding = forward;
+    streaming = !complete;
+    complete = false;
+  }
+
+  /** Forwards all bytes without looking for replies in them. */
+  void passRaw() {
+    passed = window.end();
+  }
+
+  /** Sends a reply of the proxy's own, after those that were passed. */
+  void inject(String reply) {
+    write();
+    effects.toClient(Unpooled.wrappedBuffer(reply.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+
+  void flush() {
+    write();
+    window.discardBefore(passed);
+  }
+
+  private void write() {
+    if (written < passed) {
+      effects.toClient(window.slice(written, passed));
+      written = passed;
+    }
+  }
+
+  /** Drops what remains of a server connection's replies. */
+  void reset() {
+    write();
+    passed = window.end();
+    written = passed;
+    complete = false;
+    streaming = false;
+    scanner.seek(passed);
+    window.discardBefore(passed);
+  }
+
+  /** Whether the client has received part of a reply, so that nothing else may be sent to it. */
+  boolean isMidReply() {
+    return streaming && forwarding;
+  }
+
+  /** The stream offset of the current reply. */
+  long offset() {
+    return passed;
+  }
+
+  long end() {
+    return window.end();
+  }
+
+  byte type() {
+    return window.at(passed);
+  }
+
+  boolean isError() {
+    byte type = type();
+    return type == '-' || type == '!';
+  }
+
+  boolean isNull() {
+    byte type = type();
+    return type == '_' || ((type == '*' || type == '$') && window.at(passed + 1) == '-');
+  }
+
+  /** The first string, number or error in the current reply, at any depth; empty if it has none. */
+  String firstText() {
+    return findFirstScalar() ? window.text(scalarStart, scalarEnd) : "";
+  }
+
+  boolean firstTextEndsWith(String suffix) {
+    if (!findFirstScalar() || scalarEnd - scalarStart < suffix.length()) {
+      return false;
+    }
+    for (int i = 0; i < suffix.length(); i++) {
+      if (window.at(scalarEnd - suffix.length() + i) != suffix.charAt(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean findFirstScalar() {
+    long limit = scanner.position();
+    for (long at = passed; at < limit; ) {
+      byte type = window.at(at);
+      long lineFeed = window.lineFeed(at);
+      if (lineFeed < 0) {
+        return false;
+      }
+      if (type == '*' || type == '>') {
+        at = lineFeed + 1;
+        continue;
+      }
+      // Only names, ids and cursors are of interest, and none contains a line feed.
+      boolean isBulk = type == '$' || type == '!';
+      scalarStart = isBulk ? lineFeed + 1 : at + 1;
+      scalarEnd = (isBulk ? window.lineFeed(scalarStart) : lineFeed) - 1;
+      return scalarStart <= scalarEnd && scalarEnd < limit;
+    }
+    return false;
+  }
+}

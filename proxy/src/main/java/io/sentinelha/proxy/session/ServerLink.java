@@ -1,0 +1,106 @@
+package io.sentinelha.proxy.session;
+
+import io.netty.buffer.Unpooled;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a session's state that ends with its server connection. */
+final class ServerLink {
+  private static final long NOT_ASKED = 0;
+  private static final long UNKNOWN = -1;
+
+  /** How long an UNBLOCKED error is attributed to the proxy's own CLIENT UNBLOCK. */
+  private static final long UNBLOCK_MILLIS = 5_000;
+
+  final String serverId;
+
+  /** Null unless writes wait for replicas. */
+  final @Nullable WriteGate gate;
+
+  /** Sent one at a time and before any client request, because each may depend on the last. */
+  final Queue<InternalCommand> internals = new ArrayDeque<>(1);
+
+  boolean writable = true;
+
+  /** The connection is closed as soon as nothing is outstanding on it. */
+  boolean leaving;
+
+  /** A leaving subscriber has asked for the end of its messages. */
+  boolean flushing;
+
+  /** The session gives the connection up after the current reply. */
+  boolean finished;
+
+  private @Nullable InternalCommand running;
+  private long clientId = NOT_ASKED;
+  private boolean unblockPending;
+  private boolean unblockRefused;
+  private long unblockUntil = Long.MIN_VALUE;
+
+  ServerLink(String serverId, boolean confirmsWrites) {
+    this.serverId = serverId;
+    this.gate = confirmsWrites ? new WriteGate() : null;
+  }
+
+  /** Sends the next internal command if it is due. Returns whether one is outstanding. */
+  boolean runInternals(SessionEffects effects) {
+    if (running == null && !internals.isEmpty()) {
+      running = internals.remove();
+      effects.toServer(Unpooled.wrappedBuffer(running.request()));
+    }
+    return running != null;
+  }
+
+  @Nullable InternalCommand running() {
+    return running;
+  }
+
+  void internalAnswered() {
+    running = null;
+  }
+
+  /** Asks for the id that CLIENT UNBLOCK needs, once per connection and user. */
+  void askClientId() {
+    if (clientId == NOT_ASKED) {
+      clientId = UNKNOWN;
+      internals.add(InternalCommand.query(this::setClientId, "CLIENT", "ID"));
+    }
+  }
+
+  private void setClientId(ReplyRelay reply) {
+    if (reply.type() == ':' && reply.firstText().matches("\\d{1,18}")) {
+      clientId = Long.parseLong(reply.firstText());
+    }
+  }
+
+  void userChanged() {
+    clientId = NOT_ASKED;
+  }
+
+  boolean canUnblock() {
+    return clientId > 0 && !unblockRefused;
+  }
+
+  /** May be repeated: a CLIENT UNBLOCK that overtakes the blocking command has no effect. */
+  void unblock(SessionEffects effects) {
+    if (canUnblock() && !unblockPending) {
+      unblockPending = true;
+      unblockUntil = effects.nowMillis() + UNBLOCK_MILLIS;
+      effects.unblock(clientId);
+    }
+  }
+
+  void unblockAnswered(boolean accepted) {
+    unblockPending = false;
+    unblockRefused = !accepted;
+  }
+
+  void forgetUnblockRefusal() {
+    unblockRefused = false;
+  }
+
+  boolean expectsUnblock(long now) {
+    return unblockPending || now < unblockUntil;
+  }
+}

@@ -1,0 +1,49 @@
+package io.sentinelha.proxy.session;
+
+import io.netty.buffer.ByteBuf;
+
+/**
+ * What a {@link ProxySession} asks of its surroundings. No method may call back into the session:
+ * results arrive later, as events. Results that belong to an earlier server connection are dropped.
+ */
+public interface SessionEffects {
+  /** Something that operators count. */
+  enum Incident {
+    /** A request was answered with UNCONFIRMED because its server connection was lost. */
+    OUTCOME_UNKNOWN,
+    /** A write was answered with UNCONFIRMED because too few replicas had it in time. */
+    NOT_REPLICATED,
+    /** A request was answered with MASTERDOWN. */
+    TIMED_OUT,
+    /** A client was disconnected because its session could not be moved. */
+    SESSION_LOST,
+    /** A client was disconnected for invalid input or for exceeding a limit. */
+    REJECTED
+  }
+
+  /** Monotonic milliseconds; only differences mean anything. */
+  long nowMillis();
+
+  /** Takes over the buffer. */
+  void toClient(ByteBuf data);
+
+  /** Takes over the buffer. */
+  void toServer(ByteBuf data);
+
+  /** Tries to open a server connection until {@link ProxySession#onConnected} can be called. */
+  void connect();
+
+  /** Closes the server connection, or stops trying to open one. */
+  void disconnect();
+
+  /** Closes the client connection after what was written to it. */
+  void closeClient();
+
+  /** Sends CLIENT UNBLOCK on another connection; see {@link ProxySession#onUnblockAnswered}. */
+  void unblock(long serverClientId);
+
+  /** Waits until replicas have all writes so far; see {@link ProxySession#onConfirmed}. */
+  void confirmWrites();
+
+  void count(Incident incident);
+}

@@ -1,0 +1,104 @@
+package io.sentinelha.proxy.session;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * MULTI and WATCH, as far as the client has seen replies. The queued commands stay in the {@link
+ * RequestLog}, from where they are replayed.
+ */
+final class TransactionState {
+  private boolean open;
+  private long bodyStart;
+  private int bodyReplies;
+
+  /** The client saw an error, so EXEC must fail even on a server that accepts the command. */
+  private boolean failed;
+
+  private boolean watching;
+  private boolean watchLost;
+  private boolean permitted;
+
+  /** Queued commands such as SELECT, which take effect with EXEC. */
+  private final List<List<String>> settings = new ArrayList<>(0);
+
+  boolean isOpen() {
+    return open;
+  }
+
+  long bodyStart() {
+    return bodyStart;
+  }
+
+  /** Whether EXEC must fail, because changes to the watched keys may have gone unnoticed. */
+  boolean isWatchLost() {
+    return watchLost;
+  }
+
+  /**
+   * Whether this user's last MULTI succeeded. Otherwise the commands behind a MULTI might be
+   * executed instead of queued, and it would be unsafe to send them again.
+   */
+  boolean isPermitted() {
+    return permitted;
+  }
+
+  void userChanged() {
+    permitted = false;
+  }
+
+  void queueSetting(List<String> args) {
+    settings.add(args);
+  }
+
+  List<List<String>> queuedSettings() {
+    return settings;
+  }
+
+  /** The client gets a reply to a request that ends at this offset. */
+  void onReply(CommandKind kind, boolean isError, long requestEnd) {
+    boolean ends =
+        kind == CommandKind.EXEC
+            ? open
+            : !isError && (kind == CommandKind.DISCARD || kind == CommandKind.RESET);
+    if (ends) {
+      open = false;
+      settings.clear();
+      unwatch();
+    } else if (open) {
+      bodyReplies++;
+      failed |= isError && kind.isQueued();
+    } else if (kind == CommandKind.MULTI) {
+      open = !isError;
+      permitted = !isError;
+      bodyStart = requestEnd;
+      bodyReplies = 0;
+      failed = false;
+    } else if (kind == CommandKind.WATCH && !isError) {
+      watching = true;
+    } else if (kind == CommandKind.UNWATCH && !isError) {
+      unwatch();
+    }
+  }
+
+  private void unwatch() {
+    watching = false;
+    watchLost = false;
+  }
+
+  /** Adds the commands that reopen the transaction on a new connection. */
+  void replay(RequestLog requests, Collection<InternalCommand> into) {
+    watchLost = watching;
+    if (!open) {
+      return;
+    }
+    into.add(InternalCommand.required(List.of("MULTI"), 1));
+    if (failed || !requests.isKept(bodyStart)) {
+      // GET without a key makes the server answer EXEC with EXECABORT.
+      into.add(InternalCommand.optional(InternalCommand.encode(List.of("GET")), 1));
+    } else if (bodyReplies > 0) {
+      into.add(InternalCommand.optional(requests.answeredSince(bodyStart), bodyReplies));
+    }
+  }
+}

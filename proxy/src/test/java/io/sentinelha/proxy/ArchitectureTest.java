@@ -1,0 +1,73 @@
+package io.sentinelha.proxy;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Test;
+
+/** Enforces the allowed dependencies between the module's packages. */
+final class ArchitectureTest {
+  private static final String SESSION = "io.sentinelha.proxy.session";
+  private static final String ROUTING = "io.sentinelha.proxy.routing";
+  private static final JavaClasses MODULE =
+      new ClassFileImporter()
+          .withImportOption(new ImportOption.DoNotIncludeTests())
+          .importPackages("io.sentinelha.proxy");
+
+  @Test
+  void moduleDependsOnlyOnRespNettyAndSlf4j() {
+    assertUses(
+        "io.sentinelha.proxy..",
+        "java..",
+        "org.jspecify..",
+        "io.netty..",
+        "org.slf4j..",
+        "io.sentinelha.resp..",
+        "io.sentinelha.proxy..");
+  }
+
+  @Test
+  void sessionsUseBuffersButNoChannels() {
+    assertUses(
+        SESSION,
+        SESSION,
+        "java.lang..",
+        "java.util..",
+        "java.math",
+        "java.nio.charset",
+        "org.jspecify..",
+        "io.netty.buffer",
+        "io.sentinelha.resp",
+        "io.sentinelha.resp.lines");
+  }
+
+  @Test
+  void routingUsesOnlyTheJdk() {
+    assertUses(ROUTING, ROUTING, "java.lang..", "java.util..", "java.net", "org.jspecify..");
+  }
+
+  @Test
+  void decisionsReadNoClock() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(SESSION, ROUTING)
+        .should()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .check(MODULE);
+  }
+
+  private static void assertUses(String subject, String... allowed) {
+    classes()
+        .that()
+        .resideInAPackage(subject)
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(allowed)
+        .check(MODULE);
+  }
+}

@@ -1,0 +1,55 @@
+package io.sentinelha.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ProxyConfigTest {
+  private static String file(Path directory, String... lines) throws IOException {
+    return Files.write(directory.resolve("proxy.conf"), List.of(lines)).toString();
+  }
+
+  @Test
+  void sectionsInheritDefaultsAndOptionsOverrideBoth(@TempDir Path directory) throws Exception {
+    String file =
+        file(
+            directory,
+            "sentinels s1:1,[::1]:2",
+            "wait-replicas 1",
+            "master a",
+            "master b",
+            "port 7000",
+            "wait-replicas 2",
+            "hold-timeout 200");
+
+    List<MasterSection> masters = ProxyConfig.of(List.of(file, "--hold-timeout", "300")).masters;
+
+    assertThat(masters).extracting(m -> m.port.value()).containsExactly(6379L, 7000L);
+    assertThat(masters).extracting(m -> m.waitReplicas.value()).containsExactly(1L, 2L);
+    assertThat(masters).extracting(m -> m.holdTimeout.value()).containsOnly(300L);
+    assertThat(masters.get(1).supervisors()).hasToString("[s1:1, [::1]:2]");
+  }
+
+  @Test
+  void errorsNameTheLineAndShowNoPassword(@TempDir Path directory) throws IOException {
+    String file = file(directory, "master a", "masterauth hunter2 x", "hunter2", "port x");
+
+    assertThatThrownBy(() -> ProxyConfig.of(List.of(file)))
+        .hasMessageContainingAll(
+            ":2: masterauth: wrong number", ":3: unknown directive", ":4: port")
+        .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void twoMastersCannotShareAPort() {
+    assertThatThrownBy(
+            () -> ProxyConfig.of(List.of("--master", "a", "--master", "b", "--sentinels", "s:1")))
+        .hasMessage("master b: port 6379 is also the port of master a");
+  }
+}

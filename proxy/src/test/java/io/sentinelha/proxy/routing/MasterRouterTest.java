@@ -1,0 +1,140 @@
+package io.sentinelha.proxy.routing;
+
+import static io.sentinelha.proxy.routing.SessionRoute.Use.KEEP;
+import static io.sentinelha.proxy.routing.SessionRoute.Use.LEAVE;
+import static io.sentinelha.proxy.routing.SessionRoute.Use.OPEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetSocketAddress;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class MasterRouterTest {
+  private static final HostPort A = HostPort.parse("a:1");
+  private static final HostPort B = HostPort.parse("b:1");
+  private static final HostPort C = HostPort.parse("c:1");
+  private static final HostPort S1 = HostPort.parse("s1:1");
+  private static final HostPort S2 = HostPort.parse("s2:1");
+
+  private final MasterRouter router =
+      new MasterRouter(new MasterRouter.Policy(10_000, 5_000, 2_000, "east", 3), 0);
+  private long now;
+
+  private static Backend backend(HostPort server) {
+    return new Backend(InetSocketAddress.createUnresolved(server.host(), server.port()), "run");
+  }
+
+  private void announce(HostPort supervisor, HostPort master, long epoch, long hold) {
+    router.onSupervisor(
+        supervisor, new SupervisorReport(master, epoch, hold, 2_000, Map.of(B, "west", C, "east")));
+  }
+
+  private void probe(HostPort server, boolean isReplica, long offset) {
+    router.onServer(server, new ServerReport(backend(server), true, isReplica, "history", offset));
+  }
+
+  private void pass(long millis, Runnable eachStep) {
+    for (long end = now + millis; now < end; ) {
+      now += 100;
+      router.tick(now);
+      eachStep.run();
+    }
+  }
+
+  @BeforeEach
+  void masterIsA() {
+    announce(S1, A, 5, 0);
+    probe(A, false, 100);
+  }
+
+  @Test
+  void onlyANewerEpochMovesTheMaster() {
+    announce(S2, B, 4, 0);
+    announce(S1, B, 5, 0);
+    assertThat(router.master()).contains(A);
+    announce(S2, B, 6, 0);
+    assertThat(router.master()).contains(B);
+  }
+
+  @Test
+  void olderEpochOfAUnanimousMajorityReplacesAMasterThatIsGone() {
+    announce(S1, B, 0, 0);
+    announce(S2, B, 0, 0);
+    assertThat(router.master()).contains(A);
+    pass(5_100, () -> announce(S2, B, 0, 0));
+    assertThat(router.master()).contains(B);
+  }
+
+  @Test
+  void unplannedSwitchDropsTheFormerMasterAtOnce() {
+    announce(S1, B, 6, 0);
+    assertThat(router.masterRoute().backends()).isEmpty();
+  }
+
+  @Test
+  void plannedSwitchLetsSessionsLeaveForAWhile() {
+    announce(S1, A, 5, 9);
+    announce(S1, B, 6, 0);
+    probe(B, false, 100);
+    assertThat(router.masterRoute().backends())
+        .isEqualTo(Map.of(backend(A), LEAVE, backend(B), OPEN));
+    pass(MasterRouter.LEAVE_MILLIS, () -> {});
+    assertThat(router.masterRoute().backends()).containsOnlyKeys(backend(B));
+  }
+
+  @Test
+  void holdOfADeadLeaderEndsWithItsLease() {
+    announce(S1, A, 5, 9);
+    router.onSupervisorLost(S1);
+    pass(1_900, () -> announce(S2, A, 5, 0));
+    assertThat(router.isHeld()).isTrue();
+    pass(100, () -> {});
+    assertThat(router.isHeld()).isFalse();
+    assertThat(router.masterRoute().open()).containsExactly(backend(A));
+  }
+
+  @Test
+  void holdThatIsRenewedForEverEndsWithTheHoldTimeout() {
+    announce(S1, A, 5, 9);
+    pass(9_900, () -> announce(S1, A, 5, 9));
+    assertThat(router.holdOf(S1)).isEqualTo(9);
+    pass(500, () -> announce(S1, A, 5, 9));
+    assertThat(router.isHeld()).isFalse();
+  }
+
+  @Test
+  void silentMasterLosesItsSessionsButAStallOfTheProxyDoesNot() {
+    now = 60_000;
+    router.tick(now);
+    router.onServerDisconnected(A);
+    assertThat(router.masterRoute().backends()).isEqualTo(Map.of(backend(A), KEEP));
+    pass(5_100, () -> {});
+    assertThat(router.masterRoute().backends()).isEmpty();
+  }
+
+  @Test
+  void replicaPortPrefersItsZoneThenAnyFreshReplicaThenTheMaster() {
+    probe(B, true, 100);
+    probe(C, true, 100);
+    assertThat(router.replicaRoute().open()).containsExactly(backend(C));
+
+    pass(
+        2_100,
+        () -> {
+          probe(A, false, 200);
+          probe(B, true, 200);
+          probe(C, true, 100);
+        });
+    assertThat(router.replicaRoute().open()).containsExactly(backend(B));
+
+    pass(
+        2_100,
+        () -> {
+          probe(A, false, 300);
+          router.onServer(B, new ServerReport(backend(B), true, true, "other history", 900));
+        });
+    assertThat(router.replicaRoute().open()).containsExactly(backend(A));
+    assertThat(router.replicaRoute().toMaster()).isTrue();
+  }
+}

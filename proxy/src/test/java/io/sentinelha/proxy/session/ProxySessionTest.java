@@ -1,0 +1,279 @@
+package io.sentinelha.proxy.session;
+
+import static io.sentinelha.proxy.session.ProxyReplies.NOT_REPLICATED;
+import static io.sentinelha.proxy.session.ProxyReplies.NO_SERVER;
+import static io.sentinelha.proxy.session.ProxyReplies.OK;
+import static io.sentinelha.proxy.session.ProxyReplies.OUTCOME_UNKNOWN;
+import static io.sentinelha.proxy.session.ProxyReplies.QUEUED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class ProxySessionTest {
+  private static final String MESSAGE = SessionHarness.encode("message x hi");
+
+  private final SessionHarness proxy = new SessionHarness();
+  private final ProxySession session = proxy.session;
+
+  @AfterEach
+  void buffersAreReleased() {
+    proxy.assertNoLeak();
+  }
+
+  private void expire() {
+    proxy.now += SessionHarness.HOLD_MILLIS;
+    session.onTick();
+  }
+
+  @Test
+  void crashFailsUpToTheLastWriteAndResendsTheReadsBehindIt() {
+    proxy.call("PING");
+    proxy.send("GET a", "INCR a", "GET a");
+    session.onServerLost();
+
+    assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN + OUTCOME_UNKNOWN + ":0\r\n");
+  }
+
+  @Test
+  void requestsWaitForAMasterOnlyUntilTheHoldTimeout() {
+    proxy.serverUp = false;
+    assertThat(proxy.call("INCR a")).isEmpty();
+    expire();
+    proxy.serverUp = true;
+
+    assertThat(proxy.call("GET a")).isEqualTo(NO_SERVER + ":0\r\n");
+  }
+
+  @Test
+  void transactionWhoseBeginningTimedOutIsStillAtomic() {
+    proxy.serverUp = false;
+    proxy.send("MULTI", "INCR a");
+    expire();
+    proxy.serverUp = true;
+
+    assertThat(proxy.call("INCR a", "EXEC")).isEqualTo(OK + QUEUED + QUEUED + "*2\r\n:1\r\n:2\r\n");
+  }
+
+  @Test
+  void commandsBehindATimedOutSelectNeverRun() {
+    proxy.serverUp = false;
+    proxy.send("SELECT 1", "INCR a");
+    expire();
+
+    assertThat(proxy.run()).isEqualTo(NO_SERVER);
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void commandsBehindAFailedLoginReplayNeverRun() {
+    proxy.call("AUTH app secret");
+    proxy.data.put("deleted app", 1);
+    proxy.switchOver();
+
+    assertThat(proxy.call("INCR a"))
+        .contains("cannot restore", "WRONGPASS")
+        .doesNotContain("secret");
+    assertThat(proxy.executed).doesNotContain("INCR a");
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void execFailsOnceIfItsWatchWasOnTheFormerMaster() {
+    proxy.call("WATCH a");
+    proxy.switchOver();
+
+    assertThat(proxy.call("MULTI", "INCR a", "EXEC")).isEqualTo(OK + QUEUED + "*-1\r\n");
+    assertThat(proxy.call("WATCH a", "MULTI", "INCR a", "EXEC")).endsWith("*1\r\n:1\r\n");
+  }
+
+  @Test
+  void blockedPopIsResentWithTheTimeLeftAndStaysAheadOfItsPipeline() {
+    proxy.call("BLPOP q 5", "INCR a");
+    proxy.now += 1_500;
+    proxy.switchOver();
+
+    assertThat(proxy.run()).isEmpty();
+    assertThat(proxy.executed)
+        .containsExactly("CLIENT ID", "BLPOP q 5", "CLIENT ID", "BLPOP q 3.500");
+    proxy.unblockWith("*-1\r\n");
+    assertThat(proxy.run()).isEqualTo("*-1\r\n:1\r\n");
+  }
+
+  @Test
+  void popThatWinsTheRaceWithTheUnblockIsDeliveredOnce() {
+    proxy.call("BLPOP q 0");
+    proxy.unblockWith(MESSAGE);
+    proxy.switchOver();
+
+    assertThat(proxy.run()).isEqualTo(MESSAGE);
+    assertThat(proxy.executed).containsOnlyOnce("BLPOP q 0");
+  }
+
+  @Test
+  void popThatCannotBeUnblockedMovesWhenItsServerIsDemoted() {
+    proxy.call("BLPOP q 0");
+    session.hold();
+    session.onUnblockAnswered(false);
+    assertThat(session.isQuiet()).isTrue();
+    session.leave();
+    session.release();
+    proxy.unblockWith("-UNBLOCKED force unblock from blocking operation\r\n");
+
+    assertThat(proxy.run()).isEmpty();
+    assertThat(proxy.executed).endsWith("CLIENT ID", "BLPOP q 0").hasSize(4);
+  }
+
+  @Test
+  void unblockByAnOperatorReachesTheClient() {
+    proxy.call("BLPOP q 0");
+    proxy.unblockWith("-UNBLOCKED client unblocked via CLIENT UNBLOCK\r\n");
+
+    assertThat(proxy.run()).startsWith("-UNBLOCKED");
+  }
+
+  @Test
+  void streamReadResumesAtTheIdThatWasLastWhenItBegan() {
+    proxy.call("XREAD BLOCK 0 STREAMS s $");
+    proxy.switchOver();
+    proxy.run();
+
+    String read = "XREAD BLOCK 0 STREAMS s 5-1";
+    assertThat(proxy.executed).containsExactly("XREVRANGE s + - COUNT 1", read, read);
+  }
+
+  @Test
+  void subscriberGetsTheFormerMastersLastMessageAndIsSubscribedBeforeTheRelease() {
+    proxy.call("SUBSCRIBE x");
+    proxy.fromServer.append(MESSAGE);
+    proxy.switchOver();
+
+    assertThat(proxy.executed).containsExactly("SUBSCRIBE x", "PING", "subscribe x");
+    assertThat(proxy.run()).isEqualTo(MESSAGE);
+  }
+
+  @Test
+  void trackingClientIsToldToDropItsCache() {
+    proxy.call("HELLO 3", "CLIENT TRACKING ON OPTIN", "CLIENT CACHING YES");
+    proxy.switchOver();
+
+    assertThat(proxy.call("GET a")).isEqualTo(ProxyReplies.INVALIDATE_ALL + ":0\r\n");
+    assertThat(proxy.executed).endsWith("CLIENT TRACKING ON OPTIN", "CLIENT CACHING YES", "GET a");
+  }
+
+  @Test
+  void scanRestartsOnAnotherServer() {
+    proxy.call("SCAN 0");
+    proxy.call("SCAN 7");
+    proxy.switchOver();
+    proxy.call("SCAN 14");
+
+    assertThat(proxy.executed).containsExactly("SCAN 0", "SCAN 7", "SCAN 0");
+  }
+
+  @Test
+  void waitDoesNotVouchForWritesToACrashedMaster() {
+    proxy.call("INCR a");
+    session.onServerLost();
+
+    assertThat(proxy.call("WAIT 1 0", "INCR a", "WAIT 1 0")).isEqualTo(":0\r\n:2\r\n:1\r\n");
+  }
+
+  @Test
+  void scriptsAreRememberedUntilTheyAreFlushed() {
+    proxy.call("SCRIPT LOAD one", "EVAL two 0");
+    assertThat(proxy.scripts.bodies()).containsExactly("one", "two");
+    proxy.call("SCRIPT FLUSH");
+    assertThat(proxy.scripts.bodies()).isEmpty();
+  }
+
+  @Test
+  void monitorPassesThroughAndEndsAtASwitch() {
+    proxy.call("MONITOR");
+    proxy.fromServer.append("+line\r\n");
+    assertThat(proxy.run()).isEqualTo("+line\r\n");
+    proxy.switchOver();
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void confirmationCoversOnlyRepliesThatPrecededIt() {
+    proxy.confirmsWrites = true;
+    assertThat(proxy.call("GET a", "INCR a", "INCR a")).isEqualTo(":0\r\n");
+    proxy.call("INCR a", "GET a");
+
+    session.onConfirmed(true);
+    assertThat(proxy.run()).isEqualTo(":1\r\n:2\r\n");
+    session.onConfirmed(false);
+    assertThat(proxy.run()).isEqualTo(NOT_REPLICATED + ":3\r\n");
+    assertThat(proxy.confirmRequests).isEqualTo(2);
+  }
+
+  @Test
+  void writeIsNotAcknowledgedIfTheMasterDiesBeforeItsConfirmation() {
+    proxy.confirmsWrites = true;
+    proxy.call("INCR a");
+    session.onServerLost();
+
+    assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN);
+  }
+
+  @Test
+  void largeReplyIsStreamedAndItsClientClosedIfTheServerDiesWithin() {
+    proxy.chunk = ReplyRelay.STREAMING_BYTES;
+    proxy.send("ECHO " + "x".repeat(3 * proxy.chunk));
+    while (proxy.received.isEmpty()) {
+      assertThat(proxy.step()).isTrue();
+    }
+    assertThat(proxy.received.length()).isEqualTo(proxy.chunk);
+    session.onServerLost();
+
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void oversizedRequestIsRejectedAfterTheRepliesBeforeIt() {
+    proxy.sendRaw(SessionHarness.encode("INCR a") + "*2\r\n$4\r\nECHO\r\n$2000000\r\n");
+    for (int i = 0; i < 3; i++) {
+      proxy.sendRaw("x".repeat(400_000));
+    }
+
+    assertThat(proxy.run()).startsWith(":1\r\n-ERR").contains("client-query-buffer-limit");
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void heldClientIsNotReadBeyondASmallBacklog() {
+    session.hold();
+    proxy.sendRaw(SessionHarness.encode("INCR a").repeat(5_000));
+
+    assertThat(session.wantsClientData(true)).isFalse();
+  }
+
+  @Test
+  void bodyOfAnHttpRequestNeverRuns() {
+    proxy.sendRaw("POST / HTTP/1.1\r\n\r\nINCR a\r\n");
+
+    assertThat(proxy.run()).isEmpty();
+    assertThat(proxy.executed).isEmpty();
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void requestsSentBeforeTheEndOfInputAreExecuted() {
+    proxy.send("INCR a");
+    session.onClientInputEnded();
+
+    assertThat(proxy.run()).isEqualTo(":1\r\n");
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void stopLetsAnOpenTransactionFinish() {
+    proxy.send("MULTI", "INCR a");
+    session.stop();
+
+    assertThat(proxy.call("EXEC", "INCR b")).isEqualTo(OK + QUEUED + "*1\r\n:1\r\n");
+    assertThat(proxy.closed).isTrue();
+  }
+}

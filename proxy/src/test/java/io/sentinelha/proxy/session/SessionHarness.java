@@ -1,0 +1,204 @@
+package io.sentinelha.proxy.session;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A session between a recording client and a {@link ModelServer}, with a network that steps. */
+final class SessionHarness implements SessionEffects {
+  static final long HOLD_MILLIS = 10_000;
+
+  final Map<String, Integer> data = ModelServer.emptyData();
+  final BufferBudget budget = new BufferBudget(64 << 20);
+  final ScriptRegistry scripts = new ScriptRegistry(1 << 20);
+  final ProxySession session =
+      new ProxySession(
+          this, new SessionLimits(HOLD_MILLIS, 1 << 20, budget), scripts, new CursorRegistry());
+
+  /** The commands that servers have executed or queued. */
+  final List<String> executed = new ArrayList<>();
+
+  final StringBuilder received = new StringBuilder();
+  final StringBuilder fromServer = new StringBuilder();
+  @Nullable ModelServer server;
+  String serverId = "a";
+  boolean serverUp = true;
+  boolean confirmsWrites;
+  boolean closed;
+  int chunk = Integer.MAX_VALUE;
+  int confirmRequests;
+  long now;
+
+  private final List<ByteBuf> buffers = new ArrayList<>();
+  private final StringBuilder toServer = new StringBuilder();
+  private boolean connecting;
+  private boolean unblocking;
+
+  static String encode(String... commands) {
+    StringBuilder all = new StringBuilder();
+    for (String command : commands) {
+      all.append(new String(InternalCommand.encode(List.of(command.split(" "))), ISO_8859_1));
+    }
+    return all.toString();
+  }
+
+  private ByteBuf buffer(String bytes) {
+    ByteBuf buffer = Unpooled.buffer(bytes.length() + 8).writeBytes(bytes.getBytes(ISO_8859_1));
+    buffers.add(buffer);
+    return buffer;
+  }
+
+  void sendRaw(String bytes) {
+    session.onClientData(buffer(bytes));
+  }
+
+  void send(String... commands) {
+    sendRaw(encode(commands));
+  }
+
+  /** Sends commands and returns what the client receives until nothing more happens. */
+  String call(String... commands) {
+    send(commands);
+    return run();
+  }
+
+  String run() {
+    boolean progress = true;
+    while (progress) {
+      progress = step();
+    }
+    String text = received.toString();
+    received.setLength(0);
+    return text;
+  }
+
+  /** Opens the connection, executes one command or delivers one chunk of replies. */
+  boolean step() {
+    if (connecting && serverUp) {
+      connecting = false;
+      server = new ModelServer(data);
+      session.onConnected(serverId, confirmsWrites);
+    } else if (unblocking) {
+      unblocking = false;
+      unblockWith("-UNBLOCKED client unblocked via CLIENT UNBLOCK\r\n");
+      session.onUnblockAnswered(true);
+    } else if (!executeOne()) {
+      int length = Math.min(chunk, fromServer.length());
+      if (length == 0) {
+        return false;
+      }
+      String bytes = fromServer.substring(0, length);
+      fromServer.delete(0, length);
+      session.onServerData(buffer(bytes));
+    }
+    return true;
+  }
+
+  void unblockWith(String reply) {
+    if (server != null && server.blocked != null) {
+      server.blocked = null;
+      fromServer.append(reply);
+    }
+  }
+
+  private boolean executeOne() {
+    if (server == null || server.blocked != null || toServer.isEmpty()) {
+      return false;
+    }
+    List<String> args = new ArrayList<>();
+    for (int count = Integer.parseInt(line().substring(1)); count > 0; count--) {
+      line();
+      args.add(line());
+    }
+    executed.add(String.join(" ", args));
+    fromServer.append(server.execute(args));
+    return true;
+  }
+
+  private String line() {
+    int end = toServer.indexOf("\r\n");
+    String line = toServer.substring(0, end);
+    toServer.delete(0, end + 2);
+    return line;
+  }
+
+  /** Takes the session through a planned switch, in the order in which a leader does. */
+  void switchOver() {
+    session.hold();
+    awaitQuiet();
+    serverId += "'";
+    session.leave();
+    awaitQuiet();
+    session.release();
+  }
+
+  private void awaitQuiet() {
+    while (!session.isQuiet()) {
+      assertThat(step()).as("the session makes progress towards being quiet").isTrue();
+    }
+  }
+
+  void assertNoLeak() {
+    session.close();
+    assertThat(buffers).allMatch(buffer -> buffer.refCnt() == 0);
+    assertThat(budget.used()).isZero();
+  }
+
+  @Override
+  public long nowMillis() {
+    return now;
+  }
+
+  @Override
+  public void toClient(ByteBuf bytes) {
+    assertThat(closed).isFalse();
+    received.append(bytes.toString(ISO_8859_1));
+    bytes.release();
+  }
+
+  @Override
+  public void toServer(ByteBuf bytes) {
+    assertThat(server).isNotNull();
+    toServer.append(bytes.toString(ISO_8859_1));
+    bytes.release();
+  }
+
+  @Override
+  public void connect() {
+    connecting = true;
+  }
+
+  @Override
+  public void disconnect() {
+    server = null;
+    connecting = false;
+    unblocking = false;
+    toServer.setLength(0);
+    fromServer.setLength(0);
+  }
+
+  @Override
+  public void closeClient() {
+    closed = true;
+  }
+
+  @Override
+  public void unblock(long serverClientId) {
+    assertThat(serverClientId).isEqualTo(42);
+    unblocking = true;
+  }
+
+  @Override
+  public void confirmWrites() {
+    confirmRequests++;
+  }
+
+  @Override
+  public void count(Incident incident) {}
+}
