@@ -35,6 +35,7 @@ final class CommandListTest {
           "sentinel|resume",
           "sentinel|remove-replica",
           "sentinel|remove-supervisor",
+          "sentinel|proxy",
           "sentinel|removals",
           "sentinel|primary",
           "sentinel|primaries",

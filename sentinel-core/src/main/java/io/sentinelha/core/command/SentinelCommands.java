@@ -30,6 +30,7 @@ public final class SentinelCommands {
   private final ProcessAccess host;
   private final ClusterCommands cluster;
   private final RemovalCommands removals;
+  private final ProxyCommands proxies;
 
   /**
    * @param clock the clock of the view's timestamps, in milliseconds
@@ -48,6 +49,7 @@ public final class SentinelCommands {
     this.inspection = new InspectionCommands(view, clock, host);
     this.diagnostics = new DiagnosticCommands(overview);
     this.management = new ManagementCommands(view, engine, host);
+    this.proxies = new ProxyCommands(view, clock, engine);
     this.removals = new RemovalCommands(view, management, membership);
     this.history = new HistoryCommands(overview);
     this.config = new GlobalConfigCommand(view, management, host, membership);
@@ -82,6 +84,7 @@ public final class SentinelCommands {
         .on("sentinel|remove-replica", removals::replica)
         .on("sentinel|remove-supervisor", removals::supervisor)
         .on("sentinel|removals", removals::forwarded)
+        .on("sentinel|proxy", proxies::handle)
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)

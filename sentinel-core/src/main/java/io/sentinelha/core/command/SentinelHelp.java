@@ -50,6 +50,8 @@ final class SentinelHelp {
           "    Stop counting a stopped supervisor, on all supervisors.",
           "REMOVALS <name> <kind> <subject> <stamp> <state> [...]",
           "    Used between supervisors: the replicas and supervisors that were removed.",
+          "PROXY LIST <name>",
+          "    Show the proxies of a master. They use PROXY REPORT and PROXY LEAVE.",
           "SET <name> <option> <value> [<option> <value> ...]",
           "    Change settings of a master: here, or on all members of a cluster.",
           "RESET <pattern>",

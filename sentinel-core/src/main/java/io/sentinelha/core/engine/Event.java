@@ -52,7 +52,9 @@ public sealed interface Event
         Event.RemoveNode,
         Event.RemovalsTold,
         Event.RemovalsAnswered,
-        Event.MemberRemoved {
+        Event.MemberRemoved,
+        Event.ProxyReported,
+        Event.ProxyLeft {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -261,6 +263,10 @@ public sealed interface Event
 
   /** A peer sends all removals that it knows of. */
   record RemovalsTold(long requestId, String name, List<Removal> removals) implements Event {}
+
+  record ProxyReported(String name, ProxyState.Status status) implements Event {}
+
+  record ProxyLeft(String name, String id) implements Event {}
 
   record FlushConfig(long requestId) implements Event {}
 

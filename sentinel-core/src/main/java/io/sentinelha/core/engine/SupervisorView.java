@@ -94,7 +94,8 @@ public record SupervisorView(
       List<Account.Moment> outage,
       Map<Endpoint, Eligibility> eligibility,
       Map<Endpoint, String> zones,
-      List<IgnoredHello> ignoredHellos) {
+      List<IgnoredHello> ignoredHellos,
+      ProxyState proxies) {
 
     /** The released constructor. */
     public PrimaryView(
@@ -131,7 +132,8 @@ public record SupervisorView(
           outage,
           Map.of(),
           Map.of(),
-          List.of());
+          List.of(),
+          ProxyState.NONE);
     }
 
     private PrimaryView withPeers(List<PeerView> others) {
@@ -153,7 +155,8 @@ public record SupervisorView(
           outage,
           eligibility,
           zones,
-          ignoredHellos);
+          ignoredHellos,
+          proxies);
     }
 
     /** Whether a replica could replace the master. */

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.WriteDrain;
+import io.sentinelha.core.engine.model.WriteDrain.AwaitingProxies;
 import io.sentinelha.core.engine.model.WriteDrain.CatchingUp;
 import io.sentinelha.core.engine.model.WriteDrain.Pausing;
 import io.sentinelha.core.engine.model.WriteDrain.Promoting;
@@ -59,8 +60,7 @@ public final class PlannedFailover {
       LeaderElection.start(ctx, master, true);
       return;
     }
-    master.beginDrain(0);
-    pause(ctx, master, node, pauseMillis(master));
+    start(ctx, master, 0);
   }
 
   /** Starts a forced failover that is aborted unless the master can pause writes. */
@@ -70,15 +70,31 @@ public final class PlannedFailover {
       refuse(ctx, master, requestId, "it cannot be reached");
       return;
     }
-    master.beginDrain(requestId);
-    pause(ctx, master, node, pauseMillis(master));
+    start(ctx, master, requestId);
+  }
+
+  private static void start(EngineContext ctx, MonitoredMaster master, long requestId) {
+    if (ProxyCoordinator.areDrained(ctx, master)) {
+      master.beginDrain(requestId);
+      pause(ctx, master, master.node(), pauseMillis(master));
+    } else {
+      master.awaitProxies(requestId);
+    }
+  }
+
+  private static void resume(EngineContext ctx, MonitoredMaster master, AwaitingProxies waiting) {
+    master.endDrain();
+    if (waiting.from() == master.node()) {
+      start(ctx, master, waiting.requestId());
+    } else if (waiting.requestId() != 0) {
+      refuse(ctx, master, waiting.requestId(), "it has been replaced");
+    }
   }
 
   /** Whether writes are paused and the switchover's replica has them all. The first call pauses. */
   static boolean isComplete(EngineContext ctx, MonitoredMaster master) {
     if (master.drain() == WriteDrain.NONE) {
-      master.beginDrain(0);
-      pause(ctx, master, master.node(), pauseMillis(master));
+      start(ctx, master, 0);
     }
     return master.drain() instanceof Promoting;
   }
@@ -136,6 +152,9 @@ public final class PlannedFailover {
   }
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.drain() instanceof AwaitingProxies waiting) {
+      resume(ctx, master, waiting);
+    }
     if (master.drain() instanceof Pausing pausing) {
       long timeout = pausing.requestId() == 0 ? pauseTimeoutMillis(master) : pauseMillis(master);
       boolean late = deadline.due(ctx.now, pausing.since() + timeout);
@@ -228,6 +247,8 @@ public final class PlannedFailover {
       end(ctx, master, waiting.from());
     } else if (master.drain() instanceof Promoting promoting) {
       end(ctx, master, promoting.from());
+    } else {
+      master.endDrain();
     }
   }
 
@@ -242,6 +263,8 @@ public final class PlannedFailover {
         ctx, master, master.failover().switchover(), "the master is no longer monitored");
     if (master.drain() instanceof Pausing pausing && pausing.requestId() != 0) {
       refuse(ctx, master, pausing.requestId(), "the master is no longer monitored");
+    } else if (master.drain() instanceof AwaitingProxies waiting && waiting.requestId() != 0) {
+      refuse(ctx, master, waiting.requestId(), "the master is no longer monitored");
     }
   }
 }

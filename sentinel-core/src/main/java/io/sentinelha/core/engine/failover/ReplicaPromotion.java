@@ -69,6 +69,10 @@ public final class ReplicaPromotion {
     if (!keepsMaster && !PlannedFailover.isComplete(ctx, master)) {
       return;
     }
+    // A promise interrupts the writes of a master that is serving, even if it stays the master.
+    if (keepsMaster && isServing(master) && !ProxyCoordinator.areDrained(ctx, master)) {
+      return;
+    }
     Optional<DataNode> target =
         keepsMaster
             ? Optional.of(master.node()).filter(node -> node.role().reported() == Role.PRIMARY)
@@ -80,6 +84,10 @@ public final class ReplicaPromotion {
     } else {
       promote(ctx, master, selecting, target);
     }
+  }
+
+  private static boolean isServing(MonitoredMaster master) {
+    return !master.isDown() && ServerViews.ledBy(master.node()).isPresent();
   }
 
   private static void askForPromises(

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
 import io.sentinelha.core.engine.failover.PlannedFailover;
+import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
@@ -58,6 +59,7 @@ final class RuleRunner {
     RemovalTracker.run(ctx, directory, master, deadline);
     RemovalHandler.run(ctx, master, deadline);
     FailoverPauses.run(ctx, master, deadline);
+    ProxyCoordinator.beforeFailover(ctx, master, deadline);
     if (!ctx.tilt.isActive()) {
       IsolatedMaster.run(ctx, master, deadline);
       DownDetection.run(ctx, master, deadline);
@@ -73,6 +75,7 @@ final class RuleRunner {
       GuardEnforcer.run(ctx, master, deadline);
       DownQueries.run(ctx, master, deadline);
     }
+    ProxyCoordinator.afterFailover(ctx, master, deadline);
     // Last, because the rules above may have made an INFO or a hello due.
     heartbeats.run(master, deadline);
   }

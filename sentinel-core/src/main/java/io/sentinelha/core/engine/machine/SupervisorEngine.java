@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.PromiseRound;
+import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
@@ -242,6 +243,10 @@ public final class SupervisorEngine {
               });
     } else if (event instanceof Event.IsDownAsked e) {
       voting.asked(e);
+    } else if (event instanceof Event.ProxyReported e) {
+      directory.master(e.name()).ifPresent(master -> ProxyCoordinator.reported(ctx, master, e));
+    } else if (event instanceof Event.ProxyLeft e) {
+      directory.master(e.name()).ifPresent(master -> ProxyCoordinator.left(ctx, master, e.id()));
     } else if (event instanceof Event.Saved e) {
       saves.done(e);
     } else if (event instanceof Event.SaveFailed e) {

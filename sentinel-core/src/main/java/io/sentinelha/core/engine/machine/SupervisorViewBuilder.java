@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.FailoverInhibitors;
 import io.sentinelha.core.engine.failover.NodeSnapshot;
+import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.SelectionContext;
 import io.sentinelha.core.engine.failover.SelectionContextFactory;
@@ -84,7 +85,8 @@ final class SupervisorViewBuilder {
         master.observer.outage(),
         eligibility,
         zones(master),
-        master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList());
+        master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList(),
+        ProxyCoordinator.stateOf(master));
   }
 
   private Map<Endpoint, String> zones(MonitoredMaster master) {
@@ -97,9 +99,7 @@ final class SupervisorViewBuilder {
 
   /** Clients get the promoted replica's address only after it is saved. */
   private Endpoint announcedAddress(MonitoredMaster master) {
-    boolean unsafe =
-        master.failover() instanceof Failover.Reconfiguring r && !ctx.durability.isSaved(r.moved());
-    return ctx.announced(unsafe ? master.node().address : master.address());
+    return ctx.announced(master.isAddressSaved() ? master.address() : master.node().address);
   }
 
   private NodeView of(MonitoredMaster master, DataNode node) {

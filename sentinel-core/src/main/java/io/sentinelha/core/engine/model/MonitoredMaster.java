@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.SupervisorView;
@@ -67,6 +68,11 @@ public final class MonitoredMaster extends Schedulable {
 
   /** When an operator last ended a pause. */
   public long resumedAt = EngineTime.NEVER;
+
+  /** The registered proxies by id. They are not saved: each one registers again every second. */
+  public final Map<String, ProxyState.Registration> proxies = new LinkedHashMap<>();
+
+  public Optional<ProxyHold> proxyHold = Optional.empty();
 
   public final RemovalLog removals;
   public Optional<RemovalRequest> removalRequest = Optional.empty();
@@ -161,6 +167,10 @@ public final class MonitoredMaster extends Schedulable {
     movedAt = archive.number(movedAt);
     isBlockAnnounced = archive.flag(isBlockAnnounced);
     switchoverVote = archive.optional(SwitchoverVote.class, switchoverVote);
+    archive
+        .list(ProxyState.Registration.class, List.copyOf(proxies.values()))
+        .forEach(proxy -> proxies.put(proxy.status().id(), proxy));
+    proxyHold = archive.optional(ProxyHold.class, proxyHold);
     ctx.timers.checkpoint(archive, this);
   }
 
@@ -188,6 +198,11 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   // Queries.
+
+  /** False between a promotion and its save, when the new address must not be published yet. */
+  public boolean isAddressSaved() {
+    return !(failover instanceof Failover.Reconfiguring r) || ctx.durability.isSaved(r.moved());
+  }
 
   public DataNode node() {
     return node;
@@ -314,6 +329,10 @@ public final class MonitoredMaster extends Schedulable {
   public void beginDrain(long requestId) {
     advanceDrain(
         new Transition<>(WriteDrain.NONE, new WriteDrain.Pausing(node, requestId, ctx.now)));
+  }
+
+  public void awaitProxies(long requestId) {
+    drain = new WriteDrain.AwaitingProxies(node, requestId);
   }
 
   public void advanceDrain(Transition<? extends WriteDrain> transition) {

@@ -5,7 +5,7 @@ package io.sentinelha.core.engine.model;
  * promoted has all of them, and stays paused until it has been demoted.
  *
  * <pre>
- * None → Pausing → CatchingUp → Promoting → None
+ * None → (AwaitingProxies →) Pausing → CatchingUp → Promoting → None
  * </pre>
  *
  * <p>This runs beside the stages of {@link Failover}: a forced failover drains before its election,
@@ -13,11 +13,18 @@ package io.sentinelha.core.engine.model;
  * expires on the server if this supervisor fails.
  */
 public sealed interface WriteDrain
-    permits WriteDrain.None, WriteDrain.Pausing, WriteDrain.CatchingUp, WriteDrain.Promoting {
+    permits WriteDrain.None,
+        WriteDrain.Pausing,
+        WriteDrain.CatchingUp,
+        WriteDrain.Promoting,
+        WriteDrain.AwaitingProxies {
 
   WriteDrain NONE = new None();
 
   record None() implements WriteDrain {}
+
+  /** The master still takes writes, until the proxies have drained. */
+  record AwaitingProxies(DataNode from, long requestId) implements WriteDrain {}
 
   /**
    * The master was sent CLIENT PAUSE.

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.sim.SimulatedDataServer;
 import io.sentinelha.core.sim.SimulatedHost;
 import io.sentinelha.core.sim.SimulatedSentinel;
@@ -131,6 +132,8 @@ final class ScenarioRunner {
       case "set" -> ask(w[1], id -> new Event.Set(id, w[2], Arrays.asList(w).subList(3, w.length)));
       case "monitor" ->
           ask(w[1], id -> new Event.Monitor(id, w[2], host(w[3]).address, Integer.parseInt(w[4])));
+      case "switchover" -> ask(w[1], id -> new Event.Switchover(id, w[2], Optional.empty(), 5_000));
+      case "proxy" -> proxy(w);
       case "hello" -> hello(w);
       default -> throw new IllegalArgumentException("unknown scenario command:  " + command);
     }
@@ -157,6 +160,17 @@ final class ScenarioRunner {
             Integer.toString(at.port()),
             options.getOrDefault("config", "0"));
     supervisor(w[1]).ask(id -> new Event.HelloTold(payload), reply -> {});
+  }
+
+  /**
+   * A proxy reports: {@code proxy s1 a}. With {@code quiet}, it has drained for the supervisor's
+   * hold and is on the master that the supervisor announces.
+   */
+  private void proxy(String[] w) {
+    ProxyState told = supervisor(w[1]).master(SimulationRun.MASTER).proxies();
+    long hold = w.length > 3 ? told.holdId() : 0;
+    var status = new ProxyState.Status(w[2], w[2] + ":6379", "", 1, hold, told.epoch());
+    supervisor(w[1]).ask(id -> new Event.ProxyReported(SimulationRun.MASTER, status), reply -> {});
   }
 
   private void ask(String name, java.util.function.LongFunction<Event> command) {

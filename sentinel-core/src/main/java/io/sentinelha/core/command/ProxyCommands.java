@@ -1,0 +1,97 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.server.CommandCall;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Handles SENTINEL PROXY, with which proxies register and learn where the master is. */
+final class ProxyCommands {
+  private static final Pattern TOKEN = Pattern.compile("[!-~]{1,300}");
+  private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+
+  private final Supplier<SupervisorView> view;
+  private final LongSupplier clock;
+  private final EngineGateway engine;
+
+  ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGateway engine) {
+    this.view = view;
+    this.clock = clock;
+    this.engine = engine;
+  }
+
+  void handle(CommandCall call) {
+    Args args = call.args();
+    PrimaryView master = view.get().primaries().get(args.text(3));
+    if (master == null) {
+      throw CommandError.of("ERR No such master with that name");
+    }
+    String action = args.text(2).toLowerCase(Locale.ROOT);
+    if (action.equals("report") && args.count() == 10) {
+      engine.post(new Event.ProxyReported(master.name(), status(args)));
+      writeInstructions(call.reply(), master);
+    } else if (action.equals("leave") && args.count() == 5) {
+      engine.post(new Event.ProxyLeft(master.name(), checked(args, 4, TOKEN)));
+      call.reply().ok();
+    } else if (action.equals("list") && args.count() == 4) {
+      writeList(call.reply(), master.proxies());
+    } else {
+      throw CommandError.SYNTAX;
+    }
+  }
+
+  private static ProxyState.Status status(Args args) {
+    return new ProxyState.Status(
+        checked(args, 4, TOKEN),
+        checked(args, 5, TOKEN),
+        checked(args, 6, ZONE),
+        Long.parseLong(checked(args, 7, NUMBER)),
+        Long.parseLong(checked(args, 8, NUMBER)),
+        Long.parseLong(checked(args, 9, NUMBER)));
+  }
+
+  private static String checked(Args args, int index, Pattern allowed) {
+    if (!allowed.matcher(args.text(index)).matches()) {
+      throw CommandError.SYNTAX;
+    }
+    return args.text(index);
+  }
+
+  private static void writeInstructions(ReplyBuffer reply, PrimaryView master) {
+    reply.map(6);
+    reply.bulk("ip").bulk(master.address().host());
+    reply.bulk("port").bulk(Integer.toString(master.address().port()));
+    reply.bulk("config-epoch").bulk(Long.toString(master.proxies().epoch()));
+    reply.bulk("hold-id").bulk(Long.toString(master.proxies().holdId()));
+    reply.bulk("hold-ms").bulk(Long.toString(ProxyState.LEASE_MILLIS));
+    var replicas = master.replicas().stream().filter(NodeView::announced).toList();
+    reply.bulk("replicas").array(replicas.size());
+    for (NodeView replica : replicas) {
+      reply.array(3).bulk(replica.address().host());
+      reply.bulk(Integer.toString(replica.address().port())).bulk(master.zoneOf(replica.address()));
+    }
+  }
+
+  private void writeList(ReplyBuffer reply, ProxyState proxies) {
+    reply.array(proxies.registered().size());
+    for (ProxyState.Registration proxy : proxies.registered()) {
+      long age = Math.max(0, clock.getAsLong() - proxy.reportedAt());
+      reply.map(5);
+      reply.bulk("id").bulk(proxy.status().id());
+      reply.bulk("address").bulk(proxy.status().address());
+      reply.bulk("zone").bulk(proxy.status().zone());
+      reply.bulk("clients").bulk(Long.toString(proxy.status().clients()));
+      reply.bulk("last-report").bulk(Long.toString(age));
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.sentinelha.core.engine;
+
+import java.util.List;
+
+/**
+ * A master's proxies, and what the supervisor tells them.
+ *
+ * @param epoch the config epoch of the announced address; 0 while a new one is being saved
+ * @param holdId identifies this supervisor's request to hold all clients; 0 if there is none
+ */
+public record ProxyState(List<Registration> registered, long epoch, long holdId) {
+  public static final ProxyState NONE = new ProxyState(List.of(), 0, 0);
+
+  /** How long a proxy obeys a hold that is not renewed, because the leader may have died. */
+  public static final long LEASE_MILLIS = 2_000;
+
+  /**
+   * What a proxy says about itself.
+   *
+   * @param address its listener, for display
+   * @param zone empty if it has none
+   * @param holdId the hold under which it has nothing in flight; otherwise 0
+   * @param epoch the config epoch of the master that its sessions are on
+   */
+  public record Status(
+      String id, String address, String zone, long clients, long holdId, long epoch) {}
+
+  /** A proxy's latest status, and when it arrived. */
+  public record Registration(Status status, long reportedAt) {}
+}
