@@ -18,6 +18,10 @@
       <artifactId>sentinel-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>proxy</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

@@ -30,6 +30,10 @@
       <artifactId>replication-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>proxy</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

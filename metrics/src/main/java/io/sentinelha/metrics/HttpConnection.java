@@ -40,7 +40,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
           400,
           "no route reads a request body: put the parameters in the URL, as in ?to=HOST:PORT\n");
 
-  private final HttpRouter router;
+  private final EndpointRoutes router;
   private final HttpEndpoint.HttpLimits bounds;
   private final ConnectionSlots slots;
   private @Nullable Future<?> deadline;
@@ -49,7 +49,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   /** A chunked request, until its first chunk shows whether it has a body. */
   private @Nullable HttpRequest chunked;
 
-  HttpConnection(HttpRouter router, HttpEndpoint.HttpLimits bounds, ConnectionSlots slots) {
+  HttpConnection(EndpointRoutes router, HttpEndpoint.HttpLimits bounds, ConnectionSlots slots) {
     this.router = router;
     this.bounds = bounds;
     this.slots = slots;
@@ -172,7 +172,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private void deliver(ChannelHandlerContext ctx, HttpRequest request, EndpointResponse page) {
     if (!page.equals(EndpointResponse.EVENTS) || request.method().equals(HttpMethod.HEAD)) {
       send(ctx, request, page, HttpUtil.isKeepAlive(request) && page.status() != 405);
-    } else if (!HttpEventStream.open(ctx.channel(), router.events())) {
+    } else if (!HttpEventStream.open(ctx.channel(), router.events().orElseThrow())) {
       send(ctx, request, EndpointResponse.text(503, "too many event streams are open\n"), false);
     } else if (deadline != null) {
       deadline.cancel(false);

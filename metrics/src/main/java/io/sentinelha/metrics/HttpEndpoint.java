@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.proxy.ProxyServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -68,7 +69,12 @@ public final class HttpEndpoint implements AutoCloseable {
     return open(address, new HttpRouter(metrics, health, api), HttpLimits.DEFAULT);
   }
 
-  static HttpEndpoint open(Address address, HttpRouter router, HttpLimits bounds)
+  /** Serves a proxy's metrics and health checks. */
+  public static HttpEndpoint open(Address address, ProxyServer proxy) throws IOException {
+    return open(address, new ProxyMetrics(proxy), HttpLimits.DEFAULT);
+  }
+
+  static HttpEndpoint open(Address address, EndpointRoutes router, HttpLimits bounds)
       throws IOException {
     String host = address.host();
     int port = address.port();

@@ -1,6 +1,7 @@
 package io.sentinelha.metrics;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -9,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Routes HTTP requests by path. */
-final class HttpRouter {
+final class HttpRouter implements EndpointRoutes {
 
   private static final Logger log = LoggerFactory.getLogger(HttpRouter.class);
   private static final EndpointResponse NOT_FOUND =
@@ -32,12 +33,13 @@ final class HttpRouter {
     this.api = api;
   }
 
-  EventFeed events() {
-    return metrics.feed();
+  @Override
+  public Optional<EventFeed> events() {
+    return Optional.of(metrics.feed());
   }
 
-  /** Never completes exceptionally: a failure becomes an error response. */
-  CompletableFuture<EndpointResponse> handle(EndpointRequest request) {
+  @Override
+  public CompletableFuture<EndpointResponse> handle(EndpointRequest request) {
     return CompletableFuture.completedFuture(request)
         .thenCompose(this::route)
         .exceptionally(HttpRouter::failure);

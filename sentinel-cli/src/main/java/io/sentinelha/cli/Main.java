@@ -101,6 +101,7 @@ import picocli.CommandLine.ParseResult;
       DiscoveryCommand.class,
       CheckConfigCommand.class,
       ReplayCommand.class,
+      ProxyCommand.class,
       ServerCommand.class,
       CommandLine.HelpCommand.class
     })
@@ -108,6 +109,7 @@ final class Main implements Runnable {
 
   private static final String RUN = "run";
   private static final String SERVER = "server";
+  private static final String PROXY = "proxy";
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
@@ -132,8 +134,7 @@ final class Main implements Runnable {
   }
 
   private static boolean isDaemon(List<String> arguments) {
-    return !arguments.isEmpty()
-        && (arguments.get(0).equals(RUN) || arguments.get(0).equals(SERVER));
+    return !arguments.isEmpty() && List.of(RUN, SERVER, PROXY).contains(arguments.get(0));
   }
 
   /** Runs one command line with the given output streams, and returns the exit status. */
@@ -175,7 +176,8 @@ final class Main implements Runnable {
                                 && !arguments.contains("--pass")
                                 && !arguments.contains("--password"))
                             || (arguments.size() > 1 && arguments.get(1).startsWith("@")))
-                    .setUnmatchedOptionsArePositionalParams(name.equals(SERVER)));
+                    .setUnmatchedOptionsArePositionalParams(
+                        name.equals(SERVER) || name.equals(PROXY)));
   }
 
   /**

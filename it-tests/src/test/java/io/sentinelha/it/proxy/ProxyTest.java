@@ -1,0 +1,151 @@
+package io.sentinelha.it.proxy;
+
+import static io.sentinelha.it.proxy.RunningProxy.TIMEOUT_MILLIS;
+import static io.sentinelha.it.proxy.RunningProxy.call;
+import static io.sentinelha.it.proxy.RunningProxy.until;
+import static io.sentinelha.resp.client.RespClient.elements;
+import static io.sentinelha.resp.client.RespClient.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.JvmGroup;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.FreePorts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The proxy with real sockets, in front of a group in this JVM. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ProxyTest {
+  private static final List<String> COMMANDS =
+      List.of(
+          "SET k v",
+          "GET k",
+          "INCR k",
+          "DEL k",
+          "APPEND k v",
+          "RPUSH k v v",
+          "LRANGE k 0 -1",
+          "HSET k v v",
+          "HGETALL k",
+          "ZADD k 1.5 v",
+          "ZRANGE k 0 -1 WITHSCORES",
+          "MGET k k",
+          "BLPOP k 0.01",
+          "BLPOP k x",
+          "XREAD BLOCK 1 STREAMS k $",
+          "HSCAN k 0",
+          "MULTI",
+          "EXEC",
+          "EXEC",
+          "DISCARD",
+          "WATCH k",
+          "UNWATCH",
+          "SELECT 1",
+          "SELECT 99",
+          "CLIENT SETNAME v",
+          "CLIENT GETNAME",
+          "EVAL return{1,{2}} 0",
+          "NOSUCH v",
+          "GET",
+          "PING",
+          "RESET");
+
+  private final JvmGroup group;
+
+  ProxyTest() throws IOException {
+    group = JvmGroup.start(GroupSettings.DEFAULT.withDownAfterMillis(10_000));
+  }
+
+  @AfterAll
+  void stopGroup() {
+    group.close();
+  }
+
+  private static List<RespValue> play(RespClient client, int seed) throws IOException {
+    Random random = new Random(seed);
+    call(client, "RESET");
+    call(client, "FLUSHALL");
+    call(client, "HELLO", Integer.toString(2 + seed % 2));
+    int count = 200;
+    for (int i = 0; i < count; i++) {
+      String[] words = COMMANDS.get(random.nextInt(COMMANDS.size())).split(" ");
+      for (int w = 1; w < words.length; w++) {
+        words[w] += words[w].matches("[kv]") ? Integer.toString(random.nextInt(4)) : "";
+      }
+      client.send(words);
+    }
+    List<RespValue> replies = new ArrayList<>();
+    while (replies.size() < count) {
+      replies.add(client.receive(TIMEOUT_MILLIS));
+    }
+    return replies;
+  }
+
+  @Test
+  void generatedCommandsGetTheSameRepliesAsDirectly() throws Exception {
+    try (RunningProxy proxy = RunningProxy.start(group);
+        RespClient proxied = proxy.connect();
+        RespClient direct = group.connect(group.master())) {
+      for (int seed = 0; seed < Integer.getInteger("proxy.seeds", 6); seed++) {
+        assertThat(play(proxied, seed)).as("seed %d", seed).isEqualTo(play(direct, seed));
+      }
+    }
+  }
+
+  @Test
+  void clientThatWritesAWholePipelineBeforeItReadsIsNotDeadlocked() throws Exception {
+    String value = "x".repeat(1 << 20);
+    try (RunningProxy proxy = RunningProxy.start(group);
+        RespClient client = proxy.connect()) {
+      for (int i = 0; i < 24; i++) {
+        client.send("ECHO", value);
+      }
+      for (int i = 0; i < 24; i++) {
+        assertThat(text(client.receive(TIMEOUT_MILLIS)).equals(value)).isTrue();
+      }
+      until(() -> proxy.server().bufferedBytes() == 0);
+    }
+  }
+
+  @Test
+  void writesAreAcknowledgedOnlyIfEnoughReplicasExist() throws Exception {
+    try (RunningProxy two =
+            RunningProxy.start(group, "--wait-replicas", "2", "--wait-timeout", "60000");
+        RunningProxy three =
+            RunningProxy.start(group, "--wait-replicas", "3", "--wait-timeout", "20");
+        RespClient confirmed = two.connect();
+        RespClient unconfirmed = three.connect()) {
+      assertThat(text(call(confirmed, "SET", "waited", "1"))).isEqualTo("OK");
+      assertThat(text(call(unconfirmed, "SET", "waited", "2"))).startsWith("UNCONFIRMED");
+      assertThat(text(call(unconfirmed, "GET", "waited"))).isEqualTo("2");
+    }
+  }
+
+  @Test
+  void replicaPortLeadsToAReplica() throws Exception {
+    int port = FreePorts.next();
+    try (RunningProxy proxy = RunningProxy.start(group, "--replica-port", Integer.toString(port));
+        RespClient client = new RespClient(port, TIMEOUT_MILLIS)) {
+      until(() -> proxy.status().replicas() == 2);
+      until(() -> text(elements(call(client, "ROLE")).get(0)).equals("slave"));
+    }
+  }
+
+  @Test
+  void clientBeyondMaxclientsIsToldWhy() throws Exception {
+    try (RunningProxy proxy = RunningProxy.start(group, "--maxclients", "1");
+        RespClient first = proxy.connect()) {
+      call(first, "PING");
+      try (RespClient second = proxy.connect()) {
+        assertThat(text(second.receive(TIMEOUT_MILLIS))).contains("max number of clients");
+      }
+    }
+  }
+}

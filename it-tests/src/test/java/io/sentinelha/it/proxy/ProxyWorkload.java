@@ -1,0 +1,142 @@
+package io.sentinelha.it.proxy;
+
+import static io.sentinelha.it.proxy.RunningProxy.TIMEOUT_MILLIS;
+import static io.sentinelha.it.proxy.RunningProxy.call;
+import static io.sentinelha.resp.client.RespClient.elements;
+import static io.sentinelha.resp.client.RespClient.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Clients that never reconnect and check every reply. Each producer counts up through one proxy,
+ * and its consumer expects exactly that sequence through the other.
+ */
+final class ProxyWorkload implements AutoCloseable {
+  private static final int PIPELINE = 20;
+
+  private interface Round {
+    void run(long number) throws IOException;
+  }
+
+  private final List<RespClient> clients = new ArrayList<>();
+  private final List<AtomicLong> rounds = new ArrayList<>();
+  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private final AtomicLong longestNanos = new AtomicLong();
+  private volatile boolean stopped;
+
+  ProxyWorkload(int onePort, int otherPort) throws IOException {
+    RespClient pipeline = connect(onePort);
+    call(pipeline, "SELECT", "3");
+    repeat(n -> pipeline(pipeline, n));
+
+    RespClient multi = connect(otherPort);
+    repeat(n -> transaction(multi, n));
+
+    String sha =
+        text(call(connect(onePort), "SCRIPT", "LOAD", "return redis.pcall('incr', KEYS[1])"));
+    RespClient script = connect(otherPort);
+    repeat(n -> expect(call(script, "EVALSHA", sha, "1", "scripted"), n));
+
+    RespClient pusher = connect(onePort);
+    RespClient popper = connect(otherPort);
+    repeat(
+        n -> {
+          popper.send("BLPOP", "queue", "0");
+          call(pusher, "RPUSH", "queue", Long.toString(n));
+          expect(elements(popper.receive(TIMEOUT_MILLIS)).get(1), n);
+        });
+
+    RespClient adder = connect(otherPort);
+    RespClient reader = connect(onePort);
+    repeat(
+        n -> {
+          reader.send("XREAD", "BLOCK", "0", "STREAMS", "stream", (n - 1) + "-1");
+          assertThat(text(call(adder, "XADD", "stream", "MAXLEN", "10", n + "-1", "f", "v")))
+              .isEqualTo(n + "-1");
+          RespValue entries = elements(elements(reader.receive(TIMEOUT_MILLIS)).get(0)).get(1);
+          assertThat(elements(entries))
+              .extracting(e -> text(elements(e).get(0)))
+              .containsExactly(n + "-1");
+        });
+
+    RespClient publisher = connect(onePort);
+    RespClient subscriber = connect(otherPort);
+    call(subscriber, "SUBSCRIBE", "news");
+    repeat(
+        n -> {
+          call(publisher, "PUBLISH", "news", Long.toString(n));
+          expect(elements(subscriber.receive(TIMEOUT_MILLIS)).get(2), n);
+        });
+  }
+
+  private static void pipeline(RespClient client, long round) throws IOException {
+    for (int i = 0; i < PIPELINE; i++) {
+      client.send("INCR", "pipelined");
+      client.send("GET", "pipelined");
+    }
+    for (int i = 0; i < 2 * PIPELINE; i++) {
+      expect(client.receive(TIMEOUT_MILLIS), (round - 1) * PIPELINE + i / 2 + 1);
+    }
+  }
+
+  private static void transaction(RespClient client, long round) throws IOException {
+    assertThat(text(call(client, "MULTI"))).isEqualTo("OK");
+    assertThat(text(call(client, "INCR", "left"))).isEqualTo("QUEUED");
+    assertThat(text(call(client, "INCR", "right"))).isEqualTo("QUEUED");
+    RespValue count = new RespValue.Int(round);
+    assertThat(call(client, "EXEC")).isEqualTo(new RespValue.Array(List.of(count, count)));
+  }
+
+  private static void expect(RespValue reply, long number) {
+    assertThat(text(reply)).isEqualTo(Long.toString(number));
+  }
+
+  private RespClient connect(int port) throws IOException {
+    RespClient client = new RespClient(port, TIMEOUT_MILLIS);
+    clients.add(client);
+    return client;
+  }
+
+  private void repeat(Round round) {
+    AtomicLong done = new AtomicLong();
+    rounds.add(done);
+    new Thread(
+            () -> {
+              try {
+                while (!stopped) {
+                  long start = System.nanoTime();
+                  round.run(done.get() + 1);
+                  longestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
+                  done.incrementAndGet();
+                }
+              } catch (IOException | RuntimeException | AssertionError e) {
+                failures.add(e);
+              }
+            },
+            "workload")
+        .start();
+  }
+
+  /** Waits until every client has made progress, and returns the longest round since last time. */
+  long awaitProgressMillis() {
+    for (AtomicLong done : rounds) {
+      long target = done.get() + 3;
+      RunningProxy.until(() -> done.get() >= target || !failures.isEmpty());
+    }
+    assertThat(failures).isEmpty();
+    return longestNanos.getAndSet(0) / 1_000_000;
+  }
+
+  @Override
+  public void close() {
+    stopped = true;
+    clients.forEach(RespClient::close);
+  }
+}

@@ -1,0 +1,107 @@
+package io.sentinelha.metrics;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.sentinelha.proxy.ProxyServer;
+import io.sentinelha.proxy.ProxyStatus;
+import io.sentinelha.proxy.session.SessionEffects.Incident;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToDoubleFunction;
+
+/** A proxy's metrics and health checks. */
+final class ProxyMetrics implements EndpointRoutes {
+  private static final String PREFIX = "sentinel.proxy.";
+
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final ProxyServer proxy;
+
+  ProxyMetrics(ProxyServer proxy) {
+    this.proxy = proxy;
+    new JvmMemoryMetrics().bindTo(registry);
+    new ProcessorMetrics().bindTo(registry);
+    new FileDescriptorMetrics().bindTo(registry);
+    new UptimeMetrics().bindTo(registry);
+    Gauge.builder(PREFIX + "buffered.bytes", proxy, ProxyServer::bufferedBytes)
+        .description("Memory in use of maxmemory-clients")
+        .register(registry);
+    for (int i = 0; i < proxy.status().size(); i++) {
+      new MasterMeters(i).register();
+    }
+  }
+
+  private final class MasterMeters {
+    private final int index;
+    private final Tags tags;
+
+    MasterMeters(int index) {
+      this.index = index;
+      this.tags = Tags.of("master", proxy.status().get(index).name());
+    }
+
+    void register() {
+      gauge("master.up", "1 if the master takes connections", s -> s.available() ? 1 : 0);
+      gauge("config.epoch", "The config epoch of the master in use", ProxyStatus::epoch);
+      gauge("held", "1 while requests wait for a switchover", s -> s.held() ? 1 : 0);
+      gauge("supervisors", "Supervisors that answer", ProxyStatus::supervisors);
+      gauge("replicas", "Replicas that the replica port uses", ProxyStatus::replicas);
+      gauge("clients", "Connected clients", ProxyStatus::clients);
+      counter("requests", "Requests answered by a server", tags, ProxyStatus::requests);
+      counter("switches", "Changes of the master", tags, ProxyStatus::switches);
+      counter("hold.seconds", "Time spent holding requests", tags, s -> s.heldMillis() / 1000.0);
+      for (Incident incident : Incident.values()) {
+        counter(
+            "errors",
+            "Requests that the proxy failed and clients that it disconnected",
+            tags.and("reason", incident.name().toLowerCase(Locale.ROOT)),
+            s -> s.incidents().getOrDefault(incident, 0L));
+      }
+    }
+
+    private void gauge(String name, String description, ToDoubleFunction<ProxyStatus> value) {
+      Gauge.builder(PREFIX + name, proxy, p -> value.applyAsDouble(p.status().get(index)))
+          .description(description)
+          .tags(tags)
+          .register(registry);
+    }
+
+    private void counter(
+        String name, String description, Tags all, ToDoubleFunction<ProxyStatus> value) {
+      FunctionCounter.builder(PREFIX + name, proxy, p -> value.applyAsDouble(p.status().get(index)))
+          .description(description)
+          .tags(all)
+          .register(registry);
+    }
+  }
+
+  @Override
+  public CompletableFuture<EndpointResponse> handle(EndpointRequest request) {
+    return (request.isRead() ? read(request) : EndpointResponse.methodNotAllowed("GET", "HEAD"))
+        .completed();
+  }
+
+  private EndpointResponse read(EndpointRequest request) {
+    return switch (String.join("/", request.path())) {
+      case "metrics" -> {
+        String type = SupervisorMetrics.negotiate(request.accept());
+        yield new EndpointResponse(200, type, registry.scrape(type));
+      }
+      case "healthz" -> check(proxy.isAlive(), "the proxy's control thread is not responding");
+      case "readyz" ->
+          check(proxy.isReady(), "stopping, or no supervisor has named the master yet");
+      default -> EndpointResponse.text(404, "not found; available: /metrics, /healthz, /readyz\n");
+    };
+  }
+
+  private static EndpointResponse check(boolean ok, String problem) {
+    return ok ? EndpointResponse.text(200, "ok\n") : EndpointResponse.text(503, problem + "\n");
+  }
+}

@@ -1,0 +1,94 @@
+package io.sentinelha.cli;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.config.ServerSettings.LogLevel;
+import io.sentinelha.core.config.ServerSettings.Supervision;
+import io.sentinelha.metrics.HttpEndpoint;
+import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.ProxyConfigException;
+import io.sentinelha.proxy.ProxyServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code proxy} command: runs a proxy until it gets a signal. */
+@Command(
+    name = "proxy",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Runs a proxy: one address for clients, which keep their connections through a switchover.",
+      "",
+      "Arguments after FILE override its directives, in the form --name value ..."
+    },
+    parameterListHeading = "%n",
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:clean shutdown",
+      "1:the configuration is invalid, or an address cannot be bound",
+      "2:invalid command line"
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  sentinel proxy --port 6379 --master mymaster --sentinels s1:26379,s2:26379",
+      "  sentinel proxy proxy.conf --bind 0.0.0.0 --metrics-port 9122"
+    })
+final class ProxyCommand implements Callable<Integer> {
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  @Parameters(
+      paramLabel = "[FILE] [--directive value ...]",
+      arity = "0..*",
+      description = "The configuration file, and directives that override its lines.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try {
+      run(ProxyConfig.of(arguments));
+    } catch (ProxyConfigException e) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
+          "*** The configuration cannot be used ***\n" + e.getMessage());
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED, "*** Cannot start *** " + e.getMessage());
+    }
+    log.info("ready to exit, bye bye...");
+    return 0;
+  }
+
+  private static void run(ProxyConfig config)
+      throws ProxyConfigException, IOException, InterruptedException {
+    LogLevel level = LogLevel.valueOf(config.logLevel().toUpperCase(Locale.ROOT));
+    LoggingSetup.configure(
+        new ServerSettings.Logging(level, config.logFile(), false, "proxy", "local0"), Path.of(""));
+    CountDownLatch end = new CountDownLatch(1);
+    Optional<HttpEndpoint> http = Optional.empty();
+    try (ProxyServer proxy = ProxyServer.start(config)) {
+      if (config.metricsPort() != 0) {
+        var at =
+            new HttpEndpoint.Address(config.metricsBind(), config.metricsPort(), Optional.empty());
+        http = Optional.of(HttpEndpoint.open(at, proxy));
+      }
+      GracefulShutdown.PROCESS.registerSignalHandlers(end::countDown, end::countDown);
+      log.info("Sentinel HA {} proxy, PID: {}", Version.text(), ProcessHandle.current().pid());
+      log.info("Ready to accept connections");
+      SystemdNotifier systemd = SystemdNotifier.of(Supervision.AUTO);
+      systemd.ready("Ready to accept connections");
+      end.await();
+      systemd.stopping();
+    } finally {
+      http.ifPresent(HttpEndpoint::close); // Last, so that /readyz reports the shutdown.
+    }
+  }
+}
