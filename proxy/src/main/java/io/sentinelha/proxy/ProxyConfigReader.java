@@ -9,7 +9,6 @@ import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.InvalidValueException;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +60,7 @@ final class ProxyConfigReader {
 
   private static List<String> lines(Path file) throws InvalidValueException {
     try {
-      return ConfigLines.of(Files.readAllBytes(file));
+      return ConfigLines.read(file);
     } catch (IOException e) {
       throw new InvalidValueException("cannot be read (" + IoReason.of(e) + ")");
     }
