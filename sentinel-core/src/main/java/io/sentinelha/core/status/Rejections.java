@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.resp.net.PeerNames;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -74,6 +75,9 @@ public final class Rejections {
 
   /** What to do about an error of a node or a peer. */
   public static String remedy(String refusal) {
+    if (refusal.contains(PeerNames.MISMATCH)) {
+      return "issue it a certificate with that name, or correct the name that is required";
+    }
     if (refusal.startsWith("TLS")) {
       return "check that tls-replication matches its port, that each side trusts the other's"
           + " certificate authority, and that the certificates are valid";
