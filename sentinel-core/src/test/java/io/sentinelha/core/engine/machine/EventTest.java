@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.quorum.Epoch;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -33,6 +34,7 @@ final class EventTest {
           Map.entry(Map.class, Map.of()),
           Map.entry(HandoverRequest.class, new HandoverRequest("unknown", "unknown")),
           Map.entry(LinkId.class, new LinkId(99)),
+          Map.entry(ProxyState.Status.class, new ProxyState.Status("unknown", "p:1", "", 1, 2, 3)),
           Map.entry(
               Electorate.class, new Electorate(2, Epoch.ZERO, List.of(), List.of(), 2, false)),
           Map.entry(Endpoint.class, new Endpoint("10.0.0.9", 1)));
