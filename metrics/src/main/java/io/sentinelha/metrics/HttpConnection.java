@@ -42,14 +42,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private final EndpointRoutes router;
   private final HttpEndpoint.HttpLimits bounds;
-  private final ConnectionSlots slots;
+  private final HttpConnectionSlots slots;
   private @Nullable Future<?> deadline;
   private boolean answering;
 
   /** A chunked request, until its first chunk shows whether it has a body. */
   private @Nullable HttpRequest chunked;
 
-  HttpConnection(EndpointRoutes router, HttpEndpoint.HttpLimits bounds, ConnectionSlots slots) {
+  HttpConnection(EndpointRoutes router, HttpEndpoint.HttpLimits bounds, HttpConnectionSlots slots) {
     this.router = router;
     this.bounds = bounds;
     this.slots = slots;

@@ -44,7 +44,7 @@ public final class HttpEndpoint implements AutoCloseable {
    *
    * @param lineBytes maximum length of the request line
    * @param headerBytes maximum size of all headers of a request
-   * @param connections maximum number of open connections; see {@link ConnectionSlots}
+   * @param connections maximum number of open connections; see {@link HttpConnectionSlots}
    * @param timeout time allowed to send a request and read its response
    */
   record HttpLimits(int lineBytes, int headerBytes, int connections, Duration timeout) {
@@ -78,7 +78,7 @@ public final class HttpEndpoint implements AutoCloseable {
       throws IOException {
     String host = address.host();
     int port = address.port();
-    ConnectionSlots slots = new ConnectionSlots(bounds.connections());
+    HttpConnectionSlots slots = new HttpConnectionSlots(bounds.connections());
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("http-endpoint", true), NioIoHandler.newFactory());

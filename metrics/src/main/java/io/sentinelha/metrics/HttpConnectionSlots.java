@@ -9,13 +9,13 @@ import java.util.Set;
  * Limits the number of HTTP connections. At the limit, the connection that has been idle longest is
  * closed, so that keep-alive clients cannot lock out health checks. Used on one thread only.
  */
-final class ConnectionSlots {
+final class HttpConnectionSlots {
 
   private final int limit;
   private final Set<Channel> busy = new HashSet<>();
   private final Set<Channel> idle = new LinkedHashSet<>();
 
-  ConnectionSlots(int limit) {
+  HttpConnectionSlots(int limit) {
     this.limit = limit;
   }
 
