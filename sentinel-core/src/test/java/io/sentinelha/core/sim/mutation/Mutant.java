@@ -75,7 +75,7 @@ final class Mutant {
     }
   }
 
-  private static String mutated(SourceMutation mutation) {
+  static String mutated(SourceMutation mutation) {
     Path file =
         root()
             .resolve(mutation.module())

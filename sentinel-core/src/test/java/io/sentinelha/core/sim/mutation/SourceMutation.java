@@ -265,7 +265,7 @@ record SourceMutation(
               "clients told before it is saved",
               "an address is on disk before it is spoken",
               "machine.SupervisorViewBuilder",
-              "unsafe ? master.node().address : master.address()",
+              "master.isAddressSaved() ? master.address() : master.node().address",
               "master.address()"),
           engine(
               "hello told before it is saved",

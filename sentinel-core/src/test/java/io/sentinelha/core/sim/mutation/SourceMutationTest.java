@@ -1,6 +1,7 @@
 package io.sentinelha.core.sim.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.sentinelha.testkit.Slow;
 import java.util.Map;
@@ -10,17 +11,17 @@ import org.junit.jupiter.api.Test;
  * Checks that the simulation detects every mutation. A mutation that no longer matches its source
  * fails the test.
  */
-@Slow
 final class SourceMutationTest {
 
   /** Seeds from "make mutations" that are tried first. One that is outdated only costs time. */
   private static final Map<String, Integer> LATE =
       Map.ofEntries(
           Map.entry("vote given although saving failed", 82),
-          Map.entry("votes of other epochs counted", 166),
-          Map.entry("candidate does not stand down", 87),
-          Map.entry("vote told with another epoch", 45),
-          Map.entry("clients told before it is saved", 45),
+          Map.entry("votes of other epochs counted", 136),
+          Map.entry("candidate does not stand down", 26),
+          Map.entry("vote told with another epoch", 84),
+          Map.entry("clients told before it is saved", 13),
+          Map.entry("majority without quorum", 45),
           Map.entry("a pause is not ended", 172),
           Map.entry("a master is chosen without a quorum of promises", 132),
           Map.entry("a server that lacks writes may lead", 77),
@@ -35,8 +36,15 @@ final class SourceMutationTest {
           Map.entry("smallest offset wins", 96));
 
   @Test
+  void everyMutationMatchesItsSource() {
+    assertThat(SourceMutation.ALL)
+        .allSatisfy(one -> assertThatCode(() -> Mutant.mutated(one)).doesNotThrowAnyException());
+  }
+
+  @Test
+  @Slow
   void everyMutationIsFound() {
-    assertThat(MutationRunner.detectAll(LATE, one -> {}))
+    assertThat(MutationRunner.detectAll(LATE, one -> System.out.println(one.row())))
         .hasSizeGreaterThanOrEqualTo(15)
         .allSatisfy(one -> assertThat(one.seed()).as(one.mutation().name()).isPresent());
   }
