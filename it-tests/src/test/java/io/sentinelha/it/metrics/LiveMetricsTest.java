@@ -108,8 +108,10 @@ final class LiveMetricsTest {
     assertThat(health.statusCode()).isEqualTo(200);
     assertThat(health.body()).isEqualTo("ok\n");
     assertThat(Scrape.get(port, "/healthz/more").statusCode()).isEqualTo(404);
-    HttpRequest.Builder post =
+    HttpRequest.Builder withBody =
         HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString("x"));
+    assertThat(Scrape.send(port, "/metrics", withBody).statusCode()).isEqualTo(400);
+    HttpRequest.Builder post = HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody());
     assertThat(Scrape.send(port, "/metrics", post).statusCode()).isEqualTo(405);
   }
 
