@@ -20,6 +20,9 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
 
   private static final int CONNECT_MILLIS = 500;
 
+  /** A supervisor's reply can wait for a save, and for up to two seconds for its peers. */
+  private static final int SUPERVISOR_REPLY_MILLIS = 10_000;
+
   /**
    * The programs and settings of a group.
    *
@@ -168,7 +171,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
 
   /** Opens an authenticated connection to a supervisor. */
   public RespClient supervisorAt(int port) throws IOException {
-    return RespClient.open(port, CONNECT_MILLIS, setup.secrets.map(Secrets::supervisor));
+    return RespClient.open(port, SUPERVISOR_REPLY_MILLIS, setup.secrets.map(Secrets::supervisor));
   }
 
   /** Returns true if a server of this group is a connected replica of the given master. */
