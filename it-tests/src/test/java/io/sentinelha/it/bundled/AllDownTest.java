@@ -46,6 +46,8 @@ final class AllDownTest {
       write(group, "last");
       Await.until(
           "the AOF rewrite has finished", GroupWorkload.WAIT_MILLIS, () -> isWritten(group));
+      // The wait for the master ends at failover-timeout, and must outlast three JVM starts.
+      GroupWorkload.setOnAll(group, "failover-timeout", "60000");
       newest.kill();
 
       oldest.restart();

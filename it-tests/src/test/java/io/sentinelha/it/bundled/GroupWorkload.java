@@ -108,4 +108,29 @@ final class GroupWorkload {
       return RespClient.info(client.call("INFO", "replication"));
     }
   }
+
+  static void makeLossless(ProcessGroup group) throws IOException {
+    setOnAll(group, "write-safety", "lossless");
+    Await.until(
+        "all servers are members of the first view",
+        WAIT_MILLIS,
+        () -> {
+          for (ServerProcess server : group.servers()) {
+            if (!replication(group, server.port).containsKey("replication_view")) {
+              return false;
+            }
+          }
+          return true;
+        });
+  }
+
+  /** Sets an option of the master on every supervisor. */
+  static void setOnAll(ProcessGroup group, String option, String value) throws IOException {
+    for (var supervisor : group.supervisors()) {
+      try (RespClient client = group.connect(supervisor)) {
+        client.send("SENTINEL", "SET", ProcessGroup.NAME, option, value);
+        client.receive(WAIT_MILLIS); // The reply waits for a save.
+      }
+    }
+  }
 }

@@ -27,7 +27,7 @@ final class SecondFailureTest {
   void theFirstMasterCompletesTheQuorumWhenItReturnsAndTheLastReplicaTakesOver()
       throws IOException, InterruptedException {
     try (ProcessGroup group = start()) {
-      makeLossless(group);
+      GroupWorkload.makeLossless(group);
       ServerProcess first = group.primary();
       write(group, "first");
       first.kill();
@@ -54,7 +54,7 @@ final class SecondFailureTest {
   @Test
   void statusReportsThatAnEmptyMasterConfirmsNoWriteUntilTheReplicasReturn() throws Exception {
     try (ProcessGroup group = start()) {
-      makeLossless(group);
+      GroupWorkload.makeLossless(group);
       write(group, "first");
       ServerProcess first = group.primary();
       Path files = folderOf(group, first).resolve("appendonlydir");
@@ -95,26 +95,6 @@ final class SecondFailureTest {
         DataServers.BUNDLED.commands(
             "--appendonly", "yes", "--sync-replicas", "1", "--enable-debug-command", "yes");
     return ProcessGroup.start(Product.group(2_000, servers), directory);
-  }
-
-  private static void makeLossless(ProcessGroup group) throws IOException {
-    for (ServerProcess supervisor : group.supervisors()) {
-      try (RespClient client = group.connect(supervisor)) {
-        client.send("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
-        client.receive(GroupWorkload.WAIT_MILLIS); // The reply waits for a save.
-      }
-    }
-    Await.until(
-        "all servers are members of the first view",
-        GroupWorkload.WAIT_MILLIS,
-        () -> {
-          for (ServerProcess server : group.servers()) {
-            if (!GroupWorkload.replication(group, server.port).containsKey("replication_view")) {
-              return false;
-            }
-          }
-          return true;
-        });
   }
 
   private static Path folderOf(ProcessGroup group, ServerProcess server) throws IOException {

@@ -97,6 +97,12 @@ final class SyncFaultRunner implements AutoCloseable {
     }
   }
 
+  /** Sets {@code write-safety lossless} and waits until its guarantees hold. */
+  void makeLossless() throws IOException {
+    GroupWorkload.makeLossless(group);
+    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+  }
+
   /** Injects one fault under writes, and waits until the group has been stable for a while. */
   Outcome round(String name, Random random, Fault fault) throws IOException, InterruptedException {
     flushAll();

@@ -31,7 +31,8 @@ final class SyncFaultsTest {
   private static final boolean IS_THOROUGH = System.getProperty("sync.faults") != null;
 
   private static final int ROUNDS = GroupWorkload.rounds("sync.faults", 1);
-  private static final long SEED = Long.getLong("sync.faults.seed", System.nanoTime());
+  private static final long SEED =
+      Long.getLong("sync.faults.seed", IS_THOROUGH ? System.nanoTime() : 1);
 
   private static final int SHORTEST_HANG_MILLIS = 1_200;
   private static final int LONGEST_HANG_MILLIS = 10_000;
@@ -153,6 +154,11 @@ final class SyncFaultsTest {
     // Similar seeds would give Random almost the same first value.
     Random random = new Random(new SplittableRandom(SEED).nextLong());
     try (SyncFaultRunner ordeal = SyncFaultRunner.begin(directory, directives)) {
+      if (faults.containsValue(One.PRIMARY_HUNG)) {
+        // Below this level, a master that resumes during the promotion still gets acknowledgements
+        // from the other replica.
+        ordeal.makeLossless();
+      }
       for (int round = 1; round <= ROUNDS; round++) {
         for (Map.Entry<String, Fault> fault : faults.entrySet()) {
           Outcome outcome = ordeal.round(fault.getKey() + "_" + round, random, fault.getValue());
