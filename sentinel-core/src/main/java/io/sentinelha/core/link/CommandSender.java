@@ -13,6 +13,7 @@ import io.sentinelha.resp.ByteText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ final class CommandSender {
   record Answer<T>(Optional<T> value, Optional<String> error) {}
 
   private static final StringCodec CODEC = StringCodec.UTF8;
+  private static final Set<String> WITH_SUBCOMMANDS =
+      Set.of("CLIENT", "CONFIG", "SCRIPT", "FUNCTION", "SENTINEL");
 
   private final CommandBatcher batcher;
   private final Map<String, String> renamed;
@@ -59,13 +62,14 @@ final class CommandSender {
 
   /** Sends an optional command; an error gives an empty result and is not logged. */
   void query(List<String> argv, Consumer<Optional<List<String>>> then) {
+    String[] arguments = argv.stream().skip(1).toArray(String[]::new);
     AsyncCommand<String, String, List<String>> command =
-        command(new StringListOutput(), argv.get(0), argv.stream().skip(1).toArray(String[]::new));
+        command(new StringListOutput(), argv.get(0), arguments);
     command.onComplete(
         (value, failure) -> {
           if (failure instanceof RedisCommandExecutionException
               && String.valueOf(failure.getMessage()).startsWith("ERR ")) {
-            errorLog.permitted(argv.get(0));
+            errorLog.permitted(permission(argv.get(0), arguments));
           }
           then.accept(Optional.ofNullable(value));
         });
@@ -83,7 +87,8 @@ final class CommandSender {
       String name,
       String... arguments) {
     AsyncCommand<String, String, T> command = command(output, name, arguments);
-    command.onComplete((value, failure) -> deliver(name, value, failure, then));
+    String permission = permission(name, arguments);
+    command.onComplete((value, failure) -> deliver(name, permission, value, failure, then));
     batcher.add(command);
   }
 
@@ -97,14 +102,29 @@ final class CommandSender {
     return new AsyncCommand<>(new Command<>(keyword, output, args));
   }
 
+  /** The unit in which ACLs permit this command. */
+  private static String permission(String name, String... arguments) {
+    return arguments.length > 0 && WITH_SUBCOMMANDS.contains(name)
+        ? name + "|" + arguments[0]
+        : name;
+  }
+
   /** Delivers a value or an error reply; connection failures are reported elsewhere. */
   private <T> void deliver(
-      String name, @Nullable T value, @Nullable Throwable failure, Consumer<Answer<T>> then) {
+      String name,
+      String permission,
+      @Nullable T value,
+      @Nullable Throwable failure,
+      Consumer<Answer<T>> then) {
     if (failure == null) {
+      errorLog.permitted(permission);
       then.accept(new Answer<>(Optional.ofNullable(value), Optional.empty()));
     } else if (failure instanceof RedisCommandExecutionException) {
       // Redis echoes the arguments of an unknown command, which may include a password.
       String error = String.valueOf(failure.getMessage()).split(", with args beginning", 2)[0];
+      if (NodeErrorLog.isDenial(error)) {
+        errorLog.denied(permission, error);
+      }
       errorLog.answered(name, error);
       then.accept(new Answer<>(Optional.empty(), Optional.of(error)));
     }

@@ -5,12 +5,11 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +61,7 @@ final class NodeErrorLog {
     /** The last error of each node, until a new connection to it works. */
     Map<Endpoint, String> currentErrors() {
       Map<Endpoint, String> all = new HashMap<>();
-      nodes.forEach((node, logged) -> logged.last.ifPresent(text -> all.put(node, text)));
+      nodes.forEach((node, logged) -> logged.current().ifPresent(text -> all.put(node, text)));
       return all;
     }
 
@@ -80,8 +79,17 @@ final class NodeErrorLog {
     private volatile boolean served;
     private volatile Optional<String> last = Optional.empty();
 
+    /** The NOPERM error for each command, until the node permits that command. */
+    private final Map<String, String> denied = new ConcurrentSkipListMap<>();
+
     Logged(Credentials credentials) {
       this.credentials = credentials;
+    }
+
+    /** Of several missing permissions, the one for a promotion matters most. */
+    Optional<String> current() {
+      return last.or(() -> Optional.ofNullable(denied.get("SLAVEOF")))
+          .or(() -> denied.values().stream().findFirst());
     }
   }
 
@@ -100,7 +108,7 @@ final class NodeErrorLog {
     Logged logged = memory.nodes.get(node);
     if (logged != null) {
       logged.served = true;
-      logged.last = logged.last.filter(text -> text.contains("NOPERM")); // Others are resolved.
+      logged.last = Optional.empty();
     }
   }
 
@@ -121,7 +129,7 @@ final class NodeErrorLog {
     logged.add(error);
     // NOAUTH is only the consequence of a failed login, whose error says more.
     Logged state = memory.of(node, credentials);
-    if (state.last.isEmpty() || !error.startsWith("NOAUTH ")) {
+    if (!isDenial(error) && (state.last.isEmpty() || !error.startsWith("NOAUTH "))) {
       state.last = Optional.of(error);
     }
     if (logged.add(isLogin ? LOGIN : command + ' ' + error.split(" ", 2)[0])) {
@@ -133,7 +141,7 @@ final class NodeErrorLog {
   void closed(String text) {
     boolean matters = !text.isEmpty() && !NEEDS_NO_PASSWORD.matcher(text).matches();
     if (!matters) {
-      forget(last -> !last.contains("NOPERM")); // The node may be down now.
+      forgetLast(); // The node may be down now.
       return;
     }
     Logged state = memory.of(node, credentials);
@@ -143,15 +151,27 @@ final class NodeErrorLog {
     }
   }
 
-  /** The node has run a command, so an earlier lack of that permission is resolved. */
-  void permitted(String command) {
-    forget(last -> last.contains("'" + command.toLowerCase(Locale.ROOT) + "'"));
+  static boolean isDenial(String error) {
+    return error.contains("NOPERM");
   }
 
-  private void forget(Predicate<String> isResolved) {
+  /** The user lacks the permission for a command, which includes its subcommand. */
+  void denied(String command, String error) {
+    memory.of(node, credentials).denied.put(command, error);
+  }
+
+  /** The node has run a command, so an earlier lack of that permission is resolved. */
+  void permitted(String command) {
     Logged logged = memory.nodes.get(node);
     if (logged != null) {
-      logged.last = logged.last.filter(isResolved.negate());
+      logged.denied.remove(command);
+    }
+  }
+
+  private void forgetLast() {
+    Logged logged = memory.nodes.get(node);
+    if (logged != null) {
+      logged.last = Optional.empty();
     }
   }
 

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.status.Rejections;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +34,8 @@ final class HealthProbe {
       List.of("CONFIG", "GET", "min-replicas-to-write");
 
   /** Invalid arguments: the error shows whether the command is permitted. */
-  private static final List<String> PROMOTION = List.of("SLAVEOF", "-", "-");
+  private static final List<List<String>> FAILOVER_COMMANDS =
+      List.of(List.of("SLAVEOF", "-", "-"), List.of("CLIENT", "KILL", "TYPE", "-"));
 
   private record Query(Endpoint to, List<String> command) {}
 
@@ -92,13 +92,15 @@ final class HealthProbe {
 
   /** Tries a missing permission again, so that the links forget the error once it is granted. */
   CompletableFuture<?> recheck(Map<Endpoint, String> refusals, long maxAgeMillis) {
-    return ask(
+    List<Endpoint> denying =
         refusals.entrySet().stream()
-            .filter(refusal -> Rejections.concernsPromotion(refusal.getValue()))
-            .map(Map.Entry::getKey),
-        PROMOTION,
-        maxAgeMillis,
-        Optional::of);
+            .filter(refusal -> refusal.getValue().contains("NOPERM"))
+            .map(Map.Entry::getKey)
+            .toList();
+    return CompletableFuture.allOf(
+        FAILOVER_COMMANDS.stream()
+            .map(command -> ask(denying.stream(), command, maxAgeMillis, Optional::of))
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   private <T> CompletableFuture<Map<Endpoint, T>> ask(

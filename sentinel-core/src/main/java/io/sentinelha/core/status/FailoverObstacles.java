@@ -174,12 +174,13 @@ final class FailoverObstacles {
       return Optional.empty();
     }
     String refusal = facts.refusal(eligible.get(0));
+    boolean isDenied = refusal.contains("NOPERM");
     Finding finding =
         Finding.critical(
             "promotion-refused",
             "every eligible replica would refuse its promotion (" + refusal + ")",
-            Rejections.remedy(refusal));
-    if (!refusal.contains("NOPERM")) {
+            isDenied ? "grant the supervisors' user that permission" : Rejections.remedy(refusal));
+    if (!isDenied) {
       return Optional.of(finding);
     }
     String user = RemedyCommands.quote(master.settings().auth().user().orElse("default"));

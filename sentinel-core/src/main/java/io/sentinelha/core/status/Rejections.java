@@ -19,7 +19,7 @@ public final class Rejections {
   private Rejections() {}
 
   /** Whether this error shows that a node would refuse its promotion. */
-  public static boolean concernsPromotion(String refusal) {
+  static boolean concernsPromotion(String refusal) {
     return ONE_COMMAND.matcher(refusal).matches()
         && refusal.toLowerCase(Locale.ROOT).contains("slaveof");
   }
@@ -98,7 +98,8 @@ public final class Rejections {
       return "it is in protected mode: give it a password, or set protected-mode no";
     }
     if (refusal.contains("NOPERM")) {
-      return "grant the supervisors' user that permission with ACL SETUSER";
+      return "grant the supervisors' user that permission with ACL SETUSER; if this finding stays,"
+          + " make them reconnect with CLIENT KILL USER";
     }
     return LOGIN.matcher(refusal).matches()
         ? "correct auth-user and auth-pass, or sentinel-pass if it is a supervisor"
