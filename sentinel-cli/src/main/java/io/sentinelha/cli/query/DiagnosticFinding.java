@@ -66,7 +66,11 @@ record DiagnosticFinding(
     }
     // The look-ahead keeps port 2637 from matching a node's port 26379.
     Pattern options = Pattern.compile(Pattern.quote(reported) + "(?!\\d)");
-    String replacement = Matcher.quoteReplacement(actual);
+    return withReplaced(options, Matcher.quoteReplacement(actual));
+  }
+
+  /** Edits its commands as {@link Matcher#replaceAll(String)} does. */
+  DiagnosticFinding withReplaced(Pattern options, String replacement) {
     return new DiagnosticFinding(
         severity,
         code,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.RemedyCommands;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -12,15 +14,23 @@ import picocli.CommandLine.Model.OptionSpec;
  * address that it announces, and not the operator's user or certificates.
  *
  * @param options the user and TLS options that were given; never the password
+ * @param certificates those of the options that also apply to data nodes
  */
-record RemedyConnection(String options) {
+record RemedyConnection(String options, String certificates) {
 
   private static final List<String> REPEATED =
       List.of("--user", "--tls", "--insecure", "--cacert", "--cert", "--key", "--sni");
 
+  private static final List<String> CERTIFICATES = List.of("--cacert", "--cert", "--key");
+  private static final Pattern NODE_WITH_TLS = Pattern.compile("redis-cli -h \\S+ -p \\d+ --tls");
+
   static RemedyConnection of(CommandSpec command) {
+    return new RemedyConnection(given(command, REPEATED), given(command, CERTIFICATES));
+  }
+
+  private static String given(CommandSpec command, List<String> names) {
     StringBuilder options = new StringBuilder();
-    for (String name : REPEATED) {
+    for (String name : names) {
       OptionSpec given = command.commandLine().getParseResult().matchedOption(name);
       if (given != null) {
         options.append(' ').append(name);
@@ -29,7 +39,7 @@ record RemedyConnection(String options) {
         }
       }
     }
-    return new RemedyConnection(options.toString());
+    return options.toString();
   }
 
   /** The options that reach the supervisor at HOST:PORT. */
@@ -41,6 +51,7 @@ record RemedyConnection(String options) {
   /** Reads a finding from a supervisor's reply. */
   DiagnosticFinding finding(SupervisorStatusReply reply, String master, JsonNode finding) {
     return DiagnosticFinding.of(master, finding)
-        .withConnection(reply.status().path("connection").asText(), to(reply.address()));
+        .withConnection(reply.status().path("connection").asText(), to(reply.address()))
+        .withReplaced(NODE_WITH_TLS, "$0" + Matcher.quoteReplacement(certificates));
   }
 }

@@ -14,9 +14,11 @@ public final class RemedyCommands {
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
 
   private final String name;
+  private final boolean nodesNeedLogin;
   private final Observations observed;
 
-  RemedyCommands(String masterName, Observations observed) {
+  RemedyCommands(String masterName, boolean nodesNeedLogin, Observations observed) {
+    this.nodesNeedLogin = nodesNeedLogin;
     this.name = masterName;
     this.observed = observed;
   }
@@ -46,7 +48,9 @@ public final class RemedyCommands {
     return sentinel("set --all", setting, value.toString());
   }
 
+  /** The operator's own REDISCLI_AUTH is the supervisors' password, so it is overridden. */
   String redis(Endpoint node, String command) {
-    return "redis-cli " + connection(node, observed.nodesUseTls()) + " " + command;
+    String login = nodesNeedLogin ? "REDISCLI_AUTH=" + PASSWORD + " " : "";
+    return login + "redis-cli " + connection(node, observed.nodesUseTls()) + " " + command;
   }
 }

@@ -37,7 +37,7 @@ final class LosslessFindingsTest {
           + new View(1, TERM, 0, List.of(SET));
   private static final String LEADING = PROMISED + "\r\nreplication_leading:1";
 
-  private static final RemedyCommands COMMANDS = new RemedyCommands("p", Observations.NONE);
+  private static final RemedyCommands COMMANDS = new RemedyCommands("p", false, Observations.NONE);
 
   private final EngineFixture subject = EngineFixture.fresh();
 

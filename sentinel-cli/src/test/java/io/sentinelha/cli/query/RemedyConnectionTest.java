@@ -1,0 +1,32 @@
+package io.sentinelha.cli.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** The commands in a remedy connect as the running command did. */
+final class RemedyConnectionTest {
+
+  @Test
+  void supervisorsGetTheUserAndNodesOnlyTheCertificates() {
+    CommandLine line = new CommandLine(new StatusCommand());
+    line.parseArgs("--user", "ops", "-a", "secret", "--tls", "--cacert", "my $ca.pem");
+    JsonNode status = JsonNodeFactory.instance.objectNode().put("connection", "-h in -p 1 --tls");
+    String command = "sentinel resume m -h in -p 1 --tls; redis-cli -h in -p 2 --tls SCRIPT KILL";
+    JsonNode reported =
+        JsonNodeFactory.instance.objectNode().put("command", command).put("remedy", command);
+
+    DiagnosticFinding finding =
+        RemedyConnection.of(line.getCommandSpec())
+            .finding(new SupervisorStatusReply("out:3", status, 0), "m", reported);
+
+    assertThat(finding.command())
+        .isEqualTo(finding.remedy())
+        .isEqualTo(
+            "sentinel resume m -h out -p 3 --user ops --tls --cacert 'my $ca.pem';"
+                + " redis-cli -h in -p 2 --tls --cacert 'my $ca.pem' SCRIPT KILL");
+  }
+}
