@@ -64,6 +64,9 @@ final class Diagnosis {
     Map<String, Map<String, DiagnosticFinding>> byKey = new LinkedHashMap<>();
     for (SupervisorMasterView view : views) {
       for (JsonNode finding : view.master().path("findings")) {
+        if (isExplainedByItsSubject(finding, views)) {
+          continue;
+        }
         String key = finding.path("code").asText() + " " + finding.path("subject").asText();
         byKey
             .computeIfAbsent(key, k -> new LinkedHashMap<>())
@@ -78,6 +81,17 @@ final class Diagnosis {
               : problem.withPrefix(
                   "as seen by " + String.join(" and ", bySupervisor.keySet()) + " only: "));
     }
+  }
+
+  /** Peers see only that a supervisor cannot vote; its own finding names the cause. */
+  private static boolean isExplainedByItsSubject(
+      JsonNode finding, List<SupervisorMasterView> views) {
+    return finding.path("code").asText().equals("supervisor-abstains")
+        && views.stream()
+            .filter(view -> view.supervisor().equals(finding.path("subject").asText()))
+            .flatMap(
+                view -> view.reply().status().path("findings").findValuesAsText("code").stream())
+            .anyMatch(code -> code.equals("unsaved") || code.equals("tilt"));
   }
 
   private void compare(String name, List<SupervisorMasterView> views) {
