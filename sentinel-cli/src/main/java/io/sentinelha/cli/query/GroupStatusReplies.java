@@ -65,7 +65,7 @@ record GroupStatusReplies(
     String host = address.substring(0, colon).replace("[", "").replace("]", "");
     try {
       return Optional.of(
-          SupervisorStatusReply.of(
+          SupervisorStatusReply.ofPeer(
               first.at(host, Integer.parseInt(address.substring(colon + 1))), master));
     } catch (CommandFailedException e) {
       silent.put(address, e);

@@ -15,13 +15,26 @@ import java.util.stream.Stream;
  */
 record SupervisorStatusReply(String address, JsonNode status, long clockAheadMillis) {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  /** An overloaded supervisor takes seconds, and is no less in need of a diagnosis. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  /** A peer that hangs must not hold up the report. */
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
 
   static SupervisorStatusReply of(ConnectionOptions target, Optional<String> master) {
+    return request(target, master, TIMEOUT);
+  }
+
+  static SupervisorStatusReply ofPeer(ConnectionOptions peer, Optional<String> master) {
+    return request(peer, master, PEER_TIMEOUT);
+  }
+
+  private static SupervisorStatusReply request(
+      ConnectionOptions target, Optional<String> master, Duration timeout) {
     long asked = System.currentTimeMillis();
     String text =
         target
-            .request(TIMEOUT, Stream.concat(Stream.of("STATUS"), master.stream()).toList())
+            .request(timeout, Stream.concat(Stream.of("STATUS"), master.stream()).toList())
             .text();
     long answered = System.currentTimeMillis();
     JsonNode status = JsonReplies.tree(text, target.address());
