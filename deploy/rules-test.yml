@@ -161,3 +161,93 @@ tests:
           - labels: 'ALERTS{alertname="SentinelCannotVote", alertstate="firing", severity="warning", job="sentinel", instance="a"}'
             value: 1
       - { eval_time: 12m, expr: *firing }
+  - name: the master is out of memory
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_writable{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="out-of-memory", severity="critical"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelWritesRefused", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a dead master alerts once
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_master_writable{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_failover_possible{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="outage", severity="critical"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelMasterDown", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: the replicas would refuse their promotion
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_failover_possible{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="promotion-refused", severity="critical"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelFailoverImpossible", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: the last supervisor dies
+    interval: 1m
+    input_series:
+      - { series: 'up{job="sentinel", instance="a"}', values: '1x4 0x4 1x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 6m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelAllSupervisorsDown", alertstate="firing", severity="critical", job="sentinel"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: service discovery drops the last supervisor
+    interval: 1m
+    input_series:
+      - { series: 'up{job="sentinel", instance="a"}', values: '1x4 stale _x4 1x9' }
+      - { series: 'sentinelha_current_epoch{job="sentinel", instance="a"}', values: '1x4 stale _x4 1x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelAllSupervisorsDown", alertstate="firing", severity="critical", job="sentinel"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: no cluster forms
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_supervisor_findings{job="sentinel", instance="a", code="no-cluster", severity="warning"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelSupervisorProblem", alertstate="firing", severity="warning", job="sentinel", code="no-cluster"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a replica does not replicate
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="replica-unlinked", severity="warning"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelDegraded", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }

@@ -37,12 +37,35 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Supervisors report different masters for {{ $labels.master_name }}. Check the network between them."
+      # Older supervisors export only the guard's gauge.
       - alert: SentinelWritesRefused
-        expr: min by (job, master_name) (sentinelha_guard_unsatisfied) == 1
+        expr: >-
+          (avg by (job, master_name) (sentinelha_master_writable) < 0.5
+          or min by (job, master_name) (sentinelha_guard_unsatisfied) == 1)
+          unless master:sentinelha_up:avg < 0.5
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.master_name }} rejects writes: too few replicas are in sync."
+          summary: "{{ $labels.master_name }} rejects writes. Run: sentinel status"
+      # Any obstacle for which no rule above is pending or firing. A pause is not a critical finding.
+      - alert: SentinelFailoverImpossible
+        expr: >-
+          max by (job, master_name) (sentinelha_failover_possible) == 0
+          and on (job, master_name) sentinelha_master_findings{severity="critical"}
+          unless on (job, master_name) ALERTS{severity="critical", alertname=~"Sentinel.*", alertname!="SentinelFailoverImpossible"}
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "A failover of {{ $labels.master_name }} would not work. Run: sentinel status"
+      # The rules above need a supervisor's metrics. The range covers targets that service discovery dropped.
+      - alert: SentinelAllSupervisorsDown
+        expr: >-
+          group by (job) (up{job=~".*sentinel.*"} or max_over_time(sentinelha_current_epoch[1h]))
+          unless on (job) up == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "No supervisor of {{ $labels.job }} can be scraped. If all are down, no master is failed over."
       - alert: SentinelFailover
         expr: time() - max by (job, master_name) (sentinelha_last_switch_timestamp_seconds{trigger="automatic"}) < 300
         labels: { severity: warning }
@@ -87,3 +110,25 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Supervisor {{ $labels.instance }} cannot save its state, or is in tilt. Run: sentinel doctor"
+      # The severity is that of the finding.
+      - alert: SentinelSupervisorProblem
+        expr: >-
+          count by (job, code, severity) (
+          sentinelha_supervisor_findings{code!~"unsaved|tilt|member-down"}
+          or (sentinelha_supervisor_findings{code="member-down"} unless on (job) up == 0))
+        for: 5m
+        annotations:
+          summary: "{{ $value }} of the supervisors report {{ $labels.code }}. Run: sentinel status"
+      # Any other finding, even if only one supervisor has it.
+      - alert: SentinelDegraded
+        expr: >-
+          group by (job, master_name) (
+          sentinelha_master_findings{code!~"paused|supervisor-.*"}
+          or (sentinelha_master_findings{code=~"supervisor-.*"}
+          unless on (job) ALERTS{alertname=~"SentinelSupervisorDown|SentinelCannotVote"}))
+          unless on (job, master_name)
+          (ALERTS{severity="critical", alertname=~"Sentinel.*"} or ALERTS{alertname="SentinelReplicaDown"})
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The group of {{ $labels.master_name }} is degraded. Run: sentinel status"

@@ -19,6 +19,7 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.runtime.SupervisorObserver;
+import io.sentinelha.core.status.HealthReport;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
@@ -148,6 +149,11 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     registry
         .getPrometheusRegistry()
         .register((Collector) () -> failovers.lastSwitches(view.get().primaries().keySet()));
+  }
+
+  /** Adds the gauges for a supervisor's health verdict, which each scrape requests once. */
+  public void watchHealth(Supplier<HealthReport> health) {
+    registry.getPrometheusRegistry().register(new HealthCollector(health));
   }
 
   /** Picks OpenMetrics if the Accept header lists it, and otherwise the classic text format. */

@@ -39,6 +39,7 @@ final class MetricsPageTest {
   private static List<String> names() {
     try (SupervisorMetrics metrics = new SupervisorMetrics()) {
       metrics.watch(() -> ViewFixtures.of(ViewFixtures.master("orders", false)), () -> 10_000, "1");
+      metrics.watchHealth(ViewFixtures::health);
       metrics.onCommand("ping", 1, false);
       metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 1));
       metrics.onRejected("maxclients");

@@ -85,6 +85,21 @@ final class SupervisorMetricsTest {
   }
 
   @Test
+  void theHealthVerdictIsExportedWithoutAdvice() {
+    metrics.watchHealth(ViewFixtures::health);
+
+    assertThat(lines())
+        .contains(
+            "sentinelha_master_writable{master_name=\"orders\"} 1.0",
+            "sentinelha_master_writable{master_name=\"carts\"} 0.0",
+            "sentinelha_failover_possible{master_name=\"orders\"} 1.0",
+            "sentinelha_failover_possible{master_name=\"carts\"} 0.0",
+            "sentinelha_master_findings{code=\"outage\",master_name=\"carts\",severity=\"critical\"} 1.0",
+            "sentinelha_supervisor_findings{code=\"refused\",severity=\"warning\"} 2.0")
+        .noneMatch(line -> line.contains("advice"));
+  }
+
+  @Test
   void lostBytesAreReportedOnlyIfKnown() {
     assertThat(lines())
         .contains(

@@ -11,6 +11,8 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.quorum.Epoch;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -150,5 +152,13 @@ final class ViewFixtures {
         Map.of(),
         master("orders", false, OptionalLong.of(lostBytes)).lastLoss(),
         "");
+  }
+
+  /** "orders" is up, "carts" has been down for 5 s, and the supervisor has problems of its own. */
+  static HealthReport health() {
+    SupervisorView view = of(master("orders", false), master("carts", true));
+    Finding refused = Finding.warning("refused", "", "");
+    List<Finding> own = List.of(refused, refused, Finding.advice("disk", "", ""));
+    return new HealthReport(view, 10_000, "", own, HealthReport.of(view, 10_000).masters());
   }
 }

@@ -67,6 +67,7 @@ final class SupervisorDaemon implements AutoCloseable {
       ServerSettings.Metrics settings, Supervisor supervisor, SupervisorMetrics metrics)
       throws IOException {
     metrics.watch(supervisor::view, supervisor::now, Version.text());
+    metrics.watchHealth(supervisor::health);
     try {
       HttpAuthorizer access = HttpAuthorizer.of(settings.tokenFile(), supervisor::isOpenToAll);
       return HttpEndpoint.open(
