@@ -193,6 +193,156 @@ enum GroupFault {
         group.onRepair(() -> group.send(supervisor, "SENTINEL REMOVE other"));
       }
     }
+  },
+  WRONG_PASSWORD(
+      Harm.NO_FAILOVER,
+      "outage",
+      "refuses the supervisors' login (WRONGPASS",
+      "SentinelMasterDown",
+      Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.pauseFailovers();
+      group.detectQuickly();
+      group.set("auth-pass", "outdated", OperatorConsole.NODE_PASSWORD);
+    }
+  },
+  PAUSE_FORGOTTEN(
+      Harm.DEGRADED, "paused", "paused by an operator", "SentinelFailoversPaused", Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.pauseFailovers();
+    }
+  },
+  REPLICA_DEAD(Harm.DEGRADED, "replica-down", "is down", "SentinelReplicaDown", Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.kill(group.replica(0));
+    }
+  },
+  REPLICA_HAS_WRONG_MASTERAUTH(
+      Harm.DEGRADED, "replica-unlinked", "does not replicate", "SentinelDegraded", Remedy.MANUAL) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      unlink(group, group.replica(0));
+    }
+  },
+  REPLICA_OF_ANOTHER_SERVER(
+      Harm.DEGRADED, "replica-unlinked", "does not replicate", "SentinelDegraded", Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      // The supervisors wait this long before they correct it.
+      group.set("failover-timeout", 300_000, 10_000);
+      group.send(group.replica(0), "REPLICAOF 127.0.0.1 " + Ports.free(1).get(0));
+    }
+  },
+  REPLICA_REJECTS_SUPERVISORS(
+      Harm.DEGRADED,
+      "replica-down",
+      "rejects the supervisors (WRONGPASS",
+      "SentinelReplicaDown",
+      Remedy.MANUAL) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.detectQuickly();
+      group.restrict(group.replica(0), "off");
+    }
+  },
+  REPLICA_ANNOUNCES_WRONG_PORT(
+      Harm.DEGRADED,
+      "replica-down",
+      "the address that it announces",
+      "SentinelReplicaDown",
+      Remedy.MANUAL) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      int port = Ports.free(1).get(0);
+      group.detectQuickly();
+      group.onRepair(
+          () -> {
+            group.send(group.replica(0), "CLIENT KILL TYPE master");
+            eventually(
+                () -> {
+                  group.attempt(
+                      group.supervisor(0),
+                      "SENTINEL REMOVE-REPLICA " + NAME + " 127.0.0.1:" + port);
+                  assertThat(group.console.status().findings()).isEmpty();
+                });
+          });
+      group.configure(group.replica(0), "replica-announce-port", port);
+      group.send(group.replica(0), "CLIENT KILL TYPE master");
+    }
+  },
+  HELLOS_NOT_PERMITTED(
+      Harm.DEGRADED, "refused", "'publish'", "SentinelSupervisorProblem", Remedy.MANUAL) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.restrict(group.replica(0), "-publish");
+    }
+  },
+  SUPERVISOR_CANNOT_SAVE(
+      Harm.DEGRADED, "unsaved", "cannot save its state", "SentinelCannotVote", Remedy.MANUAL) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      breakDisk(group, group.supervisor(1));
+    }
+  },
+  SUPERVISOR_STALLED(Harm.DEGRADED, "tilt", "in tilt mode", "SentinelCannotVote", Remedy.MANUAL) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      ServerProcess stalled = group.supervisor(1);
+      group.detectQuickly();
+      group.send(stalled, "SENTINEL DEBUG tilt-trigger 500 tilt-period 300000");
+      group.onRepair(() -> group.tune(stalled));
+      stalled.pause();
+      eventually(
+          () ->
+              assertThat(
+                      RespClient.text(
+                          group.attempt(group.supervisor(0), "SENTINEL CKQUORUM " + NAME)))
+                  .contains("2 usable"));
+      stalled.resume();
+    }
+  },
+  SUPERVISOR_DEAD(
+      Harm.DEGRADED, "supervisor-down", "is down", "SentinelSupervisorDown", Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.kill(group.supervisor(2));
+    }
+  },
+  MASTER_FAILED_OVER(
+      Harm.DEGRADED,
+      "replica-down",
+      "it was the master until the failover",
+      "SentinelReplicaDown",
+      Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      ServerProcess former = group.master();
+      // Once it is removed, the supervisors no longer reconfigure it.
+      group.onRepair(
+          () -> {
+            group.send(former, "REPLICAOF 127.0.0.1 " + group.processes.master().port);
+            group.send(former, "CONFIG REWRITE");
+          });
+      group.kill(former);
+    }
+  },
+  MASTER_DEAD_DURING_A_PAUSE(
+      Harm.WRITES_FAIL, "outage", "paused by an operator", "SentinelMasterDown", Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.pauseFailovers();
+      group.kill(group.master());
+    }
+  },
+  MASTER_AND_TWO_SUPERVISORS_DEAD(
+      Harm.WRITES_FAIL, "outage", "not a majority", "SentinelMasterDown", Remedy.COMMAND) {
+    @Override
+    void inject(BreakableGroup group) throws Exception {
+      group.kill(group.supervisor(1), group.supervisor(2), group.master());
+    }
   };
 
   enum Harm {
