@@ -166,6 +166,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
 
   @Override
   public void close() {
+    proxies.close();
     nodes().parallelStream().forEach(Node::close);
     subnet.close();
   }

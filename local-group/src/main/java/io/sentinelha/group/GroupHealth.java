@@ -72,7 +72,8 @@ final class GroupHealth {
     }
   }
 
-  private RespClient connect(Node node) throws IOException {
+  /** Throws IllegalStateException with the log of a node that has exited. */
+  RespClient connect(Node node) throws IOException {
     try {
       return group.connect(node);
     } catch (IOException e) {

@@ -40,17 +40,22 @@ public final class JvmGroup extends LocalGroup<Node> {
 
   @Override
   Node startServer(int index) throws IOException {
+    LoopbackFiles.NodeFiles place = files.writeServer(index);
+    String conf = place.conf().toString();
     return JvmNode.start(
-        files.writeServer(index),
-        (conf, end) ->
-            DataServer.start(ServerConfig.of(List.of(conf)), status -> end.run())::close);
+        place.name(),
+        place.port(),
+        end -> DataServer.start(ServerConfig.of(List.of(conf)), status -> end.run())::close);
   }
 
   @Override
   Node startSupervisor(int index) throws IOException {
+    LoopbackFiles.NodeFiles place = files.writeSupervisor(index);
+    String conf = place.conf().toString();
     return JvmNode.start(
-        files.writeSupervisor(index),
-        (conf, end) -> {
+        place.name(),
+        place.port(),
+        end -> {
           ConfigFile file =
               ConfigFile.open(ConfigSource.fromArguments(List.of(conf)), Supervisor::newId);
           return Supervisor.start(file, SupervisorObserver.NONE, new Owner(end))::close;

@@ -3,32 +3,34 @@ package io.sentinelha.group;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A data node or supervisor that runs on threads of this JVM. */
+/** A data node, supervisor or proxy that runs on threads of this JVM. */
 final class JvmNode implements Node {
 
   /** Starts the node and returns the action that stops it. */
   interface Launcher {
-    Runnable launch(String conf, Runnable onExit) throws Exception;
+    Runnable launch(Runnable onExit) throws Exception;
   }
 
-  private final LoopbackFiles.NodeFiles place;
+  private final String name;
+  private final int port;
   private final Launcher launcher;
   private Optional<Runnable> stop = Optional.empty();
 
-  private JvmNode(LoopbackFiles.NodeFiles place, Launcher launcher) {
-    this.place = place;
+  private JvmNode(String name, int port, Launcher launcher) {
+    this.name = name;
+    this.port = port;
     this.launcher = launcher;
   }
 
-  static JvmNode start(LoopbackFiles.NodeFiles place, Launcher launcher) throws IOException {
-    JvmNode node = new JvmNode(place, launcher);
+  static JvmNode start(String name, int port, Launcher launcher) throws IOException {
+    JvmNode node = new JvmNode(name, port, launcher);
     node.restart();
     return node;
   }
 
   @Override
   public String name() {
-    return place.name();
+    return name;
   }
 
   @Override
@@ -38,7 +40,7 @@ final class JvmNode implements Node {
 
   @Override
   public int port() {
-    return place.port();
+    return port;
   }
 
   @Override
@@ -57,10 +59,7 @@ final class JvmNode implements Node {
     kill();
     try {
       // Stop it from another thread, because stopping waits for the node's own.
-      stop =
-          Optional.of(
-              launcher.launch(
-                  place.conf().toString(), () -> new Thread(this::kill, "end").start()));
+      stop = Optional.of(launcher.launch(() -> new Thread(this::kill, "end").start()));
     } catch (Exception e) {
       throw new IOException(name() + " cannot start: " + e.getMessage(), e);
     }

@@ -32,6 +32,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
   final List<N> servers = new CopyOnWriteArrayList<>();
   final List<N> supervisors = new CopyOnWriteArrayList<>();
   final GroupHealth health = new GroupHealth(this);
+  final GroupProxies proxies = new GroupProxies(this);
 
   LocalGroup(GroupSettings settings) {
     this.settings = settings;
@@ -77,6 +78,16 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
         secrets()
             .map(s -> supervisors.stream().anyMatch(node::equals) ? s.supervisor() : s.server());
     return RespClient.open(node.host(), node.port(), CONNECT_MILLIS, password);
+  }
+
+  /**
+   * Starts a proxy in this JVM, and waits until it would take part in a switchover. It stops with
+   * the group, but is not one of its {@link #nodes}.
+   *
+   * @param options as for {@code sentinel proxy}, such as {@code "--wait-replicas", "1"}
+   */
+  public final Node startProxy(String... options) throws IOException {
+    return proxies.startInJvm(List.of(options));
   }
 
   /** Returns {@code redis://host:port} of the current master. */
@@ -189,6 +200,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
 
   @Override
   public void close() {
+    proxies.close();
     nodes().forEach(Node::close);
   }
 }

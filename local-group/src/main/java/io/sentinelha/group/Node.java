@@ -2,7 +2,9 @@ package io.sentinelha.group;
 
 import java.io.IOException;
 
-/** A data node or a supervisor of a {@link LocalGroup}. It keeps its address through restarts. */
+/**
+ * A data node, supervisor or proxy of a {@link LocalGroup}. It keeps its address through restarts.
+ */
 public interface Node extends AutoCloseable {
 
   String name();

@@ -57,6 +57,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
   }
 
   private final Setup setup;
+  private final Path directory;
   private final LoopbackFiles files;
   private int masterPort;
 
@@ -69,6 +70,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
             List.of(),
             setup.secrets));
     this.setup = setup;
+    this.directory = directory;
     this.files = new LoopbackFiles(directory, settings, setup.supervisors.size());
     this.masterPort = files.firstMasterPort();
   }
@@ -100,6 +102,12 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     List<String> arguments =
         command.stream().map(word -> word.replace("{conf}", place.conf().toString())).toList();
     return ServerProcess.start(arguments, place.home(), place.name(), place.port());
+  }
+
+  /** Like {@link #startProxy}, as a process; {@code program} is the command {@code sentinel}. */
+  public ServerProcess startProxyProcess(List<String> program, String... options)
+      throws IOException {
+    return proxies.startProcess(program, List.of(options), directory);
   }
 
   /** Also resumes paused processes. */

@@ -44,7 +44,7 @@ final class ArchitectureTest {
         .whereLayer("server")
         .mayOnlyBeAccessedByLayers("cli", "group")
         .whereLayer("proxy")
-        .mayOnlyBeAccessedByLayers("cli", "metrics")
+        .mayOnlyBeAccessedByLayers("cli", "group", "metrics")
         .whereLayer("core")
         .mayOnlyBeAccessedByLayers("cli", "group", "metrics")
         .whereLayer("resp")
