@@ -123,6 +123,43 @@ final class GroupCommandsTest {
     assertThat(field(supervisor, "port")).isEqualTo("" + other);
   }
 
+  @Test
+  void statusListsEachProxyOnceAndShowsAMissingRegistration() throws Exception {
+    int master = server("");
+    int first = supervisor();
+    int second = supervisor();
+    for (int port : List.of(first, second)) {
+      succeed("monitor m 127.0.0.1:" + master + " 2 --yes -p " + port);
+    }
+
+    // Registrations expire, so each attempt renews them.
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> {
+              reportProxy(first, "a", "app1:6379", "east", 1);
+              reportProxy(second, "a", "app1:6379", "east", 1);
+              reportProxy(second, "b", "app2:6379", "", 40);
+              assertThat(
+                      run("status -p " + first)
+                          .out()
+                          .lines()
+                          .filter(line -> line.startsWith("  proxy ")))
+                  .map(line -> line.strip().replaceAll(" +", " "))
+                  .containsExactly(
+                      "proxy app1:6379 up, 1 client, zone east",
+                      "proxy app2:6379 up, 40 clients, registered with only 1 of 2 supervisors");
+              assertThat(run("status --json -p " + first).out())
+                  .containsIgnoringWhitespaces(
+                      "\"address\":\"app2:6379\",\"zone\":null,\"clients\":40");
+            });
+  }
+
+  private static void reportProxy(
+      int supervisor, String id, String address, String zone, int clients) throws IOException {
+    call(supervisor, "SENTINEL", "PROXY", "REPORT", "m", id, address, zone, "" + clients, "0", "0");
+  }
+
   private static CliResult run(String line) {
     return CliResult.of(line.split(" "));
   }

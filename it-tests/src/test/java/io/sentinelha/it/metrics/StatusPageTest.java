@@ -2,6 +2,7 @@ package io.sentinelha.it.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.group.Node;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
@@ -36,6 +37,7 @@ final class StatusPageTest {
           "would be failed over",
           "None on record");
 
+      listsAProxyWhileItRuns(browser, group);
       pausesAndResumesByKeyboard(browser);
       switchesOverByKeyboard(browser, group);
       explainsAFailover(browser, group);
@@ -44,6 +46,14 @@ final class StatusPageTest {
       asksForTheTokenOnceThereIsAPassword(browser, supervisor);
       reportsAHungSupervisor(browser, group.supervisors().get(0));
     }
+  }
+
+  private static void listsAProxyWhileItRuns(Browser browser, ProcessGroup group) throws Exception {
+    try (Node proxy = group.startProxy("--zone", "east")) {
+      browser.awaitText(".proxies", "127.0.0.1:" + proxy.port(), "east", "0 clients");
+      browser.screenshot("status-proxy");
+    }
+    browser.awaitTrue("document.querySelector('.proxies') === null");
   }
 
   private static void pausesAndResumesByKeyboard(Browser browser) throws Exception {

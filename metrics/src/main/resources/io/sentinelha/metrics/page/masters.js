@@ -26,6 +26,7 @@ const searchable = (master) => [
   STATES[master.health.rank],
   master.pausedMillis !== null ? "paused" : "",
   master.nodes.map((node) => [node.address, node.zone, node.version]),
+  master.proxies?.map((proxy) => proxy.address),
   master.findings.filter(isFault).map((finding) => [finding.code, finding.subject]),
 ];
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Formats a group's status for the terminal: problems first, then nodes and supervisors. */
+/** Formats a group's status for the terminal: problems first, then its members. */
 final class StatusFormatter {
 
   /** With more masters than this, each healthy one gets a single line. */
@@ -116,6 +116,33 @@ final class StatusFormatter {
         row("supervisor", address, isDown ? RED : YELLOW, state);
       }
     }
+    proxies(views);
+  }
+
+  private void proxies(List<SupervisorMasterView> views) {
+    Map<String, List<JsonNode>> registrations =
+        views.stream()
+            .flatMap(view -> view.master().path("proxies").valueStream())
+            .collect(
+                Collectors.groupingBy(
+                    proxy -> proxy.path("id").asText(), LinkedHashMap::new, Collectors.toList()));
+    registrations.values().forEach(all -> proxy(all.get(0), all.size(), views.size()));
+  }
+
+  /** A leader drains only the proxies that it knows, so a missing registration is shown. */
+  private void proxy(JsonNode proxy, int registrations, int supervisors) {
+    long clients = proxy.path("clients").asLong();
+    boolean isKnownToAll = registrations == supervisors;
+    String state =
+        "up, "
+            + clients
+            + (clients == 1 ? " client" : " clients")
+            + inZone(proxy.path("zone").asText(""));
+    String gap =
+        isKnownToAll
+            ? ""
+            : ", registered with only " + registrations + " of " + supervisors + " supervisors";
+    row("proxy", proxy.path("address").asText(), isKnownToAll ? GREEN : YELLOW, state + gap);
   }
 
   private void node(JsonNode node) {

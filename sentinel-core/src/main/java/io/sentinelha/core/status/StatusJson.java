@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -77,6 +78,7 @@ public final class StatusJson {
           .put("state", peer.isDown() ? "down" : "ok")
           .put("findsMasterDown", peer.saysPrimaryIsDown());
     }
+    proxies(json.putArray("proxies"), master.proxies());
     ArrayNode outage = json.putArray("outage");
     for (Account.Moment moment : master.outage()) {
       outage
@@ -115,6 +117,19 @@ public final class StatusJson {
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())
           .put("reportAgeMillis", age(node.infoAt()));
+    }
+  }
+
+  private void proxies(ArrayNode json, ProxyState proxies) {
+    List<ProxyState.Registration> all = new ArrayList<>(proxies.registered());
+    all.sort(Comparator.comparing(proxy -> proxy.status().address()));
+    for (ProxyState.Registration proxy : all) {
+      json.addObject()
+          .put("id", proxy.status().id())
+          .put("address", proxy.status().address())
+          .put("zone", orNull(proxy.status().zone()))
+          .put("clients", proxy.status().clients())
+          .put("reportAgeMillis", age(proxy.reportedAt()));
     }
   }
 
