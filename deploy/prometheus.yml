@@ -19,3 +19,9 @@ scrape_configs:
           - 10.0.0.11:9121
           - 10.0.0.12:9121
           - 10.0.0.13:9121
+
+  # Your proxies, if any. rules.yml takes every job with "sentinel" in its name for supervisors.
+  - job_name: redis-proxy
+    static_configs:
+      - targets:
+          - 127.0.0.1:9122

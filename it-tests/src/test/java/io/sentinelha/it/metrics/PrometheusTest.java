@@ -10,6 +10,7 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ final class PrometheusTest {
 
   @TempDir private Path directory;
   private final ObjectMapper json = new ObjectMapper();
+  private final int proxyMetricsPort = Ports.free(1).get(0);
 
   @Test
   void everyAlertHasATestOfItsRuleThatPasses() throws IOException {
@@ -49,7 +51,8 @@ final class PrometheusTest {
     try (HttpGroup http = HttpGroup.start(directory);
         ServerProcess prometheus = prometheus(http)) {
       ProcessGroup group = http.group();
-      awaitData(prometheus, "sum(up) == 3");
+      group.startProxyProcess(List.of(Product.launcher()), "--metrics-port", "" + proxyMetricsPort);
+      awaitData(prometheus, "sum(up) == 4");
 
       group.awaitHealthy(group.switchover());
       awaitData(
@@ -73,7 +76,9 @@ final class PrometheusTest {
           panel ->
               awaitData(
                   prometheus,
-                  panel.replaceAll("\\$(job|master)", ".+").replaceAll("\\$__\\w+", "5m")));
+                  panel
+                      .replaceAll("\\$(job|proxy_job|master)", ".+")
+                      .replaceAll("\\$__\\w+", "5m")));
     }
   }
 
@@ -81,7 +86,10 @@ final class PrometheusTest {
     int port = Ports.free(1).get(0);
     Files.writeString(directory.resolve("rules.yml"), http.example("rules.yml"));
     Files.writeString(
-        directory.resolve("prometheus.yml"), http.example("prometheus.yml").replace("15s", "2s"));
+        directory.resolve("prometheus.yml"),
+        http.example("prometheus.yml")
+            .replace("15s", "2s")
+            .replace(":9122", ":" + proxyMetricsPort));
     return ServerProcess.start(
         List.of(
             "prometheus",
