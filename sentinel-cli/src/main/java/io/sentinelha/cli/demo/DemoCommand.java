@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code demo} command: starts a local group, kills its master and times the failover. */
+/** The {@code demo} command: starts a local group, and times a failover and a switchover. */
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
@@ -30,13 +30,14 @@ import picocli.CommandLine.Spec;
       "",
       "Starts a master, two replicas and three supervisors as separate processes, on"
           + " free loopback ports and in a temporary directory. Kills the master with SIGKILL"
-          + " while a client writes, prints each step in milliseconds since the kill, and"
-          + " cleans up. Takes about ten seconds. The data nodes run the bundled server unless"
-          + " you choose another."
+          + " while a client writes, and prints each step in milliseconds since the kill. Then"
+          + " switches over while a client writes through a proxy, counts that client's errors,"
+          + " and cleans up. Takes about twenty seconds. The data nodes run the bundled server"
+          + " unless you choose another."
     },
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:a replica took over and no acknowledged write is missing",
+      "0:no acknowledged write is missing, and the proxy's client saw no error",
       "1:the demo failed",
       "2:invalid command line"
     },
@@ -117,10 +118,11 @@ public final class DemoCommand implements Callable<Integer> {
       }
       group.sentinelAddresses().forEach(address -> out.println("  supervisor " + address));
       boolean worked = failOver(group, out);
+      worked &= switchOver(group, out);
       out.println(worked ? "\nit worked" : "\nIT DID NOT WORK");
       out.flush();
       return worked ? 0 : CommandFailedException.FAILED;
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException | IOException e) {
       throw new CommandFailedException(
           CommandFailedException.FAILED, String.valueOf(e.getMessage()));
     }
@@ -181,6 +183,19 @@ public final class DemoCommand implements Callable<Integer> {
           writer.count(), lost, (first.nanos() - writer.lastBefore(killed)) / 1e6);
       return lost == 0 && timeline.isComplete(killed);
     }
+  }
+
+  private static boolean switchOver(ProcessGroup group, PrintWriter out)
+      throws IOException, InterruptedException {
+    out.println("\nrestarting the old master, and starting a proxy ...");
+    out.flush();
+    group.heal();
+    ServerProcess proxy = group.startProxyProcess(SelfCommandLine.command());
+    out.printf("  %-10s %s:%s%n", "proxy", proxy.host(), proxy.port);
+    out.println(
+        "\nwriting through the proxy on one connection, without retries; now a switchover\n");
+    out.flush();
+    return DemoSwitchover.run(group, proxy.port, out);
   }
 
   private static void printFirstEvent(

@@ -1,0 +1,78 @@
+package io.sentinelha.cli.demo;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/** A client that increments a counter on one connection, and never retries or reconnects. */
+final class DemoCounter implements AutoCloseable {
+
+  /** What the client saw. A lost connection is its last error. */
+  record Outcome(long acknowledged, List<String> errors, long slowestNanos) {}
+
+  static final String KEY = "demo:counter";
+
+  private static final int TIMEOUT_MILLIS = 60_000;
+  private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();
+
+  private final RespClient client;
+  private final AtomicLong replies = new AtomicLong();
+  private final CompletableFuture<Outcome> outcome;
+  private volatile boolean stopped;
+
+  DemoCounter(int port) throws IOException {
+    client = new RespClient(port, TIMEOUT_MILLIS);
+    outcome =
+        CompletableFuture.supplyAsync(this::run, work -> new Thread(work, "demo-counter").start());
+  }
+
+  private Outcome run() {
+    List<String> errors = new ArrayList<>();
+    long acknowledged = 0;
+    long slowest = 0;
+    try {
+      while (!stopped) {
+        long sent = System.nanoTime();
+        client.send("INCR", KEY);
+        if (client.receive(TIMEOUT_MILLIS) instanceof RespValue.ErrorReply error) {
+          errors.add(error.message());
+        } else {
+          acknowledged++;
+        }
+        slowest = Math.max(slowest, System.nanoTime() - sent);
+        replies.incrementAndGet();
+        LockSupport.parkNanos(PAUSE_NANOS);
+      }
+    } catch (IOException e) {
+      errors.add("connection lost: " + e.getMessage());
+    }
+    return new Outcome(acknowledged, errors, slowest);
+  }
+
+  /** Waits for this many further replies, or until the connection is lost. */
+  void awaitReplies(int count) {
+    long wanted = replies.get() + count;
+    Await.until(
+        "the client has " + wanted + " replies",
+        TIMEOUT_MILLIS,
+        () -> outcome.isDone() || replies.get() >= wanted);
+  }
+
+  /** Stops after the outstanding reply, so that the counter can be compared with the outcome. */
+  Outcome finish() {
+    stopped = true;
+    return outcome.join();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
