@@ -52,6 +52,18 @@ sentinel:
     limits: { memory: 256Mi }
   persistence: { size: 1Gi, storageClass: "" }
 
+# The recommended address: clients keep their connections through a switchover. Uses sentinel.image.
+proxy:
+  enabled: true
+  replicaCount: 2
+  configuration: "" # More lines for proxy.conf, such as "wait-replicas 1".
+  podAntiAffinityPreset: soft
+  nodeSelector: {} # If empty, that of the supervisors.
+  tolerations: [] # If empty, those of the supervisors.
+  resources:
+    requests: { cpu: 100m, memory: 192Mi }
+    limits: { memory: 512Mi } # An eighth of it is available for large requests.
+
 pdb: { create: true, maxUnavailable: 1 }
 
 metrics:

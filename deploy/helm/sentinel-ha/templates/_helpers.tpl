@@ -7,9 +7,9 @@
 {{ include "ha.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* Takes a list: the root, and the component. */}}
+{{/* Takes a list: the root, and the component. Their own name keeps proxies out of the headless Service. */}}
 {{- define "ha.labels" -}}
-app.kubernetes.io/name: sentinel-ha
+app.kubernetes.io/name: sentinel-ha{{ if eq (last .) "proxy" }}-proxy{{ end }}
 app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
 {{- with last . }}
 app.kubernetes.io/component: {{ . }}
@@ -60,40 +60,50 @@ spec:
         {{- with .values.persistence.storageClass }}
         storageClassName: {{ . }}
         {{- end }}
-  template:
-    metadata:
-      labels: {{- $labels | nindent 8 }}
-      annotations:
-        checksum/config: {{ .config | sha256sum }}
-        {{- if and .root.Values.auth.enabled (not .root.Values.auth.existingSecret) }}
-        {{- /* Hooks and probes have the password of the pod's start, so a new one must replace the
-        pods. derivePassword is scrypt, which makes guessing the password from the checksum slow. */}}
-        checksum/password: {{ derivePassword 1 "maximum" (include "ha.password" .root) $name .root.Release.Namespace | sha256sum }}
-        {{- end }}
-    spec:
-      enableServiceLinks: false
-      imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
-      nodeSelector: {{ toJson .values.nodeSelector }}
-      tolerations: {{ toJson .values.tolerations }}
-      securityContext:
-        { runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: { type: RuntimeDefault } }
-      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (fromYaml $labels)) }}
-      affinity:
-        podAntiAffinity:
-          {{- if eq .values.podAntiAffinityPreset "hard" }}
-          requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $term }}]
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ toJson $term }} }]
-          {{- end }}
-      volumes:
-        - { name: config, configMap: { name: {{ $name }}, defaultMode: 0440 } }
-        - { name: tmp, emptyDir: {} }
+  template: {{- include "ha.pod" . | nindent 4 }}
 {{- end }}
 
-{{/* Settings shared by both containers. Ends inside the env list. */}}
-{{- define "ha.container" -}}
+{{/* A pod template, up to its container. Takes the same arguments. */}}
+{{- define "ha.pod" -}}
+{{- $labels := include "ha.labels" (list .root .component) -}}
+{{- $name := include "ha.name" .root -}}
+metadata:
+  labels: {{- $labels | nindent 4 }}
+  annotations:
+    checksum/config: {{ .config | sha256sum }}
+    {{- if and .root.Values.auth.enabled (not .root.Values.auth.existingSecret) }}
+    {{- /* Hooks and probes have the password of the pod's start, so a new one must replace the
+    pods. derivePassword is scrypt, which makes guessing the password from the checksum slow. */}}
+    checksum/password: {{ derivePassword 1 "maximum" (include "ha.password" .root) $name .root.Release.Namespace | sha256sum }}
+    {{- end }}
+spec:
+  enableServiceLinks: false
+  imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
+  nodeSelector: {{ toJson .values.nodeSelector }}
+  tolerations: {{ toJson .values.tolerations }}
+  securityContext:
+    { runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: { type: RuntimeDefault } }
+  {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (fromYaml $labels)) }}
+  affinity:
+    podAntiAffinity:
+      {{- if eq .values.podAntiAffinityPreset "hard" }}
+      requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $term }}]
+      {{- else }}
+      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ toJson $term }} }]
+      {{- end }}
+  volumes:
+    - { name: config, configMap: { name: {{ $name }}, defaultMode: 0440 } }
+    - { name: tmp, emptyDir: {} }
+{{- end }}
+
+{{- define "ha.containerSecurity" -}}
 securityContext:
   { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
+{{- end }}
+
+{{/* Settings shared by the containers of both StatefulSets. Ends inside the env list. */}}
+{{- define "ha.container" -}}
+{{ include "ha.containerSecurity" . }}
 volumeMounts:
   - { name: config, mountPath: /config }
   - { name: data, mountPath: /data }
@@ -102,13 +112,17 @@ env:
   - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
   - { name: OWN_NAME, value: "$(POD).{{ include "ha.domain" . }}" }
   - { name: MASTER_SET, value: {{ quote .Values.sentinel.masterSet }} }
-  {{- if .Values.auth.enabled }}
-  - name: REDISCLI_AUTH
-    valueFrom:
-      secretKeyRef:
-        name: {{ .Values.auth.existingSecret | default (include "ha.name" .) }}
-        key: {{ .Values.auth.existingSecretPasswordKey }}
-  {{- end }}
+  {{- include "ha.passwordVariable" . | nindent 2 }}
+{{- end }}
+
+{{- define "ha.passwordVariable" -}}
+{{- if .Values.auth.enabled -}}
+- name: REDISCLI_AUTH
+  valueFrom:
+    secretKeyRef:
+      name: {{ .Values.auth.existingSecret | default (include "ha.name" .) }}
+      key: {{ .Values.auth.existingSecretPasswordKey }}
+{{- end }}
 {{- end }}
 
 {{- define "ha.redisConf" -}}
@@ -141,4 +155,21 @@ sentinel parallel-syncs {{ $s.masterSet }} {{ $s.parallelSyncs }}
 kubernetes-label-pods app.kubernetes.io/instance={{ .Release.Name }},app.kubernetes.io/component=redis
 {{- end }}
 {{ $s.configuration }}
+{{- end }}
+
+{{/* "helm upgrade --reuse-values" of an older release has no proxy values at all. */}}
+{{- define "ha.hasProxy" -}}
+{{ if (.Values.proxy).enabled }}true{{ end }}
+{{- end }}
+
+{{/* Requests wait long enough for a failover, up to the directive's maximum of a day. */}}
+{{- define "ha.proxyConf" -}}
+bind * -::*
+metrics-port 9122
+metrics-bind 0.0.0.0
+master {{ .Values.sentinel.masterSet }}
+port 6379
+replica-port 6380
+hold-timeout {{ include "ha.duration" .Values.sentinel.downAfterMilliseconds | add 10000 | min 86400000 }}
+{{ .Values.proxy.configuration }}
 {{- end }}

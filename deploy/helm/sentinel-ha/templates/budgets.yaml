@@ -1,5 +1,7 @@
 {{- if .Values.pdb.create }}
-{{- range list "redis" "sentinel" }}
+{{- $components := list "redis" "sentinel" }}
+{{- if include "ha.hasProxy" . }}{{ $components = append $components "proxy" }}{{ end }}
+{{- range $components }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the Helm chart's data pod scripts against stubs of redis-cli and redis-server. */
+/** Tests the Helm chart's scripts against stubs of the programs that they run. */
 final class ChartScriptsTest {
 
   private static final Path SCRIPTS =
@@ -104,6 +104,18 @@ final class ChartScriptsTest {
     run("hand-over.sh", 0, "pod0", "master LINKED=" + linked);
 
     assertThat(Files.readAllLines(directory.resolve("switchovers"))).hasSize(orders);
+  }
+
+  @Test
+  void aProxyGetsEverySupervisorAndThePasswordOnStandardInput() throws IOException {
+    program("sentinel", "echo \"$@\"; cat");
+
+    assertThat(run("start-proxy.sh", 0, "", " REDISCLI_AUTH='a\"b\\c $d'").lines())
+        .startsWith(
+            "proxy /dev/stdin",
+            "sentinels a:26379 b:26379 c:26379",
+            "sentinel-pass \"a\\\"b\\\\c $d\"",
+            "masterauth \"a\\\"b\\\\c $d\"");
   }
 
   private Path note() {

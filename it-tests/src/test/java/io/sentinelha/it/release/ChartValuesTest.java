@@ -1,9 +1,11 @@
 package io.sentinelha.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.proxy.ProxyConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart with the helm program that the variable HELM names. */
 final class ChartValuesTest {
@@ -29,6 +32,8 @@ final class ChartValuesTest {
           sentinel: {downAfterMilliseconds: soon}    | downAfterMilliseconds
           sentinel: {qorum: 2}                       | qorum
           replica: {podAntiAffinityPreset: required} | podAntiAffinityPreset
+          proxy: {replicas: 2}                       | replicas
+          proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
   void invalidValuesAreRefused(String values, String message) {
     assertThatThrownBy(() -> render(values)).hasMessageContaining(message);
@@ -48,12 +53,52 @@ final class ChartValuesTest {
             "failover-timeout mymaster 1800000");
   }
 
+  @Test
+  void proxiesRunWhereTheSupervisorsDoUnlessTheyHaveTheirOwnSelector() throws IOException {
+    String supervisors = "sentinel: {nodeSelector: {pool: db}}\n";
+
+    assertThat(between(render(supervisors), "kind: Deployment", "---"))
+        .contains("nodeSelector: {\"pool\":\"db\"}");
+    assertThat(
+            between(
+                render(supervisors + "proxy: {nodeSelector: {tier: app}}"),
+                "kind: Deployment",
+                "---"))
+        .contains("nodeSelector: {\"tier\":\"app\"}");
+  }
+
+  /** The reused values of an older release have no proxy section. */
+  @ParameterizedTest
+  @ValueSource(strings = {"proxy: {enabled: false}", "proxy: null"})
+  void proxiesAreOptional(String values) throws IOException {
+    assertThat(render(values)).contains("cache-master").doesNotContain("cache-proxy");
+  }
+
+  @Test
+  void theProxyAcceptsItsConfigurationAndOutwaitsAFailover() throws IOException {
+    String chart =
+        render("{sentinel: {downAfterMilliseconds: 30s}, proxy: {configuration: wait-replicas 1}}");
+    Path file =
+        Files.writeString(
+            directory.resolve("proxy.conf"), between(chart, "proxy.conf: |", "supervisors: |"));
+
+    assertThat(file).content().contains("hold-timeout 40000", "wait-replicas 1");
+    assertThatCode(() -> ProxyConfig.of(List.of(file.toString(), "--sentinels", "a:26379")))
+        .doesNotThrowAnyException();
+  }
+
+  private static String between(String text, String start, String end) {
+    assertThat(text).contains(start);
+    int from = text.indexOf(start) + start.length();
+    return text.substring(from, text.indexOf(end, from));
+  }
+
   /** A pod's stop hook uses the password that the pod was started with. */
   @Test
   void onlyANewPasswordReplacesThePods() throws IOException {
     List<String> before = passwordChecksums("OLD");
 
-    assertThat(before).hasSize(2).isEqualTo(passwordChecksums("OLD"));
+    assertThat(before).hasSize(3).isEqualTo(passwordChecksums("OLD"));
     assertThat(passwordChecksums("NEW")).doesNotContainAnyElementsOf(before);
   }
 
