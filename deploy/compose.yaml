@@ -1,4 +1,4 @@
-# One master, two replicas and three supervisors, to try a failover on one machine:
+# One master, two replicas, three supervisors and a proxy, to try a failover on one machine:
 #
 #   mvn -B package -DskipTests
 #   docker compose -f deploy/compose.yaml up -d
@@ -6,7 +6,8 @@
 #   docker compose -f deploy/compose.yaml exec sentinel-1 sentinel masters
 #
 # Use "cluster status" instead of "masters" to list the supervisors. The status page is at
-# http://127.0.0.1:9121/, or on the port in STATUS_PORT.
+# http://127.0.0.1:9121/, or on the port in STATUS_PORT. Clients reach the master through the proxy
+# at 127.0.0.1:7379, or on the port in PROXY_PORT; other containers use proxy:6379.
 #
 # Nodes are addressed by name, because a container may come back with a new address or without its
 # volume. A supervisor's name must contain a dot, hence the aliases. Variables: SENTINEL_IMAGE and
@@ -56,3 +57,12 @@ services:
     <<: *sentinel
     environment: { <<: *secret, SENTINEL_NODE_NAME: sup@sentinel-3.group }
     networks: { default: { aliases: [sentinel-3.group] } }
+
+  proxy:
+    <<: *sentinel
+    command: [proxy, /etc/proxy.conf]
+    volumes: [./compose/proxy.conf:/etc/proxy.conf:ro]
+    ports: ["127.0.0.1:${PROXY_PORT:-7379}:6379"]
+    environment: { SENTINEL_PORT: "6379" } # For the image's health check.
+    stop_grace_period: 15s # More than shutdown-timeout.
+    depends_on: [sentinel-1, sentinel-2, sentinel-3]

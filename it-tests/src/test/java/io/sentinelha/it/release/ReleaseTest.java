@@ -95,7 +95,7 @@ final class ReleaseTest {
         tar -C '/tmp/my programs' -xf /dist/*.tar.gz
         '/tmp/my programs'/*/bin/sentinel demo || true
         """))
-        .contains(WORKED);
+        .contains(WORKED, "writing through the proxy");
   }
 
   @Test
@@ -109,12 +109,19 @@ final class ReleaseTest {
         echo root:x:0: >/etc/group
         dpkg --force-depends --install /dist/*.deb
         as='setpriv --reuid sentinel-ha --regid sentinel-ha --clear-groups'
-        while IFS== read -r key value; do
-          if [ "$key" = ExecStart ]; then $as $value & fi
-        done </usr/lib/systemd/system/sentinel-ha.service
+        start() {
+          while IFS== read -r key value; do
+            if [ "$key" = ExecStart ]; then $as $value & fi
+          done </usr/lib/systemd/system/$1.service
+        }
+        start sentinel-ha
+        supervisor=$!
         until sentinel master-addr mymaster; do kill -0 $!; done
-        kill $!
+        start sentinel-ha-proxy
+        bash -c 'until [[ $(sentinel status) == *"up, 0 clients"* ]]; do ((SECONDS < 120)) || exit; done'
+        kill $! $supervisor
         wait $!
+        wait $supervisor
         echo /var/lib/sentinel-ha/*
         $as sentinel demo || true
         gzip -dc /usr/share/man/man1/sentinel-status.1.gz
