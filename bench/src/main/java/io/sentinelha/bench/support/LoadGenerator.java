@@ -1,20 +1,20 @@
-package io.sentinelha.bench.server;
+package io.sentinelha.bench.support;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** Generates load with redis-benchmark, as a neutral client for both servers. */
-record LoadGenerator(int clients, int valueBytes, int keys) {
+/** Generates load with redis-benchmark, as a neutral client for all contenders. */
+public record LoadGenerator(int clients, int valueBytes, int keys) {
 
   private static final int MIN_REQUESTS = 20_000;
 
   /** Requests per second, and latency percentiles in milliseconds. */
-  record Result(double rate, double p50, double p99) {}
+  public record Result(double rate, double p50, double p99) {}
 
   /** Warms a server up, and returns the number of requests that takes about so many seconds. */
-  long calibrate(int port, String test, int pipeline, double seconds) throws IOException {
+  public long calibrate(int port, String test, int pipeline, double seconds) throws IOException {
     long requests = MIN_REQUESTS;
     for (int i = 0; i < 3; i++) {
       requests =
@@ -24,7 +24,7 @@ record LoadGenerator(int clients, int valueBytes, int keys) {
   }
 
   /** Runs one redis-benchmark test, such as {@code set} or {@code mset}. */
-  Result run(int port, String test, int pipeline, long requests) throws IOException {
+  public Result run(int port, String test, int pipeline, long requests) throws IOException {
     String[] command =
         "redis-benchmark -p %s -t %s -c %s -d %s -P %s -n %s -r %s --csv"
             .formatted(port, test, clients, valueBytes, pipeline, requests, keys)
