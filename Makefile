@@ -1,7 +1,7 @@
 # Shortcuts for development; "make help" lists them.
 .DEFAULT_GOAL := help
 .PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
-	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
+	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos docs clean
 .PHONY: history-check upgrade-check server-upgrade-check
 
@@ -72,7 +72,7 @@ upgrade-check: ## rolling upgrades under writes from the launcher OLD (default: 
 server-upgrade-check: ## rolling upgrades from redis-server to the server NEWER, with a master crash at each step; ARGS
 	bin/checker server-upgrade "$(NEWER)" $(ARGS)
 
-demo: ## show one failover on this machine, with timings
+demo: ## show a failover and a switchover on this machine, with timings
 	bin/sentinel demo
 
 diff: ## compare the bundled server with redis-server on COMMANDS (default 5000000) generated from SEED
@@ -86,6 +86,9 @@ bench-switchover: ## planned failovers under writers, side by side with redis-se
 
 bench-restarts: ## a rolling restart of the data nodes under writers; ROUNDS (default 10)
 	bin/bench restarts --rounds $(ROUNDS)
+
+bench-proxy: ## the proxy side by side with HAProxy and twemproxy, then with 10,000 idle clients
+	bin/bench proxy
 
 bench-server: ## speed and memory of the bundled server side by side with redis-server
 	bin/bench server

@@ -1,5 +1,6 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.bench.proxy.ProxyBench;
 import io.sentinelha.bench.server.FullSyncBench;
 import io.sentinelha.bench.server.MemoryBench;
 import io.sentinelha.bench.server.ReplicationBench;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Command;
       SaveBench.class,
       ReplicationBench.class,
       FullSyncBench.class,
+      ProxyBench.class,
       CommandLine.HelpCommand.class
     })
 final class Main {
