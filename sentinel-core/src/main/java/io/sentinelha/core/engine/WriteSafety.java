@@ -14,7 +14,7 @@ public enum WriteSafety {
   GUARDED,
   /**
    * A write is acknowledged once replicas have it, and a replica that may lack one is not promoted.
-   * On Redis and Valkey, which cannot delay replies, this only limits the loss.
+   * On Redis and Valkey, which cannot delay replies, this covers the writes that WAIT confirmed.
    */
   LOSSLESS,
   /** Reads on the master are never stale and never show an unconfirmed write. */

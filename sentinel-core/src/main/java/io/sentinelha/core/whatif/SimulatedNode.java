@@ -38,6 +38,7 @@ final class SimulatedNode implements SimulatedParty {
   private final Event.Cause end;
   private Optional<NodeInfo> earlier = Optional.empty();
   private boolean promoted;
+  private Optional<Endpoint> pointedAt = Optional.empty();
   private Optional<Endpoint> demotedFor = Optional.empty();
   private Optional<LinkRequest.FetchStream> fetched = Optional.empty();
   private Optional<Term> promised = Optional.empty();
@@ -213,6 +214,7 @@ final class SimulatedNode implements SimulatedParty {
     }
     if (request instanceof LinkRequest.ChangeRole change) {
       promoted = change.master().isEmpty();
+      pointedAt = change.master();
       return Optional.of(
           new Event.RoleChangeAnswered(send.link(), send.attempt(), Optional.empty()));
     }
@@ -274,7 +276,7 @@ final class SimulatedNode implements SimulatedParty {
         promoted ? Optional.of(Role.PRIMARY) : demotedFor.map(at -> Role.REPLICA).or(info::role),
         info.replicas(),
         demotedFor.isPresent() ? -1 : linkDownSeconds(info, now),
-        demotedFor.or(info::primary),
+        demotedFor.or(() -> pointedAt).or(info::primary),
         info.linkUp().map(up -> up && !replicatesFromFailed(info)),
         info.priority(),
         offset(info),

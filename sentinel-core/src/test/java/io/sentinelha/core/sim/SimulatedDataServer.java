@@ -63,6 +63,9 @@ public final class SimulatedDataServer extends SimulatedHost {
   private boolean wasSynchronous;
   public boolean refusesTransactions;
 
+  /** It stays a redis-server, and sync-replicas stands for clients that send WAIT. */
+  boolean isAlwaysRedis;
+
   /** Saving fails, so it answers PING with an error (MISCONF) but accepts other commands. */
   public boolean cannotSave;
 
@@ -331,7 +334,7 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** Whether it is a bundled server; redis-server is modelled without sync-replicas. */
   private boolean isBundled() {
-    return wasSynchronous || guard.isSynchronous();
+    return !isAlwaysRedis && (wasSynchronous || guard.isSynchronous());
   }
 
   /** Whether it is the master of a term of the failover protocol. */

@@ -88,10 +88,15 @@ public record NodeSnapshot(
     return info.report().map(Report::rank).orElse(Rank.NONE);
   }
 
-  /** Whether it has been connected to this master since it started. */
+  /** Whether it has been connected to this master since it started; assumed if it is fenced. */
   boolean wasLinkedTo(Endpoint master) {
     return isReplica()
         && !info.wasNeverSynced()
-        && info.replicatesFrom().equals(Optional.of(master));
+        && (isFenced() || info.replicatesFrom().equals(Optional.of(master)));
+  }
+
+  /** See {@link RedisFences}. */
+  boolean isFenced() {
+    return isReplica() && info.replicatesFrom().equals(Optional.of(address));
   }
 }

@@ -1,13 +1,11 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import java.util.List;
 import java.util.Optional;
 
 /** The leader's replica selection for Redis and Valkey, which lack the lossless protocol. */
@@ -44,15 +42,24 @@ final class RedisPromotion {
         && SelectionDelay.othersMayHaveMore(ctx, master, best.get(), selecting, deadline)) {
       return;
     }
+    Optional<String> risk = best.flatMap(replica -> RedisQuorum.risk(replica, any -> true));
+    if (RedisFences.areUsed(master) && !selecting.forced() && best.isPresent() && risk.isEmpty()) {
+      if (RedisFences.await(ctx, master, selecting, deadline)) {
+        return;
+      }
+      risk = RedisQuorum.risk(best.get(), replica -> RedisFences.hasStopped(replica, selecting));
+    }
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
-    Optional<String> risk = best.flatMap(replica -> risk(master, replica));
     if (risk.isPresent() && !selecting.forced()) {
       ReplicaPromotion.abortAsUnsafe(ctx, master, risk.get());
       return;
     }
     if (risk.isPresent()) {
       ReplicaPromotion.warnUnsafe(
-          ctx, best.orElseThrow(), replicasUp(master).size(), replicasNeeded(master));
+          ctx,
+          best.orElseThrow(),
+          RedisQuorum.answering(master).size(),
+          RedisQuorum.needed(master));
     }
     ReplicaPromotion.promote(ctx, master, selecting, best);
   }
@@ -63,38 +70,7 @@ final class RedisPromotion {
             && !DemotedMaster.replicatesFromOutside(master))
         || (!DemotedMaster.isNamedByMistake(ctx, master)
             && SelectionContextFactory.bestReplica(ctx, master)
-                .filter(best -> risk(master, best).isEmpty())
+                .filter(best -> RedisQuorum.risk(best, any -> true).isEmpty())
                 .isPresent());
-  }
-
-  /** Why the promotion may lose writes that clients confirmed with WAIT, in a lossless group. */
-  private static Optional<String> risk(MonitoredMaster master, DataNode best) {
-    if (!master.settings.isLossless()) {
-      return Optional.empty();
-    }
-    List<DataNode> up = replicasUp(master);
-    int needed = replicasNeeded(master);
-    if (up.size() < needed) {
-      return Optional.of(
-          "acknowledged writes may be missing: "
-              + up.size()
-              + " replicas answer, "
-              + needed
-              + " are needed");
-    }
-    Optional<String> history = best.info().history().map(History::id);
-    return up.stream()
-        .filter(r -> r.info().history().map(History::id).equals(history))
-        .filter(r -> r.info().offset() > best.info().offset())
-        .findFirst()
-        .map(r -> r.address + " cannot be promoted, and has writes that the others lack");
-  }
-
-  private static List<DataNode> replicasUp(MonitoredMaster master) {
-    return master.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
-  }
-
-  private static int replicasNeeded(MonitoredMaster master) {
-    return master.replicas().size() - master.settings.enforcedGuard().syncReplicas() + 1;
   }
 }

@@ -171,6 +171,29 @@ final class ReplicaDataChecks {
         .anyMatch(h -> h.forkedAt() >= 0 && r.stream().equals(Optional.of(h.previousId())));
   }
 
+  /**
+   * At lossless: whether a promoted replica has all its data, and may have confirmed more writes.
+   */
+  static boolean isSuperseded(NodeSnapshot r, SelectionContext c) {
+    return c.settings().isLossless()
+        && !c.byRank()
+        && c.master().isDown()
+        && r.isReplica()
+        && c.replicas().stream()
+            .filter(
+                o ->
+                    !o.isDown()
+                        && !o.isReplica()
+                        && (continuesMaster(o, c) || is(Kinship.SAME, o, c)))
+            .flatMap(o -> o.info().history().stream())
+            .anyMatch(
+                promoted ->
+                    r.info()
+                        .history()
+                        .filter(own -> promoted.kinshipOf(own) != Kinship.FOREIGN)
+                        .isPresent());
+  }
+
   /** Whether it was already promoted in the master's place. */
   private static boolean continuesMaster(NodeSnapshot r, SelectionContext c) {
     return c.lineage()

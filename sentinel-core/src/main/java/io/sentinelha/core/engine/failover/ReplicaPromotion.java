@@ -81,6 +81,7 @@ public final class ReplicaPromotion {
       askForPromises(ctx, master, selecting, target);
     } else if (keepsMaster) {
       MasterReelection.won(ctx, master, selecting);
+      RedisFences.lift(ctx, master);
     } else {
       promote(ctx, master, selecting, target);
     }

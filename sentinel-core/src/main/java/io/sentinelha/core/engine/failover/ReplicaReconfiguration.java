@@ -167,7 +167,10 @@ public final class ReplicaReconfiguration {
   private static void reconfigureMore(
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     // After a switchover none needs a full sync, and in a lossless group writes wait for them.
-    boolean allAtOnce = stage.switchover().isPresent() || ServerViews.isManaged(master);
+    boolean allAtOnce =
+        stage.switchover().isPresent()
+            || ServerViews.isManaged(master)
+            || RedisFences.areUsed(master);
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE

@@ -131,6 +131,9 @@ public final class ReplicaSelection {
               (r, c) -> new HigherFirst(c.byRank() ? r.rank() : Rank.NONE),
               (r, best, c) -> "rank " + r.rank() + ", the chosen one has " + best.rank()),
           new Preference<>(
+              ReplicaDataChecks::isSuperseded,
+              (r, best, c) -> "a replica that was already promoted has all its data"),
+          new Preference<>(
               ReplicaDataChecks::certainty,
               (r, best, c) -> data(r, c) + "; the chosen one: " + data(best, c)),
           new Preference<>(

@@ -78,7 +78,9 @@ public final class SwitchoverRecovery {
     boolean isInTime =
         master.votes.epoch().equals(stage.epoch())
             && ctx.now <= master.votedAt + PlannedFailover.pauseMillis(master) / 2;
-    if (master.failover().switchover().isEmpty() || isInTime) {
+    // At lossless any leader waits: the new master must not confirm writes that a majority could
+    // undo.
+    if (!RedisFences.areUsed(master) && (master.failover().switchover().isEmpty() || isInTime)) {
       return false;
     }
     long knowing =

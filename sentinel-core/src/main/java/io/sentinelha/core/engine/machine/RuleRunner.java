@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
+import io.sentinelha.core.engine.failover.RedisFences;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
@@ -66,6 +67,7 @@ final class RuleRunner {
       ReplicatedWrites.run(ctx, master, deadline);
       PlannedFailover.run(ctx, master, deadline);
       LosslessMaintenance.run(ctx, master, deadline);
+      RedisFences.run(ctx, master, deadline);
       Failback.run(ctx, master, deadline);
       LeaderElection.run(ctx, master, deadline);
       ReplicaPromotion.run(ctx, master, deadline);

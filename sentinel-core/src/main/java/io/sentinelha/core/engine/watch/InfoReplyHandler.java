@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.RedisFences;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ReplicaReconfiguration;
@@ -238,7 +239,7 @@ public final class InfoReplyHandler {
    */
   private static void repoint(EngineContext ctx, MonitoredMaster master, DataNode node) {
 
-    if (node.info().replicatesFrom().isEmpty() || node.followsMaster()) {
+    if (node.info().replicatesFrom().isEmpty() || node.followsMaster() || RedisFences.holds(node)) {
       node.roleRetry.reset();
       return;
     }

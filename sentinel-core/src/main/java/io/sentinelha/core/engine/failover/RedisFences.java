@@ -1,0 +1,114 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stops the Redis or Valkey replicas of a lossless group from acknowledging the old master before
+ * one of them is chosen. Otherwise WAIT could still succeed there for a write that the chosen one
+ * lacks.
+ *
+ * <p>These servers have no command for that, so a replica is made a replica of itself. It keeps its
+ * data, replication ID and offset, and every supervisor can see the fence in its INFO.
+ */
+public final class RedisFences {
+
+  /** A working leader has reconfigured a fenced replica by then. */
+  private static final long LEFT_BEHIND_MILLIS = 1_000;
+
+  private RedisFences() {}
+
+  static boolean areUsed(MonitoredMaster master) {
+    return master.settings.isLossless() && ServerViews.mode(master) == ServerViews.Mode.NONE;
+  }
+
+  /** Whether the node is fenced, so that only an elected leader may give it a master. */
+  public static boolean holds(DataNode node) {
+    return areUsed(node.master) && NodeSnapshot.of(node).isFenced();
+  }
+
+  /** Whether the replica has reported, since the election, that it acknowledges nothing. */
+  static boolean hasStopped(DataNode replica, Selecting selecting) {
+    return replica.info().receivedAt() >= selecting.since() && !mayAcknowledge(replica);
+  }
+
+  private static boolean mayAcknowledge(DataNode replica) {
+    // REPLICAOF would end a bundled replica's refusal, which protects its data.
+    boolean refusesMaster =
+        replica.info().masterLostWrites() || replica.info().refusesEmptyMaster();
+    return replica.role().reported() == Role.REPLICA && !holds(replica) && !refusesMaster;
+  }
+
+  /** Fences the replicas that answer, and returns whether one of them is still awaited. */
+  static boolean await(
+      EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
+    List<DataNode> awaited =
+        RedisQuorum.answering(master).stream().filter(r -> !hasStopped(r, selecting)).toList();
+    for (DataNode replica : awaited) {
+      if (mayAcknowledge(replica)
+          && replica.task().requestedAt() < selecting.since()
+          && replica.link.canSend(1)) {
+        fence(ctx, replica);
+      }
+    }
+    return !awaited.isEmpty()
+        && !deadline.due(ctx.now, selecting.since() + LeaderElection.leaderTimeout(master) / 2);
+  }
+
+  private static void fence(EngineContext ctx, DataNode replica) {
+    MonitoredMaster master = replica.master;
+    replica.asked(ctx.now);
+    replica.pointedAt(Optional.empty()); // A refusal must not repeat an earlier REPLICAOF.
+    replica.link.send(
+        ctx,
+        new LinkRequest.ChangeRole(Optional.of(ctx.announced(replica.address)), Guard.OFF, true),
+        master.settings.renamedCommands());
+    replica.requestInfo(ctx, master.settings);
+    ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-detached", master, replica));
+  }
+
+  /**
+   * Re-elects a running master whose replica was left fenced. The leader that fenced it may have
+   * saved a promotion, which must be superseded before this master confirms writes again.
+   */
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (!areUsed(master) || !master.isIdle() || master.isDown()) {
+      return;
+    }
+    if (RedisQuorum.answering(master).stream().noneMatch(RedisFences::isLeftBehind)) {
+      master.candidacy.cancel();
+    } else if (master.node().role().reported() == Role.PRIMARY
+        && ctx.mayLead()
+        && LeaderElection.isDue(ctx, master, 0, deadline)) {
+      MasterReelection.start(ctx, master);
+    }
+  }
+
+  private static boolean isLeftBehind(DataNode replica) {
+    long since =
+        Math.max(
+            replica.role().followsSince(),
+            Math.max(replica.master.movedAt, replica.master.votedAt));
+    return holds(replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
+  }
+
+  /** Returns the fenced replicas to a master that has just been re-elected. */
+  static void lift(EngineContext ctx, MonitoredMaster master) {
+    for (DataNode replica : master.replicas()) {
+      if (holds(replica) && replica.link.canSend(1)) {
+        ReplicaReconfiguration.replicaOf(ctx, master, replica, master.node().address);
+        ctx.announce(NoticeFactory.node(Level.NOTICE, "+fix-slave-config", master, replica));
+      }
+    }
+  }
+}
