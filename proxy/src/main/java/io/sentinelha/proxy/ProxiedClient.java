@@ -35,6 +35,11 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   /** A slow client's outstanding replies must leave the master before it is demoted. */
   private static final int DRAIN_BYTES = 8 << 20;
 
+  /**
+   * Back pressure cannot stop the proxy's own errors: a crash yields one for each request at once.
+   */
+  private static final int MAX_OUTPUT_BYTES = 2 * DRAIN_BYTES;
+
   private final SessionGroup group;
   private final Channel client;
   private final boolean replicaPort;
@@ -218,6 +223,14 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void toClient(ByteBuf data) {
+    if (client.bytesBeforeWritable() > MAX_OUTPUT_BYTES) { // Also true once it is closed.
+      data.release();
+      if (client.isActive()) {
+        count(Incident.REJECTED);
+        client.pipeline().firstContext().close(); // TLS would flush first.
+      }
+      return;
+    }
     client.write(data, client.voidPromise());
     clientUnflushed = true;
     flushLater();

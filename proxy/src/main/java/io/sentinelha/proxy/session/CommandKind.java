@@ -72,6 +72,11 @@ enum CommandKind {
         || this == PASS_THROUGH;
   }
 
+  /** Whether the proxy may copy all its arguments to the heap. */
+  boolean isParsed() {
+    return blocks() || changesSession() || this == SCAN || this == MULTI || this == EXEC;
+  }
+
   /** Whether the proxy handles it without a server. */
   boolean isLocal() {
     return this == QUIT || this == EMPTY || this == HTTP || this == REJECTED;

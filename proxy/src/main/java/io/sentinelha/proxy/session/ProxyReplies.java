@@ -23,6 +23,9 @@ final class ProxyReplies {
   static final String STATE_TOO_LARGE =
       error("ERR subscriptions and settings exceed the proxy's client-query-buffer-limit");
 
+  static final String BUFFERS_FULL_MESSAGE =
+      "OOM the proxy's buffers are full (maxmemory-clients): try again later";
+
   private ProxyReplies() {}
 
   static String error(String message) {

@@ -65,6 +65,7 @@ public final class ProxySession {
   private long waitingSince = NEVER;
   private Unwaited unwaited = Unwaited.NONE;
   private long answeredRequests;
+  private long reservedStateBytes;
 
   /** The arguments of the exclusive command in flight. */
   private @Nullable List<String> exclusive;
@@ -204,6 +205,7 @@ public final class ProxySession {
       link = null;
       requests.flush();
       requests.close();
+      limits.budget().release(reservedStateBytes);
       replies.reset();
       effects.closeClient();
       effects.disconnect();
@@ -563,10 +565,24 @@ public final class ProxySession {
     }
     answeredRequests++;
     acknowledge(kind, isError);
-    if (kind.changesSession() && state.retainedBytes() > limits.maxRequestBytes()) {
-      reject(ProxyReplies.STATE_TOO_LARGE);
+    if (kind.changesSession() || (!kind.isQueued() && reservedStateBytes > 0)) {
+      reserveState();
     }
     return true;
+  }
+
+  /** Counts what is kept for a replay against the limits of this client and of all clients. */
+  private void reserveState() {
+    long bytes = state.retainedBytes() + transaction.retainedBytes();
+    limits.budget().release(reservedStateBytes);
+    reservedStateBytes = 0;
+    if (bytes > limits.maxRequestBytes()) {
+      reject(ProxyReplies.STATE_TOO_LARGE);
+    } else if (limits.budget().reserve(bytes)) {
+      reservedStateBytes = bytes;
+    } else {
+      reject(ProxyReplies.error(ProxyReplies.BUFFERS_FULL_MESSAGE));
+    }
   }
 
   /** Records what the current reply says about the session and the server. */

@@ -20,6 +20,9 @@ final class RequestLog {
    */
   static final int MAX_REPLAY_BYTES = 16 << 20;
 
+  /** Parsed arguments take several times their size on the heap, even before a login. */
+  static final int MAX_PARSED_BYTES = 1 << 20;
+
   private static final int INITIAL_SLOTS = 4;
   private static final int MAX_IDLE_SLOTS = 128;
   private static final int KIND_BITS = 8;
@@ -61,7 +64,7 @@ final class RequestLog {
       } else if (window.append(data)) {
         return;
       } else {
-        rejection = "OOM the proxy's buffers are full (maxmemory-clients): try again later";
+        rejection = ProxyReplies.BUFFERS_FULL_MESSAGE;
       }
     }
     data.release();
@@ -78,6 +81,10 @@ final class RequestLog {
       if (nextEnd == RequestScanner.INCOMPLETE) {
         return rejection == null ? null : CommandKind.REJECTED;
       }
+    }
+    if (nextEnd - sent > MAX_PARSED_BYTES && scanner.kind().isParsed()) {
+      rejection = "ERR the proxy limits this command to " + MAX_PARSED_BYTES + " bytes: split it";
+      return CommandKind.REJECTED;
     }
     return scanner.kind();
   }

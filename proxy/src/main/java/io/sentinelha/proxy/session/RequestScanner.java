@@ -16,6 +16,8 @@ final class RequestScanner {
 
   private static final int MAX_INLINE_BYTES = 64 << 10;
   private static final int MAX_DIGITS = 10;
+  private static final int MAX_KEYWORDS = 12;
+  private static final int MAX_KEYWORD_BYTES = 32;
 
   private final StreamWindow window;
   private long start;
@@ -69,7 +71,10 @@ final class RequestScanner {
       }
     }
     CommandKind named = CommandClassifier.byName(window, nameAt, nameLength);
-    kind = named != null ? named : CommandClassifier.of(arguments(start, position, 12));
+    kind =
+        named != null
+            ? named
+            : CommandClassifier.of(arguments(start, position, MAX_KEYWORDS, MAX_KEYWORD_BYTES));
     return position;
   }
 
@@ -150,6 +155,10 @@ final class RequestScanner {
 
   /** The first {@code max} arguments of a scanned request, with one character per byte. */
   List<String> arguments(long from, long to, int max) {
+    return arguments(from, to, max, Integer.MAX_VALUE);
+  }
+
+  private List<String> arguments(long from, long to, int max, int maxBytes) {
     if (window.at(from) != '*') {
       return ConfigTokens.split(window.text(from, to - 1)).orElseThrow();
     }
@@ -158,7 +167,7 @@ final class RequestScanner {
     while (at < to && args.size() < max) {
       long content = window.lineFeed(at) + 1;
       long end = content + Integer.parseInt(window.text(at + 1, content - 2));
-      args.add(window.text(content, end));
+      args.add(window.text(content, Math.min(end, content + maxBytes)));
       at = end + 2;
     }
     return args;

@@ -61,7 +61,7 @@ final class SessionState {
     return subscriptionBytes + settings.values().stream().mapToLong(SessionState::size).sum();
   }
 
-  private static long size(List<String> strings) {
+  static long size(List<String> strings) {
     return strings.stream().mapToLong(text -> text.length() + ENTRY_BYTES).sum();
   }
 

@@ -23,6 +23,8 @@ final class TransactionState {
   /** Queued commands such as SELECT, which take effect with EXEC. */
   private final List<List<String>> settings = new ArrayList<>(0);
 
+  private long settingsBytes;
+
   boolean isOpen() {
     return open;
   }
@@ -50,6 +52,11 @@ final class TransactionState {
 
   void queueSetting(List<String> args) {
     settings.add(args);
+    settingsBytes += SessionState.size(args);
+  }
+
+  long retainedBytes() {
+    return settingsBytes;
   }
 
   List<List<String>> queuedSettings() {
@@ -65,6 +72,7 @@ final class TransactionState {
     if (ends) {
       open = false;
       settings.clear();
+      settingsBytes = 0;
       unwatch();
     } else if (open) {
       bodyReplies++;

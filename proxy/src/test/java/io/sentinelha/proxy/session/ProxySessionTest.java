@@ -233,9 +233,9 @@ final class ProxySessionTest {
 
   @Test
   void oversizedRequestIsRejectedAfterTheRepliesBeforeIt() {
-    proxy.sendRaw(SessionHarness.encode("INCR a") + "*2\r\n$4\r\nECHO\r\n$2000000\r\n");
+    proxy.sendRaw(SessionHarness.encode("INCR a") + "*2\r\n$4\r\nECHO\r\n$4000000\r\n");
     for (int i = 0; i < 3; i++) {
-      proxy.sendRaw("x".repeat(400_000));
+      proxy.sendRaw("x".repeat(800_000));
     }
 
     assertThat(proxy.run()).startsWith(":1\r\n-ERR").contains("client-query-buffer-limit");
@@ -274,6 +274,35 @@ final class ProxySessionTest {
     session.stop();
 
     assertThat(proxy.call("EXEC", "INCR b")).isEqualTo(OK + QUEUED + "*1\r\n:1\r\n");
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void hugeCommandIsNotParsedOntoTheHeap() {
+    assertThat(proxy.call("INCR a", "AUTH app " + "x".repeat(RequestLog.MAX_PARSED_BYTES)))
+        .startsWith(":1\r\n-ERR the proxy limits this command");
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
+  void subscriptionsCountAgainstTheMemoryOfAllClients() {
+    long others = (64 << 20) - 500_000;
+    assertThat(proxy.budget.reserve(others)).isTrue();
+    proxy.call("SUBSCRIBE " + "x".repeat(300_000));
+    assertThat(proxy.closed).isFalse();
+
+    assertThat(proxy.call("SUBSCRIBE " + "y".repeat(300_000))).endsWith("try again later\r\n");
+    assertThat(proxy.closed).isTrue();
+    proxy.budget.release(others);
+  }
+
+  @Test
+  void settingsInATransactionAreBounded() {
+    proxy.call("MULTI");
+    for (int i = 0; i < 3; i++) {
+      proxy.call("CLIENT SETNAME " + "x".repeat(800_000));
+    }
+
     assertThat(proxy.closed).isTrue();
   }
 }

@@ -19,7 +19,7 @@ final class SessionHarness implements SessionEffects {
   final ScriptRegistry scripts = new ScriptRegistry(1 << 20);
   final ProxySession session =
       new ProxySession(
-          this, new SessionLimits(HOLD_MILLIS, 1 << 20, budget), scripts, new CursorRegistry());
+          this, new SessionLimits(HOLD_MILLIS, 2 << 20, budget), scripts, new CursorRegistry());
 
   /** The commands that servers have executed or queued. */
   final List<String> executed = new ArrayList<>();
