@@ -89,6 +89,8 @@ final class MasterService {
     }
     Set<HostPort> wanted = new HashSet<>(configured);
     watchers.values().forEach(watcher -> wanted.addAll(watcher.peers()));
+    router.onSupervisorsKnown(
+        watchers.values().stream().mapToInt(w -> w.peers().size() + 1).max().orElse(0));
     for (HostPort gone : List.copyOf(watchers.keySet())) {
       if (!wanted.contains(gone)) {
         requireNonNull(watchers.remove(gone)).close();

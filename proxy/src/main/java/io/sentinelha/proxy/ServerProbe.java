@@ -21,6 +21,9 @@ final class ServerProbe implements AdminConnection.Listener {
   private static final long PROBE_MILLIS = 250;
   private static final long RETRY_MILLIS = 50;
 
+  /** Clients are waiting for the master, so it is asked at every tick. */
+  private static final long AWAITED_MILLIS = 10;
+
   private final ProxyResources resources;
   private final MasterService service;
   private final HostPort address;
@@ -96,9 +99,14 @@ final class ServerProbe implements AdminConnection.Listener {
     Map<String, String> info = RespClient.info(reply);
     boolean isReplica = info.getOrDefault("role", "").equals("slave");
     String offset = info.getOrDefault(isReplica ? "slave_repl_offset" : "master_repl_offset", "");
+    String good = info.getOrDefault("min_slaves_good_slaves", "");
+    boolean lacksReplicas =
+        good.matches("\\d{1,9}")
+            && Long.parseLong(good) < Math.max(1, service.section.waitReplicas.value());
     probing = false;
     dueAt =
-        resources.nowMillis() + (isMaster && (isReplica || !ready) ? RETRY_MILLIS : PROBE_MILLIS);
+        resources.nowMillis()
+            + (isMaster && (isReplica || !ready || lacksReplicas) ? AWAITED_MILLIS : PROBE_MILLIS);
     service.onServer(
         address,
         new ServerReport(
@@ -106,7 +114,8 @@ final class ServerProbe implements AdminConnection.Listener {
             ready,
             isReplica,
             info.getOrDefault("master_replid", ""),
-            offset.matches("\\d{1,18}") ? Long.parseLong(offset) : -1));
+            offset.matches("\\d{1,18}") ? Long.parseLong(offset) : -1,
+            lacksReplicas));
   }
 
   /** Client ids are valid for one server process only, so any other backend is refused. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SupervisorWatcher implements AdminConnection.Listener {
   private static final long REPORT_MILLIS = 1_000;
-  private static final long REPORT_IN_HOLD_MILLIS = 100;
+  private static final long REPORT_IN_SWITCH_MILLIS = 100;
   private static final long RETRY_MILLIS = 500;
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final List<String> EVENTS =
@@ -40,6 +40,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   private boolean askAgain;
   private long dueAt;
   private long peersDueAt;
+  private long switchExpectedUntil;
   private long reportedHold;
 
   SupervisorWatcher(ProxyResources resources, MasterService service, HostPort address) {
@@ -97,6 +98,8 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   @Override
   public void onPush(List<RespValue> items) {
     if (items.size() == 3 && text(items.get(2)).contains(service.section.name + " ")) {
+      // A promotion is published before it is saved, and only then is it in the reports.
+      switchExpectedUntil = resources.nowMillis() + REPORT_MILLIS;
       ask();
     }
   }
@@ -157,7 +160,11 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       return;
     }
     long now = resources.nowMillis();
-    dueAt = now + (report.holdId() == 0 ? REPORT_MILLIS : REPORT_IN_HOLD_MILLIS);
+    dueAt =
+        now
+            + (report.holdId() == 0 && now >= switchExpectedUntil
+                ? REPORT_MILLIS
+                : REPORT_IN_SWITCH_MILLIS);
     if (now >= peersDueAt) {
       peersDueAt = now + REPORT_MILLIS;
       call(List.of("SENTINEL", "SENTINELS", name), r -> peers = SupervisorReplies.addresses(r));

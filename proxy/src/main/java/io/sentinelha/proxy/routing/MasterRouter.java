@@ -14,6 +14,9 @@ public final class MasterRouter {
   /** How long sessions get to leave the former master after a planned switch. */
   static final long LEAVE_MILLIS = 2_000;
 
+  /** How long requests wait for the replicas of a new master that would answer NOREPLICAS. */
+  static final long REPLICAS_MILLIS = 2_000;
+
   /** A longer gap between two ticks is this process's stall, and not a server's silence. */
   private static final long STALL_MILLIS = 1_000;
 
@@ -50,6 +53,8 @@ public final class MasterRouter {
   private long epoch = -1;
   private @Nullable Backend former;
   private long formerUntil;
+  private long replicasAwaitedUntil;
+  private int knownSupervisors;
   private long now;
 
   public MasterRouter(Policy policy, long now) {
@@ -92,6 +97,11 @@ public final class MasterRouter {
     return first.isEmpty() ? second : first;
   }
 
+  /** Discovered supervisors count toward a majority like the configured ones. */
+  public void onSupervisorsKnown(int count) {
+    knownSupervisors = count;
+  }
+
   /** Its hold lasts until the lease ends: the master may still be paused. */
   public void onSupervisorLost(HostPort supervisor) {
     reports.remove(supervisor);
@@ -103,7 +113,7 @@ public final class MasterRouter {
    * unusable.
    */
   private boolean isEpochReset(SupervisorReport report) {
-    return reports.size() > policy.supervisors / 2
+    return reports.size() > Math.max(policy.supervisors, knownSupervisors) / 2
         && reports.values().stream()
             .allMatch(r -> r.epoch() == report.epoch() && r.master().equals(report.master()))
         && (report.master().equals(master) || isMasterKnownBad());
@@ -123,6 +133,7 @@ public final class MasterRouter {
     Server old = servers.remove(master);
     former = old != null && isHeld() ? old.report.backend() : null;
     formerUntil = now + LEAVE_MILLIS;
+    replicasAwaitedUntil = now + REPLICAS_MILLIS;
     servers.remove(next); // Its reports as a replica are out of date.
     master = next;
   }
@@ -194,7 +205,8 @@ public final class MasterRouter {
     }
     Server server = servers.get(master);
     if (server != null && !isSilent(server)) {
-      Use use = takesConnections(server) ? Use.OPEN : Use.KEEP;
+      boolean awaitsReplicas = server.report.lacksReplicas() && now < replicasAwaitedUntil;
+      Use use = takesConnections(server) && !awaitsReplicas ? Use.OPEN : Use.KEEP;
       uses.put(server.report.backend(), server.report.isReplica() ? Use.LEAVE : use);
     }
     return new SessionRoute(uses, isHeld(), true);

@@ -31,7 +31,8 @@ final class MasterRouterTest {
   }
 
   private void probe(HostPort server, boolean isReplica, long offset) {
-    router.onServer(server, new ServerReport(backend(server), true, isReplica, "history", offset));
+    router.onServer(
+        server, new ServerReport(backend(server), true, isReplica, "history", offset, false));
   }
 
   private void pass(long millis, Runnable eachStep) {
@@ -132,9 +133,28 @@ final class MasterRouterTest {
         2_100,
         () -> {
           probe(A, false, 300);
-          router.onServer(B, new ServerReport(backend(B), true, true, "other history", 900));
+          router.onServer(B, new ServerReport(backend(B), true, true, "other history", 900, false));
         });
     assertThat(router.replicaRoute().open()).containsExactly(backend(A));
     assertThat(router.replicaRoute().toMaster()).isTrue();
+  }
+
+  @Test
+  void newMasterGetsNoSessionsForAWhileIfItWouldRefuseTheirWrites() {
+    announce(S1, B, 6, 0);
+    router.onServer(B, new ServerReport(backend(B), true, false, "history", 100, true));
+    assertThat(router.masterRoute().open()).isEmpty();
+
+    pass(MasterRouter.REPLICAS_MILLIS, () -> {});
+    assertThat(router.masterRoute().open()).containsExactly(backend(B));
+  }
+
+  @Test
+  void olderEpochNeedsAMajorityOfTheDiscoveredSupervisorsToo() {
+    router.onSupervisorsKnown(5);
+    announce(S1, B, 4, 0);
+    pass(6_000, () -> announce(S2, B, 4, 0));
+
+    assertThat(router.master()).contains(A);
   }
 }
