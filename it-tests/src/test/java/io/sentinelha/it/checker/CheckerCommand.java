@@ -3,6 +3,7 @@ package io.sentinelha.it.checker;
 import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.it.checker.CheckerRun.FaultSchedule;
 import io.sentinelha.it.checker.CheckerRun.RunResult;
+import io.sentinelha.it.checker.Implementation.ProxiedRedis;
 import io.sentinelha.it.checker.Implementation.SentinelHa;
 import io.sentinelha.it.checker.Implementation.StockRedis;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
@@ -36,7 +37,8 @@ public final class CheckerCommand {
   enum ScheduleName {
     RANDOM,
     SPLIT_BRAIN,
-    STALE_REPLICA
+    STALE_REPLICA,
+    HIDDEN_MASTER
   }
 
   @Spec private CommandLine.Model.CommandSpec command;
@@ -77,7 +79,7 @@ public final class CheckerCommand {
       @Option(
               names = "--schedule",
               defaultValue = "random",
-              description = "random, split-brain or stale-replica.")
+              description = "random, split-brain, stale-replica or hidden-master.")
           ScheduleName name,
       @Option(
               names = "--minutes",
@@ -88,6 +90,10 @@ public final class CheckerCommand {
           long seed,
       @Option(names = "--redis", description = "Test redis-server and redis-sentinel.")
           boolean redis,
+      @Option(
+              names = "--proxies",
+              description = "Test redis-server behind proxies with --wait-replicas 1.")
+          boolean proxies,
       @Option(names = "--down-after", defaultValue = "1000", description = "In milliseconds.")
           int downAfter,
       @Option(
@@ -99,9 +105,13 @@ public final class CheckerCommand {
     requireUsage(
         minutes > 0 && downAfter > 0 && failoverTimeout > 0,
         "--minutes, --down-after and --failover-timeout must be positive");
+    requireUsage(
+        !proxies || (!redis && level == ConsistencyLevel.LOSSLESS),
+        "--proxies cannot be combined with --redis or --level linearizable");
+    Implementation direct = redis ? new StockRedis() : release(launcher);
     GroupSpec spec =
         new GroupSpec(
-            redis ? new StockRedis() : release(launcher),
+            proxies ? new ProxiedRedis(launcher) : direct,
             level,
             Duration.ofMillis(downAfter),
             Duration.ofMillis(failoverTimeout));
@@ -111,14 +121,19 @@ public final class CheckerCommand {
               FaultInjector.randomSchedule(seed, Duration.ofMillis((long) (minutes * 60_000)));
           case SPLIT_BRAIN -> ScriptedSchedules::splitBrain;
           case STALE_REPLICA -> ScriptedSchedules::staleReplica;
+          case HIDDEN_MASTER -> ScriptedSchedules::hiddenMaster;
         };
     String title =
         "%s, %s, %s"
             .formatted(
                 redis ? "redis-sentinel" : launcher,
-                level.configValue(),
+                level.configValue() + (proxies ? " behind proxies" : ""),
                 name == ScheduleName.RANDOM ? "seed " + seed : optionValue(name));
-    return check(title, spec, schedule, spec.downAfter().plus(RECOVERY_ALLOWANCE)) ? 0 : 1;
+    // redis-server cannot refuse a stale command, so supervisors repair its roles only after
+    // timeouts.
+    Duration recoveryLimit =
+        proxies ? CheckerRun.STUCK_TIMEOUT : spec.downAfter().plus(RECOVERY_ALLOWANCE);
+    return check(title, spec, schedule, recoveryLimit) ? 0 : 1;
   }
 
   @Command(description = "Upgrade a lossless group one process at a time, under writes.")

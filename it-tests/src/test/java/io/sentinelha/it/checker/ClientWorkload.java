@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 /**
  * Nine paced clients. A writer and a reader are pinned to each server, so that a replaced master
  * keeps its clients. One client per supervisor appends and reads on the master that this supervisor
- * names, and asks again after every failure.
+ * names, and asks again after every failure. In a group with proxies, one writer per proxy takes
+ * the place of those, and only its writes count as acknowledged.
  */
 final class ClientWorkload implements AutoCloseable {
 
@@ -38,9 +39,19 @@ final class ClientWorkload implements AutoCloseable {
   }
 
   void start(NamespaceGroup group) {
+    boolean isProxied = !group.proxies().isEmpty();
     for (GroupProcess server : group.servers()) {
-      startClient(() -> Optional.of(server), true, ListClient::append);
+      startClient(
+          () -> Optional.of(server),
+          true,
+          isProxied ? ListClient::appendUnconfirmed : ListClient::append);
       startClient(() -> Optional.of(server), true, ListClient::read);
+    }
+    if (isProxied) {
+      for (GroupProcess proxy : group.proxies()) {
+        startClient(() -> Optional.of(proxy), true, client -> client.appendThroughProxy(group));
+      }
+      return;
     }
     for (GroupProcess supervisor : group.supervisors()) {
       startClient(

@@ -9,20 +9,35 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A data server or a supervisor in its own network namespace. It keeps its files over restarts. */
+/**
+ * A data server, a supervisor or a proxy in a network namespace. It keeps its files over restarts.
+ */
 final class GroupProcess {
 
   static final int SERVER_PORT = 6379;
-  private static final int SUPERVISOR_PORT = 26379;
+
+  enum Kind {
+    SERVER(SERVER_PORT),
+    SUPERVISOR(26379),
+    PROXY(7379);
+
+    private final int port;
+
+    Kind(int port) {
+      this.port = port;
+    }
+  }
+
   private static final int CONNECT_MILLIS = 500;
   private static final int SHUTDOWN_SECONDS = 60;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final NamespaceNetwork network;
   private final NamespaceNetwork.Host host;
-  private final boolean isServer;
+  private final Kind kind;
   private final String name;
   private final Path directory;
   private Implementation implementation;
@@ -35,21 +50,26 @@ final class GroupProcess {
 
   GroupProcess(
       NamespaceNetwork network,
-      boolean isServer,
+      NamespaceNetwork.Host host,
+      Kind kind,
       int index,
       Path groupDirectory,
       Implementation implementation)
-      throws IOException, InterruptedException {
+      throws IOException {
     this.network = network;
-    this.host = network.addHost();
-    this.isServer = isServer;
-    this.name = (isServer ? "server" : "supervisor") + index;
+    this.host = host;
+    this.kind = kind;
+    this.name = kind.name().toLowerCase(Locale.ROOT) + index;
     this.directory = Files.createDirectories(groupDirectory.toAbsolutePath().resolve(name));
     this.implementation = implementation;
   }
 
   String name() {
     return name;
+  }
+
+  NamespaceNetwork.Host host() {
+    return host;
   }
 
   String namespace() {
@@ -67,7 +87,7 @@ final class GroupProcess {
   }
 
   int port() {
-    return isServer ? SERVER_PORT : SUPERVISOR_PORT;
+    return kind.port;
   }
 
   Implementation implementation() {
@@ -80,9 +100,10 @@ final class GroupProcess {
   }
 
   void configure(List<String> directives) throws IOException {
-    List<String> lines =
-        new ArrayList<>(
-            List.of("port " + port(), "bind *", "dir \"" + directory + "\"", "protected-mode no"));
+    List<String> lines = new ArrayList<>(List.of("port " + port(), "bind *"));
+    if (kind != Kind.PROXY) {
+      lines.addAll(List.of("dir \"" + directory + "\"", "protected-mode no"));
+    }
     lines.addAll(directives);
     Files.write(conf(), lines);
   }
@@ -98,9 +119,11 @@ final class GroupProcess {
     }
     if (process == null) {
       List<String> command =
-          isServer
-              ? implementation.serverCommand(conf())
-              : implementation.supervisorCommand(conf());
+          switch (kind) {
+            case SERVER -> implementation.serverCommand(conf());
+            case SUPERVISOR -> implementation.supervisorCommand(conf());
+            case PROXY -> implementation.proxyCommand(conf());
+          };
       process = network.start(host, command, directory, name, port());
     }
   }

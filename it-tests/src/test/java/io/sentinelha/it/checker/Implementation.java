@@ -17,6 +17,11 @@ sealed interface Implementation {
   /** The SENTINEL subcommand for a planned switchover. */
   String switchoverSubcommand();
 
+  /** The command of a proxy that confirms writes; empty if the servers' own replies count. */
+  default List<String> proxyCommand(Path conf) {
+    return List.of();
+  }
+
   /** Any release of Sentinel HA, with its bundled server. */
   record SentinelHa(Path launcher) implements Implementation {
 
@@ -68,6 +73,40 @@ sealed interface Implementation {
     @Override
     public List<String> supervisorDirectives(ConsistencyLevel level) {
       return List.of("sentinel write-safety " + NamespaceGroup.NAME + " guarded");
+    }
+
+    @Override
+    public String switchoverSubcommand() {
+      return "SWITCHOVER";
+    }
+  }
+
+  /** redis-server behind proxies that wait for one replica, as the durability page sets it up. */
+  record ProxiedRedis(Path launcher) implements Implementation {
+    @Override
+    public List<String> serverCommand(Path conf) {
+      return new StockRedis().serverCommand(conf);
+    }
+
+    @Override
+    public List<String> supervisorCommand(Path conf) {
+      return new SentinelHa(launcher).supervisorCommand(conf);
+    }
+
+    @Override
+    public List<String> proxyCommand(Path conf) {
+      return List.of(
+          launcher.toAbsolutePath().toString(), "proxy", conf.toString(), "--wait-replicas", "1");
+    }
+
+    @Override
+    public List<String> serverDirectives(ConsistencyLevel level) {
+      return List.of("appendfsync always");
+    }
+
+    @Override
+    public List<String> supervisorDirectives(ConsistencyLevel level) {
+      return new SentinelHa(launcher).supervisorDirectives(level);
     }
 
     @Override

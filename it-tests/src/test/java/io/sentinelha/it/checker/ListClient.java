@@ -9,14 +9,20 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** One connection to a data server. It never retries, so each value is sent at most once. */
+/**
+ * One connection to a data server or a proxy. It never retries, so each value is sent at most once.
+ */
 final class ListClient implements AutoCloseable {
 
   private static final int REPLY_MILLIS = 1_000;
 
   /** Errors that a server sends instead of executing a write. */
   private static final Set<String> REFUSALS = Set.of("NOREPLICAS", "LOADING", "MASTERDOWN");
+
+  private static final Pattern SERVER_ADDRESS = Pattern.compile("laddr=([^:]+):");
 
   private final String server;
   private final RespClient connection;
@@ -30,6 +36,24 @@ final class ListClient implements AutoCloseable {
 
   /** Appends a new value to the current key, logs that, and returns whether it was acknowledged. */
   boolean append() throws IOException {
+    return append(server, AppendOutcome.ACKNOWLEDGED);
+  }
+
+  /** Appends past the proxies, where a successful reply promises nothing. */
+  boolean appendUnconfirmed() throws IOException {
+    return append(server, AppendOutcome.INDETERMINATE);
+  }
+
+  /** Appends through a proxy, and logs the server that the proxy used just before. */
+  boolean appendThroughProxy(NamespaceGroup group) throws IOException {
+    connection.send("CLIENT", "INFO");
+    Matcher address = SERVER_ADDRESS.matcher(RespClient.text(connection.receive(REPLY_MILLIS)));
+    return address.find()
+        && append(
+            group.serverAt(address.group(1)).orElseThrow().name(), AppendOutcome.ACKNOWLEDGED);
+  }
+
+  private boolean append(String executor, AppendOutcome onSuccess) throws IOException {
     String key = log.currentKey();
     long value = log.nextValue();
     AppendOutcome outcome = AppendOutcome.INDETERMINATE;
@@ -39,13 +63,13 @@ final class ListClient implements AutoCloseable {
       connection.send("RPUSH", key, Long.toString(value));
       RespValue reply = connection.receive(REPLY_MILLIS);
       if (reply instanceof RespValue.Int number) {
-        outcome = AppendOutcome.ACKNOWLEDGED;
+        outcome = onSuccess;
         length = number.value();
       } else if (reply instanceof RespValue.ErrorReply error) {
         outcome = outcomeOf(error.code());
       }
     } finally {
-      log.add(new Append(server, key, value, start, log.now(), outcome, length));
+      log.add(new Append(executor, key, value, start, log.now(), outcome, length));
     }
     return outcome == AppendOutcome.ACKNOWLEDGED;
   }

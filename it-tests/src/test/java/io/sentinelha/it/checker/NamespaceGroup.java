@@ -2,6 +2,7 @@ package io.sentinelha.it.checker;
 
 import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.LocalGroup;
+import io.sentinelha.it.checker.GroupProcess.Kind;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -41,6 +42,7 @@ final class NamespaceGroup implements AutoCloseable {
   private final PacketFilter filter = new PacketFilter();
   private final List<GroupProcess> servers = new CopyOnWriteArrayList<>();
   private final List<GroupProcess> supervisors = new CopyOnWriteArrayList<>();
+  private final List<GroupProcess> proxies = new CopyOnWriteArrayList<>();
 
   /** Namespaces outlive the JVM, so they must also be removed when the operator interrupts it. */
   private final Thread shutdownHook = new Thread(this::destroy);
@@ -56,11 +58,17 @@ final class NamespaceGroup implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     network.open();
     for (int i = 0; i < SIZE; i++) {
-      servers.add(new GroupProcess(network, true, i, directory, spec.implementation()));
-      supervisors.add(new GroupProcess(network, false, i, directory, spec.implementation()));
+      servers.add(
+          new GroupProcess(
+              network, network.addHost(), Kind.SERVER, i, directory, spec.implementation()));
+      supervisors.add(
+          new GroupProcess(
+              network, network.addHost(), Kind.SUPERVISOR, i, directory, spec.implementation()));
     }
     for (int i = SIZE; i < serverCount; i++) {
-      servers.add(new GroupProcess(network, true, i, directory, spec.implementation()));
+      servers.add(
+          new GroupProcess(
+              network, network.addHost(), Kind.SERVER, i, directory, spec.implementation()));
     }
     GroupProcess master = servers.get(0);
     String masterAddress = master.address() + " " + master.port();
@@ -92,6 +100,29 @@ final class NamespaceGroup implements AutoCloseable {
     if (!awaitHealthy(START_TIMEOUT)) {
       throw new IllegalStateException("the group did not form; see " + directory);
     }
+    if (!spec.implementation().proxyCommand(directory).isEmpty()) {
+      startProxies(spec, directory);
+    }
+  }
+
+  /**
+   * Each shares a server's namespace, so that a partitioned master keeps a proxy and its clients.
+   */
+  private void startProxies(GroupSpec spec, Path directory)
+      throws IOException, InterruptedException {
+    List<String> addresses = supervisors.stream().map(s -> s.address() + ":" + s.port()).toList();
+    for (GroupProcess server : servers) {
+      GroupProcess proxy =
+          new GroupProcess(
+              network, server.host(), Kind.PROXY, proxies.size(), directory, spec.implementation());
+      proxies.add(proxy);
+      proxy.configure(List.of("master " + NAME, "sentinels " + String.join(",", addresses)));
+    }
+    startAll(proxies);
+  }
+
+  List<GroupProcess> proxies() {
+    return List.copyOf(proxies);
   }
 
   private static void startAll(List<GroupProcess> processes)
@@ -233,6 +264,7 @@ final class NamespaceGroup implements AutoCloseable {
   }
 
   private synchronized void destroy() {
+    proxies.forEach(GroupProcess::close);
     processes().forEach(GroupProcess::close);
     try {
       network.remove();

@@ -71,4 +71,19 @@ final class ScriptedSchedules {
     run.report(stale + (promoted ? " was promoted alone" : " was not promoted"));
     run.heal();
   }
+
+  /**
+   * Hides the master from the supervisors only, so that its replicas acknowledge during the
+   * failover.
+   */
+  static void hiddenMaster(CheckerRun run) throws IOException, InterruptedException {
+    GroupProcess master = run.awaitMaster();
+    run.group().filter().partition(List.of(master), run.group().supervisors());
+    run.report("partition " + master + " from the supervisors");
+    if (!run.awaitFailover(master, FAILOVER_TIMEOUT)) {
+      throw new IllegalStateException("the supervisors did not replace the hidden master");
+    }
+    run.awaitWrites(WRITES);
+    run.heal();
+  }
 }
