@@ -49,6 +49,7 @@ final class FrameFuzzTest {
     } catch (ProtocolException e) {
       frames.add(INVALID);
     }
+    window.discardBefore(window.end());
     return frames;
   }
 
@@ -135,6 +136,36 @@ final class FrameFuzzTest {
             "*1\r\n$-1\r\n",
             "*1\r\n$1\r\nabc")) {
       assertThat(scan(request, 1, true)).as(request).containsExactly(INVALID);
+    }
+  }
+
+  @Test
+  void sessionSurvivesDamagedRepliesAndFreesItsBuffers() {
+    List<String> commands =
+        List.of(
+            "GET a",
+            "INCR a",
+            "MULTI",
+            "EXEC",
+            "SUBSCRIBE x y",
+            "SCAN 0",
+            "BLPOP q 1",
+            "XREAD BLOCK 1 STREAMS s $",
+            "HELLO 3",
+            "EVAL s 0");
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      SessionHarness harness = new SessionHarness();
+      harness.chunk = 1 + random.nextInt(40);
+      for (int i = 0; i < 6; i++) {
+        harness.send(commands.get(random.nextInt(commands.size())));
+        harness.step();
+        if (harness.server != null && random.nextInt(3) == 0) {
+          harness.fromServer.append(random.nextBoolean() ? noise(random) : reply(random, 0));
+        }
+        harness.run();
+      }
+      harness.assertNoLeak();
     }
   }
 }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -21,6 +24,45 @@ final class SwitchAtEveryPointTest {
           "MULTI,SELECT 2,INCR a,BLPOP q 0,DISCARD,MULTI,SELECT 4,INCR b,EXEC,INCR c,WHOAMI",
           "SUBSCRIBE x y,PING,SUBSCRIBE z,UNSUBSCRIBE x,PING,UNSUBSCRIBE,INCR a,WHOAMI",
           "HELLO 3,SUBSCRIBE x y,INCR a,MULTI,INCR b,EXEC,WHOAMI,UNSUBSCRIBE,WHOAMI");
+
+  /** Parts that may follow each other in any order. */
+  private static final List<String> PARTS =
+      List.of(
+          "INCR a",
+          "GET a",
+          "GET",
+          "WHOAMI",
+          "SELECT 1",
+          "SELECT 2",
+          "HELLO 2",
+          "HELLO 3",
+          "RESET",
+          "EXEC",
+          "AUTH app secret",
+          "AUTH other wrong",
+          "CLIENT SETNAME n",
+          "INCR b,WAIT 1 0",
+          "SCRIPT LOAD s",
+          "WATCH a,UNWATCH",
+          "MULTI,INCR a,WHOAMI,EXEC",
+          "MULTI,SELECT 3,INCR a,EXEC",
+          "MULTI,INCR a,GET,EXEC",
+          "MULTI,INCR a,RESET",
+          "SUBSCRIBE x y,PING,UNSUBSCRIBE",
+          "SUBSCRIBE x,RESET");
+
+  static Stream<Arguments> generatedConversations() {
+    return IntStream.range(0, Integer.getInteger("proxy.seeds", 40))
+        .mapToObj(Random::new)
+        .map(
+            random ->
+                Arguments.of(
+                    random
+                        .ints(8, 0, PARTS.size())
+                        .mapToObj(PARTS::get)
+                        .collect(Collectors.joining(",")),
+                    5 + random.nextInt(100)));
+  }
 
   static Stream<Arguments> conversations() {
     return CONVERSATIONS.stream()
@@ -60,7 +102,7 @@ final class SwitchAtEveryPointTest {
   }
 
   @ParameterizedTest
-  @MethodSource("conversations")
+  @MethodSource({"conversations", "generatedConversations"})
   void plannedSwitchChangesNeitherRepliesNorData(String conversation, int chunk) {
     Map<String, Integer> data = ModelServer.emptyData();
     String expected = direct(conversation, data);
