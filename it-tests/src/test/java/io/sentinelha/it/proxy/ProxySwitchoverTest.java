@@ -13,34 +13,39 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.ServerBinary;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Switchovers and a crash behind two proxies, on real processes. For a long run, set {@code
- * -Dproxy.switchovers=100} and {@code -Dproxy.servers} to a name from {@link DataServers}.
+ * -Dproxy.switchovers=100} and {@code -Dproxy.servers} to BUNDLED or a name from {@link
+ * ServerBinary}. {@code -Dproxy.safety} sets write-safety.
  */
 @NeedsRedis
 final class ProxySwitchoverTest {
   private static final int SWITCHOVERS = Integer.getInteger("proxy.switchovers", 3);
-  private static final DataServers SERVERS =
-      DataServers.valueOf(System.getProperty("proxy.servers", "REDIS"));
+  private static final String SERVERS = System.getProperty("proxy.servers", "REDIS");
+  private static final String SAFETY = System.getProperty("proxy.safety", "none");
 
   @Test
-  void clientsNoticeNoSwitchoverAndSurviveACrash(@TempDir Path directory) throws Exception {
+  void clientsNoticeNoSwitchoverAndSurviveACrash(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
     int port = FreePorts.next();
     int metricsPort = FreePorts.next();
-    try (ProcessGroup group =
-            ProcessGroup.start(Product.group(3_000, SERVERS.commands()), directory);
+    try (ProcessGroup group = ProcessGroup.start(setup(), directory);
         RunningProxy other = RunningProxy.start(group);
         ServerProcess proxy = launch(group, directory, port, metricsPort)) {
       RunningProxy.awaitRegistered(group, 2);
-      switchUnderLoad(group, port, other.port());
+      TimelySwitchover.verify(
+          group.supervisors(), () -> switchUnderLoad(group, port, other.port()));
       crash(group, port);
 
       try (var page =
@@ -51,6 +56,15 @@ final class ProxySwitchoverTest {
       }
       assertThat(proxy.terminate(60)).isZero();
     }
+  }
+
+  private static ProcessGroup.Setup setup() {
+    List<List<String>> servers =
+        SERVERS.equals("BUNDLED")
+            ? DataServers.BUNDLED.commands()
+            : ProcessGroup.alike(List.of(ServerBinary.valueOf(SERVERS).path(), "{conf}"));
+    return Product.group(
+        5_000, servers, List.of("sentinel write-safety mymaster " + SAFETY), Optional.empty());
   }
 
   private static ServerProcess launch(ProcessGroup group, Path directory, int port, int metricsPort)
@@ -67,9 +81,9 @@ final class ProxySwitchoverTest {
     try (ProxyWorkload workload = new ProxyWorkload(onePort, otherPort)) {
       for (int i = 0; i < SWITCHOVERS; i++) {
         workload.awaitProgressMillis();
-        ServerProcess master = group.switchover();
+        TimelySwitchover.perform(group.supervisors().get(i % ProcessGroup.NODES), 2);
         stalls.add(workload.awaitProgressMillis());
-        group.awaitHealthy(master);
+        group.heal();
       }
     }
     stalls.sort(null);

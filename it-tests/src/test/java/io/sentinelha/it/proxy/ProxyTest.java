@@ -9,10 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.JvmGroup;
+import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.ProxyServer;
+import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -60,7 +66,7 @@ final class ProxyTest {
   private final JvmGroup group;
 
   ProxyTest() throws IOException {
-    group = JvmGroup.start(GroupSettings.DEFAULT.withDownAfterMillis(10_000));
+    group = JvmGroup.start(GroupSettings.DEFAULT.withDownAfterMillis(60_000));
   }
 
   @AfterAll
@@ -146,6 +152,29 @@ final class ProxyTest {
       try (RespClient second = proxy.connect()) {
         assertThat(text(second.receive(TIMEOUT_MILLIS))).contains("max number of clients");
       }
+    }
+  }
+
+  @Test
+  void errorsForAClientThatNeverReadsDoNotPileUp() throws Exception {
+    int port = FreePorts.next();
+    String options =
+        "--master none --hold-timeout 100 --port "
+            + port
+            + " --sentinels "
+            + group.sentinelAddresses().get(0);
+    byte[] requests = "PING\r\n".repeat(10_000).getBytes(StandardCharsets.US_ASCII);
+    try (ProxyServer proxy = ProxyServer.start(ProxyConfig.of(List.of(options.split(" "))));
+        Socket client = RespClient.connect("127.0.0.1", port, TIMEOUT_MILLIS)) {
+      try {
+        for (int i = 0; i < 30; i++) {
+          client.getOutputStream().write(requests);
+        }
+      } catch (SocketException e) {
+        // The proxy has hung up already.
+      }
+      until(() -> proxy.status().get(0).incidents().getOrDefault(Incident.REJECTED, 0L) == 1);
+      until(() -> proxy.status().get(0).clients() == 0);
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Clients that never reconnect and check every reply. Each producer counts up through one proxy,
@@ -21,10 +22,16 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ProxyWorkload implements AutoCloseable {
   private static final int PIPELINE = 20;
 
+  /** Leaves CPU for the group under test. */
+  private static final long PAUSE_NANOS = 5_000_000;
+
+  private static final AtomicLong INSTANCES = new AtomicLong();
+
   private interface Round {
     void run(long number) throws IOException;
   }
 
+  private final String prefix = INSTANCES.incrementAndGet() + ":";
   private final List<RespClient> clients = new ArrayList<>();
   private final List<AtomicLong> rounds = new ArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -42,14 +49,14 @@ final class ProxyWorkload implements AutoCloseable {
     String sha =
         text(call(connect(onePort), "SCRIPT", "LOAD", "return redis.pcall('incr', KEYS[1])"));
     RespClient script = connect(otherPort);
-    repeat(n -> expect(call(script, "EVALSHA", sha, "1", "scripted"), n));
+    repeat(n -> expect(call(script, "EVALSHA", sha, "1", prefix + "scripted"), n));
 
     RespClient pusher = connect(onePort);
     RespClient popper = connect(otherPort);
     repeat(
         n -> {
-          popper.send("BLPOP", "queue", "0");
-          call(pusher, "RPUSH", "queue", Long.toString(n));
+          popper.send("BLPOP", prefix + "queue", "0");
+          call(pusher, "RPUSH", prefix + "queue", Long.toString(n));
           expect(elements(popper.receive(TIMEOUT_MILLIS)).get(1), n);
         });
 
@@ -57,8 +64,9 @@ final class ProxyWorkload implements AutoCloseable {
     RespClient reader = connect(onePort);
     repeat(
         n -> {
-          reader.send("XREAD", "BLOCK", "0", "STREAMS", "stream", (n - 1) + "-1");
-          assertThat(text(call(adder, "XADD", "stream", "MAXLEN", "10", n + "-1", "f", "v")))
+          reader.send("XREAD", "BLOCK", "0", "STREAMS", prefix + "stream", (n - 1) + "-1");
+          assertThat(
+                  text(call(adder, "XADD", prefix + "stream", "MAXLEN", "10", n + "-1", "f", "v")))
               .isEqualTo(n + "-1");
           RespValue entries = elements(elements(reader.receive(TIMEOUT_MILLIS)).get(0)).get(1);
           assertThat(elements(entries))
@@ -68,28 +76,28 @@ final class ProxyWorkload implements AutoCloseable {
 
     RespClient publisher = connect(onePort);
     RespClient subscriber = connect(otherPort);
-    call(subscriber, "SUBSCRIBE", "news");
+    call(subscriber, "SUBSCRIBE", prefix + "news");
     repeat(
         n -> {
-          call(publisher, "PUBLISH", "news", Long.toString(n));
+          call(publisher, "PUBLISH", prefix + "news", Long.toString(n));
           expect(elements(subscriber.receive(TIMEOUT_MILLIS)).get(2), n);
         });
   }
 
-  private static void pipeline(RespClient client, long round) throws IOException {
+  private void pipeline(RespClient client, long round) throws IOException {
     for (int i = 0; i < PIPELINE; i++) {
-      client.send("INCR", "pipelined");
-      client.send("GET", "pipelined");
+      client.send("INCR", prefix + "pipelined");
+      client.send("GET", prefix + "pipelined");
     }
     for (int i = 0; i < 2 * PIPELINE; i++) {
       expect(client.receive(TIMEOUT_MILLIS), (round - 1) * PIPELINE + i / 2 + 1);
     }
   }
 
-  private static void transaction(RespClient client, long round) throws IOException {
+  private void transaction(RespClient client, long round) throws IOException {
     assertThat(text(call(client, "MULTI"))).isEqualTo("OK");
-    assertThat(text(call(client, "INCR", "left"))).isEqualTo("QUEUED");
-    assertThat(text(call(client, "INCR", "right"))).isEqualTo("QUEUED");
+    assertThat(text(call(client, "INCR", prefix + "left"))).isEqualTo("QUEUED");
+    assertThat(text(call(client, "INCR", prefix + "right"))).isEqualTo("QUEUED");
     RespValue count = new RespValue.Int(round);
     assertThat(call(client, "EXEC")).isEqualTo(new RespValue.Array(List.of(count, count)));
   }
@@ -115,6 +123,7 @@ final class ProxyWorkload implements AutoCloseable {
                   round.run(done.get() + 1);
                   longestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
                   done.incrementAndGet();
+                  LockSupport.parkNanos(PAUSE_NANOS);
                 }
               } catch (IOException | RuntimeException | AssertionError e) {
                 failures.add(e);

@@ -35,6 +35,7 @@ record RunningProxy(ProxyServer server, int port) implements AutoCloseable {
   static List<String> arguments(LocalGroup<?> group, int port) {
     List<String> arguments = new ArrayList<>(List.of("--master", LocalGroup.NAME));
     arguments.addAll(List.of("--port", Integer.toString(port), "--hold-timeout", "60000"));
+    arguments.addAll(List.of("--server-timeout", "60000"));
     arguments.addAll(List.of("--sentinels", group.sentinelAddresses().get(1)));
     group
         .secrets()

@@ -1,0 +1,126 @@
+package io.sentinelha.it.proxy;
+
+import static io.sentinelha.it.proxy.RunningProxy.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.Product;
+import io.sentinelha.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The proxy with TLS on both sides and the manual's ACL rules, under a plain redis-sentinel. */
+final class SecuredProxyTest {
+
+  private static final String RIGHTS =
+      "+ping +info +script|load +client|unblock +publish +wait &__sentinel__:barrier";
+
+  @TempDir private Path directory;
+
+  private final List<ServerProcess> processes = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    processes.forEach(ServerProcess::close);
+  }
+
+  @Test
+  void confirmsWritesAndFollowsAFailoverWithoutLoggingAPassword() throws Exception {
+    CheckedCommand.run(
+        directory,
+        ("openssl req -x509 -newkey rsa:2048 -nodes -keyout node.key -out node.crt -days 2"
+                + " -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1")
+            .split(" "));
+    ServerProcess master = startServer("");
+    ServerProcess replica = startServer("replicaof 127.0.0.1 " + master.port);
+    until(() -> replica.output().contains("Finished with success"));
+    ServerProcess sentinel =
+        start(
+            List.of("redis-server", "node.conf", "--sentinel"),
+            "requirepass secret-of-sentinel",
+            "sentinel monitor orders 127.0.0.1 " + master.port + " 1",
+            "sentinel auth-pass orders secret-of-admin",
+            "sentinel down-after-milliseconds orders 60000");
+    ServerProcess proxy =
+        start(
+            List.of(Product.launcher(), "proxy", "node.conf"),
+            "loglevel debug",
+            "master orders",
+            "sentinels 127.0.0.1:" + sentinel.port,
+            "sentinel-pass secret-of-sentinel",
+            "masteruser proxy",
+            "masterauth secret-of-proxy",
+            "wait-replicas 1",
+            "wait-timeout 500");
+
+    awaitReply(proxy, "--user app --pass secret-of-app SET key one", "OK");
+    awaitReply(proxy, "GET key", "NOAUTH");
+    String sha = call(proxy, "--user app --pass secret-of-app SCRIPT LOAD return(42)").strip();
+    replica.pause();
+    assertThat(call(proxy, "--user app --pass secret-of-app SET key two"))
+        .contains("UNCONFIRMED The master executed");
+    replica.resume();
+
+    awaitReply(sentinel, "--pass secret-of-sentinel SENTINEL FAILOVER orders", "OK");
+    awaitReply(
+        proxy, "--user app --pass secret-of-app CLIENT INFO", "laddr=127.0.0.1:" + replica.port);
+    assertThat(call(proxy, "--user app --pass secret-of-app EVALSHA_RO " + sha + " 0"))
+        .startsWith("42");
+    assertThat(proxy.output()).doesNotContain("secret-of", "NOPERM");
+  }
+
+  private ServerProcess startServer(String role) throws IOException {
+    return start(
+        List.of("redis-server", "node.conf"),
+        role,
+        "save \"\"",
+        "repl-diskless-sync-delay 0",
+        "requirepass secret-of-admin",
+        "masterauth secret-of-admin",
+        "user app on >secret-of-app ~* +@all",
+        "user proxy on >secret-of-proxy " + RIGHTS);
+  }
+
+  private ServerProcess start(List<String> command, String... ownLines) throws IOException {
+    int port = FreePorts.next();
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "bind 127.0.0.1",
+                "port 0",
+                "tls-port " + port,
+                "tls-replication yes",
+                "tls-cert-file " + directory.resolve("node.crt"),
+                "tls-key-file " + directory.resolve("node.key"),
+                "tls-ca-cert-file " + directory.resolve("node.crt")));
+    lines.addAll(List.of(ownLines));
+    Path home = Files.createDirectory(directory.resolve("node" + port));
+    Files.write(home.resolve("node.conf"), lines);
+    ServerProcess process = ServerProcess.start(command, home, "node", port);
+    processes.add(process);
+    return process;
+  }
+
+  private void awaitReply(ServerProcess to, String arguments, String part) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofMillis(250))
+        .ignoreException(IOException.class)
+        .untilAsserted(() -> assertThat(call(to, arguments)).contains(part));
+  }
+
+  private String call(ServerProcess to, String arguments) throws IOException {
+    String client =
+        "redis-cli --no-auth-warning --tls --cacert node.crt --cert node.crt --key node.key -p ";
+    return CheckedCommand.run(directory, (client + to.port + " " + arguments).split(" "));
+  }
+}
