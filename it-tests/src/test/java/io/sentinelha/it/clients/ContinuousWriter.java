@@ -15,6 +15,7 @@ final class ContinuousWriter implements AutoCloseable {
   private final SentinelClient client;
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private long writes;
+  private long errors;
   private long lastSuccess = System.nanoTime();
   private long longestGap;
   private long longestCall;
@@ -40,6 +41,7 @@ final class ContinuousWriter implements AutoCloseable {
     } catch (IOException e) {
       synchronized (this) {
         lastError = String.valueOf(e.getMessage());
+        errors++;
       }
     }
     synchronized (this) {
@@ -60,6 +62,11 @@ final class ContinuousWriter implements AutoCloseable {
   synchronized void resetMeasurements() {
     longestGap = 0;
     longestCall = 0;
+    errors = 0;
+  }
+
+  synchronized long errors() {
+    return errors;
   }
 
   /** The longest time between two successful writes. */
