@@ -85,7 +85,7 @@ final class LosslessFindings {
               "write-safety is "
                   + master.settings().writeSafety().wireName()
                   + ", but its guarantees are not in effect",
-              "run the bundled server of this release on every node, and let all replicas connect"));
+              "run the bundled server of this release on every node, and let all replicas connect. On Redis and Valkey, only writes confirmed by WAIT or by a proxy with wait-replicas are protected"));
     }
     return nodes(master)
         .flatMap(node -> persistence(node).map(found -> found.about(node.address())).stream())
