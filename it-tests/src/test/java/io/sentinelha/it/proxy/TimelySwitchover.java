@@ -18,7 +18,8 @@ public final class TimelySwitchover {
 
   private static final int ATTEMPTS = 4;
   private static final Pattern GAVE_UP =
-      Pattern.compile("-proxy-timeout |-proxy |-failover-abort-|\\+odown |\\+tilt ");
+      Pattern.compile(
+          "-proxy-timeout |-proxy |-proxy-hold .* ms \\d{4}|-failover-abort-|\\+odown |\\+tilt ");
 
   /** Performs switchovers, and asserts that clients did not notice them. */
   public interface Check {
