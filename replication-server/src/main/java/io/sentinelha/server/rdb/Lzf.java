@@ -92,6 +92,24 @@ final class Lzf {
     return out - 1;
   }
 
+  /** The size of an array into which {@link #encode} always fits. */
+  static int maxEncodedLength(int length) {
+    return length + length / MAX_LITERALS + 8;
+  }
+
+  /**
+   * Encodes at least one byte, even if that saves nothing, and returns the encoded length. The
+   * results for consecutive ranges can be concatenated, because none refers to an earlier range.
+   */
+  int encode(byte[] in, int from, int length, byte[] to) {
+    if (length > MAX_LITERALS) {
+      return compress(in, from, length, to, maxEncodedLength(length));
+    }
+    to[0] = (byte) (length - 1);
+    System.arraycopy(in, from, to, 1, length);
+    return length + 1;
+  }
+
   private static int writeRun(byte[] to, int start, int run, int back) {
     int out = start;
     if (run < 7) {

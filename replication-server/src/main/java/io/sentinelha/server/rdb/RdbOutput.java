@@ -2,11 +2,12 @@ package io.sentinelha.server.rdb;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.Slice;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ public final class RdbOutput {
     /** Consumes output. The array is valid only during the call. */
     void write(byte[] bytes, int from, int length) throws IOException;
   }
+
+  /** The most bytes of a value that are copied or compressed at once. */
+  static final int MAX_PIECE = 256 << 10;
 
   private static final int BLOCK = 64 << 10;
   private static final int SMALL_BLOCK = 1 << 10;
@@ -142,6 +146,10 @@ public final class RdbOutput {
 
   /** Writes a string in its shortest encoding. */
   void string(byte[] text, int from, int length) throws IOException {
+    if (length > MAX_PIECE) {
+      string(List.of(new Slice(text, from, length)));
+      return;
+    }
     if (length <= MAX_INT_LENGTH && Numbers.isNumber(text, from, length)) {
       long number = Numbers.parse(text, from, length, CommandError.NOT_AN_INTEGER);
       if (number == (int) number) {
@@ -156,6 +164,56 @@ public final class RdbOutput {
     raw(text, from, length);
   }
 
+  /**
+   * Writes the concatenation of the parts as one string, in constant memory. The compressed length
+   * precedes the data, so a first pass only measures it.
+   */
+  void string(List<Slice> parts) throws IOException {
+    long length = parts.stream().mapToLong(Slice::length).sum();
+    long size = compresses ? compressPieces(parts, (bytes, from, count) -> {}) : length;
+    if (size <= length - MIN_SAVED_BYTES) {
+      compressedHeader(size, length);
+      compressPieces(parts, this::raw);
+      return;
+    }
+    length(length);
+    for (Slice part : parts) {
+      raw(part.array(), part.start(), part.length());
+    }
+  }
+
+  private long compressPieces(List<Slice> parts, Sink to) throws IOException {
+    Lzf compressor = compressor(Lzf.maxEncodedLength(MAX_PIECE));
+    long total = 0;
+    for (Slice part : parts) {
+      for (int done = 0; done < part.length(); ) {
+        int count = Math.min(MAX_PIECE, part.length() - done);
+        int size = compressor.encode(part.array(), part.start() + done, count, packed);
+        to.write(packed, 0, size);
+        total += size;
+        done += count;
+      }
+    }
+    return total;
+  }
+
+  /** Returns the compressor, after growing {@link #packed} to the given size. */
+  private Lzf compressor(int outputBytes) {
+    if (packed.length < outputBytes) {
+      packed = new byte[Math.max(outputBytes, Math.min(2 * outputBytes, MAX_PIECE))];
+    }
+    if (lzf == null) {
+      lzf = new Lzf();
+    }
+    return lzf;
+  }
+
+  private void compressedHeader(long size, long length) throws IOException {
+    u8(0xc3);
+    length(size);
+    length(length);
+  }
+
   private void number(int value) throws IOException {
     reserve();
     int width = value == (byte) value ? 0 : value == (short) value ? 1 : 2;
@@ -167,22 +225,11 @@ public final class RdbOutput {
 
   private boolean compressed(byte[] text, int from, int length) throws IOException {
     int maxLength = length - MIN_SAVED_BYTES;
-    if (packed.length < maxLength) {
-      packed = Arrays.copyOf(packed, Math.max(maxLength, (int) Math.min(2L * maxLength, 1 << 26)));
-    }
-    Lzf compressor = lzf;
-    if (compressor == null) {
-      compressor = new Lzf();
-      lzf = compressor;
-    }
-    int size = compressor.compress(text, from, length, packed, maxLength);
+    int size = compressor(maxLength).compress(text, from, length, packed, maxLength);
     if (size == 0) {
       return false;
     }
-    reserve();
-    block[at++] = (byte) 0xc3;
-    length(size);
-    length(length);
+    compressedHeader(size, length);
     raw(packed, 0, size);
     return true;
   }

@@ -7,8 +7,6 @@ import io.sentinelha.server.store.stream.StreamConsumer;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Writes a stream value in the encoding of RDB version 10. */
 final class RdbStreamWriter {
@@ -19,28 +17,21 @@ final class RdbStreamWriter {
     this.out = out;
   }
 
-  private record Node(StreamId first, Slice content) {}
-
   void write(StreamValue stream) throws IOException {
-    List<Node> nodes = new ArrayList<>(stream.nodeCount());
+    out.length(stream.nodeCount());
     stream.forEachNode(
-        (first, bytes, length) -> nodes.add(new Node(first, new Slice(bytes, 0, length))));
-    out.length(nodes.size());
-    for (Node node : nodes) {
-      out.length(16);
-      raw(node.first());
-      Slice content = node.content();
-      out.string(content.array(), content.start(), content.length());
-    }
+        (first, bytes, length) -> {
+          out.length(16);
+          raw(first);
+          out.string(bytes, 0, length);
+        });
     out.length(stream.size());
     id(stream.lastId());
     id(stream.firstId());
     id(stream.maxDeletedId());
     out.length(stream.entriesAdded());
-    List<ConsumerGroup> groups = new ArrayList<>();
-    stream.forEachGroup(groups::add);
-    out.length(groups.size());
-    for (ConsumerGroup group : groups) {
+    out.length(stream.groupCount());
+    for (ConsumerGroup group : stream.groups()) {
       write(group);
     }
   }
@@ -63,24 +54,19 @@ final class RdbStreamWriter {
     string(group.name());
     id(group.lastId());
     out.length(group.entriesRead());
-    List<PendingEntry> pending = group.pendingRange(StreamId.MIN, Integer.MAX_VALUE);
-    out.length(pending.size());
-    for (PendingEntry each : pending) {
+    out.length(group.pendingCount());
+    for (PendingEntry each : group.pendingEntries()) {
       raw(each.id());
       out.i64(each.deliveredAt());
       out.length(each.count());
     }
-    List<StreamConsumer> consumers = new ArrayList<>();
-    group.forEachConsumer(consumers::add);
-    out.length(consumers.size());
-    for (StreamConsumer consumer : consumers) {
+    out.length(group.consumerCount());
+    for (StreamConsumer consumer : group.consumers()) {
       string(consumer.name());
       out.i64(consumer.seenAt());
-      List<StreamId> ids = new ArrayList<>();
-      group.forEachPending(consumer, StreamId.MIN, each -> ids.add(each.id()));
-      out.length(ids.size());
-      for (StreamId id : ids) {
-        raw(id);
+      out.length(consumer.pendingCount());
+      for (PendingEntry each : consumer.pendingEntries()) {
+        raw(each.id());
       }
     }
   }

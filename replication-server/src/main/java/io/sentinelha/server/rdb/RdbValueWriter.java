@@ -47,12 +47,17 @@ final class RdbValueWriter {
     throw new IllegalStateException("no RDB encoding for " + value.getClass());
   }
 
+  /** A compact encoding is written from a copy, and raised limits allow one of any size. */
+  private static boolean mayCopy(Value value) {
+    return value.memory() <= RdbOutput.MAX_PIECE;
+  }
+
   private void text(ElementView text) throws IOException {
     out.string(text.array(), text.start(), text.length());
   }
 
   private Encoded encoding(HashValue hash) {
-    byte[] packed = hash.listpack();
+    byte[] packed = mayCopy(hash) ? hash.listpack() : null;
     return packed != null
         ? new Encoded(RdbTypes.HASH_LISTPACK, () -> out.string(packed))
         : new Encoded(RdbTypes.HASH, () -> write(hash));
@@ -70,12 +75,16 @@ final class RdbValueWriter {
     out.length(list.nodes());
     for (int i = 0; i < list.nodes(); i++) {
       out.length(RdbTypes.PACKED);
-      out.string(list.listpack(i));
+      if (list.nodeBytes(i) > RdbOutput.MAX_PIECE) {
+        out.string(list.listpackParts(i));
+      } else {
+        out.string(list.listpack(i));
+      }
     }
   }
 
   private Encoded encoding(SetValue set) {
-    byte[] packed = set.intset();
+    byte[] packed = mayCopy(set) ? set.intset() : null;
     return packed != null
         ? new Encoded(RdbTypes.SET_INTSET, () -> out.string(packed))
         : new Encoded(RdbTypes.SET, () -> write(set));
@@ -89,7 +98,7 @@ final class RdbValueWriter {
   }
 
   private Encoded encoding(ZsetValue zset) {
-    byte[] packed = zset.listpack(DoubleFormat::format);
+    byte[] packed = mayCopy(zset) ? zset.listpack(DoubleFormat::format) : null;
     return packed != null
         ? new Encoded(RdbTypes.ZSET_LISTPACK, () -> out.string(packed))
         : new Encoded(RdbTypes.ZSET_2, () -> write(zset));

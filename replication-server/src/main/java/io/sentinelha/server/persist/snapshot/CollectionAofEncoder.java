@@ -3,7 +3,6 @@ package io.sentinelha.server.persist.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.DoubleFormat;
-import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
@@ -23,18 +22,11 @@ final class CollectionAofEncoder {
   private static final byte[] ZADD = ascii("ZADD");
   private static final byte[] HMSET = ascii("HMSET");
 
-  /** Flushes the encoded bytes to the output. */
-  interface Flusher {
-    void now() throws IOException;
-  }
-
-  private final RequestEncoder out;
-  private final Flusher flush;
+  private final CommandOutput out;
   private final Slice key;
 
-  CollectionAofEncoder(RequestEncoder out, Flusher flush, Slice key) {
+  CollectionAofEncoder(CommandOutput out, Slice key) {
     this.out = out;
-    this.flush = flush;
     this.key = key;
   }
 
@@ -52,7 +44,7 @@ final class CollectionAofEncoder {
     } else if (value instanceof ZsetValue zset) {
       write(zset);
     } else if (value instanceof StreamValue stream) {
-      new StreamAofEncoder(out, flush, key).write(stream);
+      new StreamAofEncoder(out, key).write(stream);
     } else {
       throw new IllegalStateException("no AOF encoding for " + value.getClass());
     }
@@ -62,13 +54,12 @@ final class CollectionAofEncoder {
   private void element(byte[] command, long index, long size, int argumentsPerElement)
       throws IOException {
     if (index % MAX_ELEMENTS == 0) {
-      flush.now();
       out.array((int) (2 + argumentsPerElement * Math.min(MAX_ELEMENTS, size - index)));
       out.bulk(command).bulk(key.array(), key.start(), key.length());
     }
   }
 
-  private void text(ElementView text) {
+  private void text(ElementView text) throws IOException {
     out.bulk(text.array(), text.start(), text.length());
   }
 

@@ -3,7 +3,6 @@ package io.sentinelha.server.persist.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.RdbOutput;
 import io.sentinelha.server.store.HeapEntry;
@@ -20,12 +19,11 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
   private static final byte[] SET = "SET".getBytes(ISO_8859_1);
   private static final byte[] EXPIRE = "PEXPIREAT".getBytes(ISO_8859_1);
 
-  private final RdbOutput.Sink sink;
   private final List<byte[]> functions;
-  private final RequestEncoder out = new RequestEncoder();
+  private final CommandOutput out;
 
   public CommandSnapshotEncoder(RdbOutput.Sink sink, List<byte[]> functions) {
-    this.sink = sink;
+    this.out = new CommandOutput(sink);
     this.functions = functions;
   }
 
@@ -33,14 +31,12 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
   public void begin() throws IOException {
     for (byte[] source : functions) {
       out.array(3).bulk(FUNCTION).bulk(LOAD).bulk(source);
-      flush();
     }
   }
 
   @Override
   public void database(int index) throws IOException {
     out.array(2).bulk(SELECT).bulk(Numbers.text(index));
-    flush();
   }
 
   @Override
@@ -52,19 +48,13 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
       out.bulk(key.array(), key.start(), key.length());
       out.bulk(text.array(), text.start(), text.length());
     } else {
-      new CollectionAofEncoder(out, this::flush, key).write(((HeapEntry) item).value());
+      new CollectionAofEncoder(out, key).write(((HeapEntry) item).value());
     }
     long expireAt = Items.expireAt(item);
     if (expireAt != Items.NEVER) {
       out.array(3).bulk(EXPIRE);
       out.bulk(key.array(), key.start(), key.length()).bulk(Numbers.text(expireAt));
     }
-    flush();
-  }
-
-  private void flush() throws IOException {
-    sink.write(out.array(), 0, out.length());
-    out.clear();
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.sentinelha.server.persist.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.stream.ConsumerGroup;
 import io.sentinelha.server.store.stream.PendingEntry;
@@ -11,19 +10,15 @@ import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Encodes a stream value as the commands that recreate it, for an AOF rewrite. */
 final class StreamAofEncoder {
 
-  private final RequestEncoder out;
-  private final CollectionAofEncoder.Flusher flush;
+  private final CommandOutput out;
   private final Slice key;
 
-  StreamAofEncoder(RequestEncoder out, CollectionAofEncoder.Flusher flush, Slice key) {
+  StreamAofEncoder(CommandOutput out, Slice key) {
     this.out = out;
-    this.flush = flush;
     this.key = key;
   }
 
@@ -31,7 +26,6 @@ final class StreamAofEncoder {
    * Starts a command of {@code argumentCount} arguments, and writes {@code beforeKey} and the key.
    */
   private void begin(int argumentCount, String... beforeKey) throws IOException {
-    flush.now();
     out.array(argumentCount);
     for (String argument : beforeKey) {
       argument(argument);
@@ -39,15 +33,15 @@ final class StreamAofEncoder {
     argument(key);
   }
 
-  private void argument(String text) {
+  private void argument(String text) throws IOException {
     out.bulk(text.getBytes(ISO_8859_1));
   }
 
-  private void argument(long number) {
+  private void argument(long number) throws IOException {
     argument(Long.toString(number));
   }
 
-  private void argument(Slice text) {
+  private void argument(Slice text) throws IOException {
     out.bulk(text.array(), text.start(), text.length());
   }
 
@@ -76,9 +70,7 @@ final class StreamAofEncoder {
     // XSETID rejects a MAXDELETEDID above the last ID, although XSETID can produce that state.
     StreamId deleted = stream.maxDeletedId();
     argument((deleted.isAfter(stream.lastId()) ? stream.lastId() : deleted).toString());
-    List<ConsumerGroup> groups = new ArrayList<>();
-    stream.forEachGroup(groups::add);
-    for (ConsumerGroup group : groups) {
+    for (ConsumerGroup group : stream.groups()) {
       write(group);
     }
   }
@@ -89,14 +81,12 @@ final class StreamAofEncoder {
     argument(group.lastId().toString());
     argument("ENTRIESREAD");
     argument(group.entriesRead());
-    List<StreamConsumer> consumers = new ArrayList<>();
-    group.forEachConsumer(consumers::add);
-    for (StreamConsumer consumer : consumers) {
+    for (StreamConsumer consumer : group.consumers()) {
       begin(5, "XGROUP", "CREATECONSUMER");
       argument(group.name());
       argument(consumer.name());
     }
-    for (PendingEntry each : group.pendingRange(StreamId.MIN, Integer.MAX_VALUE)) {
+    for (PendingEntry each : group.pendingEntries()) {
       begin(12, "XCLAIM");
       argument(group.name());
       argument(each.consumer());

@@ -4,6 +4,7 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.packed.ListpackEntry;
+import java.util.List;
 
 /** A Redis list, stored like a quicklist: a sequence of listpack chunks of a few kilobytes. */
 public final class ListValue implements Value {
@@ -64,6 +65,15 @@ public final class ListValue implements Value {
   /** A chunk as an RDB listpack. */
   public byte[] listpack(int node) {
     return nodes.get(node).encoded();
+  }
+
+  /** Like {@link #listpack}, in parts and without copying. */
+  public List<Slice> listpackParts(int node) {
+    return nodes.get(node).encodedParts();
+  }
+
+  public int nodeBytes(int node) {
+    return nodes.get(node).size();
   }
 
   /** Adds an element at the tail, or at the head. */

@@ -1,11 +1,13 @@
 package io.sentinelha.server.store.collection;
 
 import io.sentinelha.resp.DecimalLongs;
+import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.packed.ListpackEntry;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A mutable sequence of strings in one array. Entries use Redis's listpack encoding ({@link
@@ -262,13 +264,27 @@ final class MutableListpack {
   byte[] encoded() {
     int size = end - start;
     byte[] all = new byte[size + FRAME];
-    INTS.set(all, 0, all.length);
-    int headerCount = Math.min(count, ListpackEntry.COUNT_UNKNOWN);
-    all[4] = (byte) headerCount;
-    all[5] = (byte) (headerCount >> 8);
+    writeHeader(all);
     System.arraycopy(bytes, start, all, ListpackEntry.HEADER, size);
     all[all.length - 1] = ListpackEntry.END;
     return all;
+  }
+
+  /** Like {@link #encoded}, in parts that share the entries instead of copying them. */
+  List<Slice> encodedParts() {
+    byte[] header = new byte[ListpackEntry.HEADER];
+    writeHeader(header);
+    return List.of(
+        Slice.of(header),
+        new Slice(bytes, start, size()),
+        Slice.of(new byte[] {ListpackEntry.END}));
+  }
+
+  private void writeHeader(byte[] into) {
+    INTS.set(into, 0, size() + FRAME);
+    int headerCount = Math.min(count, ListpackEntry.COUNT_UNKNOWN);
+    into[4] = (byte) headerCount;
+    into[5] = (byte) (headerCount >> 8);
   }
 
   /**

@@ -124,11 +124,11 @@ public final class ConsumerGroup {
 
   /** Visits the consumers in name order. */
   public void forEachConsumer(java.util.function.Consumer<StreamConsumer> visitor) {
-    for (CopyOnWriteSortedMap<Slice, StreamConsumer>.Place at = consumers.first();
-        !at.isEnd();
-        at.next()) {
-      visitor.accept(at.value());
-    }
+    consumers().forEach(visitor);
+  }
+
+  public Iterable<StreamConsumer> consumers() {
+    return consumers.values();
   }
 
   /** Adds a consumer; the name is copied. */
@@ -175,6 +175,10 @@ public final class ConsumerGroup {
   }
 
   // --- Pending entries ---
+
+  public Iterable<PendingEntry> pendingEntries() {
+    return pending.values();
+  }
 
   public int pendingCount() {
     return pending.size();

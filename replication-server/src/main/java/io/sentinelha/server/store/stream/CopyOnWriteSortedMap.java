@@ -2,6 +2,8 @@ package io.sentinelha.server.store.stream;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,6 +206,29 @@ final class CopyOnWriteSortedMap<K, V> {
       chunks[count] = null;
     }
     return old;
+  }
+
+  /** The values in key order. The map must not change during an iteration. */
+  Iterable<V> values() {
+    return () ->
+        new Iterator<>() {
+          private final Place place = first();
+
+          @Override
+          public boolean hasNext() {
+            return !place.isEnd();
+          }
+
+          @Override
+          public V next() {
+            if (place.isEnd()) {
+              throw new NoSuchElementException();
+            }
+            V value = place.value();
+            place.next();
+            return value;
+          }
+        };
   }
 
   Place first() {

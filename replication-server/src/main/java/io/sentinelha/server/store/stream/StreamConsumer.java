@@ -39,4 +39,8 @@ public final class StreamConsumer {
   public int pendingCount() {
     return pending.size();
   }
+
+  public Iterable<PendingEntry> pendingEntries() {
+    return pending.values();
+  }
 }

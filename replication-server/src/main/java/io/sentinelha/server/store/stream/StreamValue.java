@@ -338,11 +338,11 @@ public final class StreamValue implements Value {
 
   /** Visits the groups in name order. */
   public void forEachGroup(Consumer<ConsumerGroup> visitor) {
-    for (CopyOnWriteSortedMap<Slice, ConsumerGroup>.Place at = groups.first();
-        !at.isEnd();
-        at.next()) {
-      visitor.accept(at.value());
-    }
+    groups().forEach(visitor);
+  }
+
+  public Iterable<ConsumerGroup> groups() {
+    return groups.values();
   }
 
   public @Nullable ConsumerGroup group(Slice name) {
@@ -383,16 +383,16 @@ public final class StreamValue implements Value {
   // --- RDB ---
 
   @FunctionalInterface
-  public interface NodeVisitor {
+  public interface NodeVisitor<E extends Exception> {
     /** Receives a node's listpack in RDB format, valid only during this call. */
-    void accept(StreamId first, byte[] bytes, int length);
+    void accept(StreamId first, byte[] bytes, int length) throws E;
   }
 
   public int nodeCount() {
     return nodes.size();
   }
 
-  public void forEachNode(NodeVisitor visitor) {
+  public <E extends Exception> void forEachNode(NodeVisitor<E> visitor) throws E {
     for (CopyOnWriteSortedMap<StreamId, StreamNode>.Place at = nodes.first();
         !at.isEnd();
         at.next()) {
