@@ -9,6 +9,7 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.server.net.MigrateCommand;
 import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.replication.FieldExpiryParityTest;
 import io.sentinelha.server.replication.Replication;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
@@ -65,6 +66,7 @@ final class CommandTableTest {
       names.add(command.fullName());
       command.subcommands().forEach(sub -> names.add(sub.fullName()));
     }
+    names.removeAll(FieldExpiryParityTest.COMMANDS); // That test compares them with Redis 8.
     names.removeIf(name -> name.startsWith("replication")); // Redis has no REPLICATION command.
     return names;
   }

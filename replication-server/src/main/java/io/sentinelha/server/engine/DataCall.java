@@ -313,7 +313,7 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   void updateMemoryUsage() {
     if (!sized.isEmpty()) {
       for (Sized each : sized) {
-        db.keys().resized(Items.memory(each.entry()) - each.before());
+        db.keys().modified(each.entry(), each.before());
       }
       sized.clear();
     }

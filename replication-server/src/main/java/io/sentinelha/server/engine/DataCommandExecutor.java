@@ -106,8 +106,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
    *
    * @return false, with nothing done, if the command is unknown or has the wrong arity
    */
-  public boolean replay(ServerClient client, Args written) {
-    Args args = NewerCommandTranslator.translate(written);
+  public boolean replay(ServerClient client, Args args) {
     Command command = engine.commands().findReplicated(args);
     if (command != null && command.isContainer()) {
       Command sub = command.subcommand(args);

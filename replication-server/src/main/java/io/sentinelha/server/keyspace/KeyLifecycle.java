@@ -10,9 +10,12 @@ import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Keyspace;
 import io.sentinelha.server.store.ReusedArrays;
+import io.sentinelha.server.store.collection.HashValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +26,18 @@ import org.jspecify.annotations.Nullable;
 public final class KeyLifecycle {
 
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
+  private static final byte[] HDEL = "HDEL".getBytes(ISO_8859_1);
   private static final byte[] UNLINK = "UNLINK".getBytes(ISO_8859_1);
 
   /** Table segments scanned for expired keys between two checks of the time budget. */
   private static final int SEGMENTS_PER_TIME_CHECK = 16;
 
   private static final int LOCAL_EXPIRIES_PER_CYCLE = 5_000;
+
+  /** Limits of one HDEL of expired hash fields. The time budget is checked after each. */
+  private static final int FIELDS_PER_BATCH = 128;
+
+  private static final int NAME_BYTES_PER_BATCH = 64 << 10;
 
   private final CommandServer server;
   private final DataStats stats;
@@ -147,6 +156,28 @@ public final class KeyLifecycle {
     notifications.send(NotificationClass.EXPIRED, "expired", key, db);
   }
 
+  /** The time up to which hash fields count as expired; 0 while nothing does. */
+  public long fieldExpiryTime() {
+    return loading || applyingMasterStream ? 0 : server.now();
+  }
+
+  /**
+   * Propagates and announces the removal of expired fields, and deletes the hash if it is empty.
+   */
+  public void fieldsExpired(Database db, byte[] key, HashValue hash, List<byte[]> names) {
+    stats.expiredFields += names.size();
+    propagator.appendUnmuted(
+        db.index(), Stream.concat(Stream.of(HDEL, key), names.stream()).toArray(byte[][]::new));
+    invalidations.changed(key, null);
+    changed(db, key);
+    notifications.send(NotificationClass.HASH, "hexpired", key, db);
+    if (hash.size() == 0) {
+      db.find(key);
+      remove(db, key);
+      notifications.send(NotificationClass.GENERIC, "del", key, db);
+    }
+  }
+
   /** Removes an item that {@link #find} just found. */
   public void remove(Database db, byte[] key) {
     db.keys().remove();
@@ -235,6 +266,9 @@ public final class KeyLifecycle {
     }
     long end = server.clock().nanos() + budgetNanos;
     int count = databases.size();
+    for (int i = 0; mayExpire && i < count; i++) {
+      expireFields(databases.get(i), end - budgetNanos / 2); // Leaves time for keys.
+    }
     for (int i = 0; i < count; i++) {
       Database db = databases.get(nextExpiryDb);
       if (!runActiveExpiry(db, end)) {
@@ -258,6 +292,38 @@ public final class KeyLifecycle {
           keys.expired(db.expiryPosition, server.now(), SEGMENTS_PER_TIME_CHECK, remove);
     } while (db.expiryPosition != 0 && server.clock().nanos() < end);
     return db.expiryPosition == 0;
+  }
+
+  /** Removes at least one batch, so that a busy database cannot starve the others. */
+  private void expireFields(Database db, long end) {
+    do {
+      HeapEntry entry = db.keys().hashWithExpiredField(server.now());
+      if (entry == null) {
+        return;
+      }
+      if (find(db, entry.key()) != null) {
+        expireFieldBatch(db, entry);
+      }
+      propagator.flush();
+    } while (server.clock().nanos() < end);
+  }
+
+  private void expireFieldBatch(Database db, HeapEntry found) {
+    db.keys().touch();
+    long before = Items.memory(found);
+    HashValue hash = (HashValue) found.value();
+    List<byte[]> names = new ArrayList<>();
+    long bytes = 0;
+    while (hash.nextFieldExpiry() <= server.now()
+        && names.size() < FIELDS_PER_BATCH
+        && bytes < NAME_BYTES_PER_BATCH) {
+      byte[] name = hash.removeNextToExpire();
+      names.add(name);
+      bytes += name.length;
+    }
+    db.keys().modified(found, before);
+    fieldsExpired(db, found.key(), hash, names);
+    db.keys().packOldest();
   }
 
   private void expireLocalKeys(Database db) {

@@ -12,6 +12,7 @@ import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.rdb.DumpPayload;
+import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -144,7 +145,12 @@ public final class MigrateCommand {
   private void send(MigrateTarget target, Object item) throws IOException {
     long expireAt = Items.expireAt(item);
     long ttl = expireAt == Items.NEVER ? 0 : Math.max(1, expireAt - call.now());
-    byte[] payload = DumpPayload.of(item, true, new ResultSizeGuard(call)::growTo);
+    byte[] payload =
+        DumpPayload.of(
+            item,
+            RdbVersion.dialect(call.engine().settings()),
+            true,
+            new ResultSizeGuard(call)::growTo);
     List<byte[]> arguments =
         new ArrayList<>(List.of(ascii("RESTORE"), Items.key(item), Numbers.text(ttl), payload));
     if (replaces) {

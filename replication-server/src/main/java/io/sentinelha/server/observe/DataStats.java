@@ -5,6 +5,7 @@ import io.sentinelha.resp.server.stats.CommandServerStats;
 /** The keyspace and replication counters of INFO stats. */
 public final class DataStats extends CommandServerStats {
   public long expired;
+  public long expiredFields;
   public long evicted;
   public long evictedClients;
   public long expiryNanos;
@@ -32,6 +33,7 @@ public final class DataStats extends CommandServerStats {
   public void reset() {
     super.reset();
     expired = 0;
+    expiredFields = 0;
     evicted = 0;
     evictedClients = 0;
     expiryNanos = 0;

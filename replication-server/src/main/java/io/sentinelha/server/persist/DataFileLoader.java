@@ -21,6 +21,7 @@ import io.sentinelha.server.persist.load.RdbKeyInserter;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbValueReader;
+import io.sentinelha.server.rdb.RdbVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,7 +40,6 @@ import org.slf4j.LoggerFactory;
 final class DataFileLoader {
 
   private static final Logger log = LoggerFactory.getLogger(DataFileLoader.class);
-  private static final byte[] MAGIC = {'R', 'E', 'D', 'I', 'S'};
 
   private final DataEngine engine;
   private final PersistenceSettings settings;
@@ -276,7 +276,7 @@ final class DataFileLoader {
 
   private static boolean isRdb(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
-      return java.util.Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
+      return RdbVersion.hasSignature(in.readNBytes(RdbVersion.HEADER_BYTES));
     }
   }
 

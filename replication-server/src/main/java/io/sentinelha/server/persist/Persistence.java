@@ -19,6 +19,7 @@ import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.RdbSpoolStream;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
+import io.sentinelha.server.rdb.RdbVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -325,12 +326,18 @@ public final class Persistence implements CommandFamily {
     return !parts().snapshots().isActive() && !parts().recoveries().isLoading();
   }
 
+  /** The version that a snapshot of the current data needs, for a reader of this dialect. */
+  public RdbVersion snapshotVersion(RdbVersion dialect) {
+    return parts().dumps().version(dialect);
+  }
+
   /**
    * Starts an RDB snapshot for replicas.
    *
    * @throws IOException if another snapshot or a load is in progress
    */
-  public void snapshot(SnapshotOutput output, SnapshotRunner.Listener onEnd) throws IOException {
+  public void snapshot(RdbVersion version, SnapshotOutput output, SnapshotRunner.Listener onEnd)
+      throws IOException {
     Parts all = parts();
     if (!maySnapshot()) {
       throw new IOException("another snapshot is in progress");
@@ -338,7 +345,7 @@ public final class Persistence implements CommandFamily {
     all.saves().replicaSnapshotRunning(true);
     all.snapshots()
         .begin(
-            all.dumps().rdbEncoder(all.dumps().auxFields(false)),
+            all.dumps().rdbEncoder(all.dumps().auxFields(false), version),
             output,
             failure -> {
               all.saves().replicaSnapshotRunning(false);

@@ -5,6 +5,7 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.persist.snapshot.KeyDelay;
+import io.sentinelha.server.rdb.RdbVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -14,6 +15,7 @@ final class PersistenceSettings {
   final TextSetting dir = TextSetting.phrase("dir", directory(""), PersistenceSettings::directory);
   final TextSetting rdbFileName = fileName("dbfilename", "dump.rdb");
   final BoolSetting compression = new BoolSetting("rdbcompression", true);
+  final TextSetting dialect = TextSetting.oneOf(RdbVersion.DIALECT, "redis", "redis", "valkey");
   final BoolSetting checksum = new BoolSetting("rdbchecksum", true);
   final BoolSetting stopOnError = new BoolSetting("stop-writes-on-bgsave-error", true);
   final BoolSetting rdbIncrementalFsync = new BoolSetting("rdb-save-incremental-fsync", true);
@@ -39,6 +41,7 @@ final class PersistenceSettings {
     registry.setting(dir.guarded());
     registry.setting(rdbFileName.guarded());
     registry.setting(compression);
+    registry.setting(dialect);
     registry.setting(checksum.fixed());
     registry.setting(stopOnError);
     registry.setting(rdbIncrementalFsync);

@@ -10,6 +10,8 @@ import io.sentinelha.server.persist.snapshot.RdbSnapshotEncoder;
 import io.sentinelha.server.persist.snapshot.SnapshotDatabase;
 import io.sentinelha.server.persist.snapshot.SnapshotEncoder;
 import io.sentinelha.server.rdb.RdbOutput;
+import io.sentinelha.server.rdb.RdbVersion;
+import io.sentinelha.server.rdb.RdbWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +51,20 @@ final class SnapshotEncoderFactory {
     return auxFields;
   }
 
+  /** The version of Redis 7.0 if it can hold the current data, and otherwise the given one. */
+  RdbVersion version(RdbVersion dialect) {
+    return engine.databases().stream().anyMatch(db -> db.keys().expiringHashes() > 0)
+        ? dialect
+        : RdbVersion.REDIS_7_0;
+  }
+
   /** Returns a factory for an RDB encoder of the current data. */
   Function<RdbOutput.Sink, SnapshotEncoder> rdbEncoder(Map<String, String> auxFields) {
+    return rdbEncoder(auxFields, version(RdbVersion.dialect(engine.settings())));
+  }
+
+  Function<RdbOutput.Sink, SnapshotEncoder> rdbEncoder(
+      Map<String, String> auxFields, RdbVersion version) {
     List<SnapshotDatabase> databases = SnapshotDatabase.of(engine);
     List<byte[]> sources = functions.sources();
     boolean compresses = settings.compression.value();
@@ -59,7 +73,12 @@ final class SnapshotEncoderFactory {
     long now = engine.now();
     return sink ->
         new RdbSnapshotEncoder(
-            new RdbOutput(sink, compresses, sums), auxFields, sources, databases, access, now);
+            new RdbWriter(new RdbOutput(sink, compresses, sums), version),
+            auxFields,
+            sources,
+            databases,
+            access,
+            now);
   }
 
   /** Returns a factory for an encoder that writes the data as commands. */

@@ -25,9 +25,15 @@ public final class DumpPayload {
   /**
    * Serializes an item's value.
    *
+   * @param dialect the version for a hash with expiring fields; that of Redis 7.0 omits their times
    * @param heapCheck receives the heap size that the next step needs, and may throw to abort
    */
-  public static byte[] of(Object item, boolean compresses, LongConsumer heapCheck) {
+  public static byte[] of(
+      Object item, RdbVersion dialect, boolean compresses, LongConsumer heapCheck) {
+    RdbVersion version =
+        item instanceof HeapEntry entry && entry.value().hasExpiringFields()
+            ? dialect
+            : RdbVersion.REDIS_7_0;
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbOutput.Sink sink =
         (more, from, length) -> {
@@ -43,11 +49,12 @@ public final class DumpPayload {
         out.u8(RdbTypes.STRING);
         out.string(text.array(), text.start(), text.length());
       } else {
-        RdbValueWriter.Encoded form = new RdbValueWriter(out).encoding(((HeapEntry) item).value());
+        RdbValueWriter.Encoded form =
+            new RdbValueWriter(out, version).encoding(((HeapEntry) item).value());
         out.u8(form.type());
         form.body().write();
       }
-      finish(out);
+      finish(out, version);
     } catch (IOException e) {
       throw new IllegalStateException("writing to a byte array failed", e);
     }
@@ -63,18 +70,28 @@ public final class DumpPayload {
         out.u8(RdbTypes.FUNCTION);
         out.string(source, 0, source.length);
       }
-      finish(out);
+      finish(out, RdbVersion.REDIS_7_0);
     } catch (IOException e) {
       throw new IllegalStateException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }
 
-  private static void finish(RdbOutput out) throws IOException {
-    out.u8(RdbWriter.VERSION);
-    out.u8(RdbWriter.VERSION >>> 8);
+  private static void finish(RdbOutput out, RdbVersion version) throws IOException {
+    out.u8(version.number());
+    out.u8(version.number() >>> 8);
     out.i64(out.checksum());
     out.flush();
+  }
+
+  private static RdbVersion version(Slice payload) {
+    int at = payload.start() + payload.length() - FOOTER;
+    return new RdbVersion((payload.array()[at] & 0xff) | (payload.array()[at + 1] & 0xff) << 8);
+  }
+
+  /** Whether Redis 7.0, and so every supported replica, accepts an intact payload's version. */
+  public static boolean isPortable(Slice payload) {
+    return version(payload).number() <= RdbVersion.REDIS_7_0.number();
   }
 
   /** Whether a payload has a supported version and a correct checksum. */
@@ -84,12 +101,12 @@ public final class DumpPayload {
       return false;
     }
     byte[] bytes = payload.array();
-    int version = (bytes[sum - 2] & 0xff) | (bytes[sum - 1] & 0xff) << 8;
+
     long storedChecksum = 0;
     for (int i = 7; i >= 0; i--) {
       storedChecksum = storedChecksum << 8 | (bytes[sum + i] & 0xff);
     }
-    return version <= RdbReader.MAX_VERSION
+    return version(payload).isSupported()
         && storedChecksum == Crc64.update(0, bytes, payload.start(), payload.length() - 8);
   }
 
@@ -134,7 +151,7 @@ public final class DumpPayload {
     if (type == RdbTypes.STRING) {
       item = Items.string(key, Slice.of(in.string()), expireAt, false);
     } else {
-      Value value = new RdbValueReader(limits).read(type, in);
+      Value value = new RdbValueReader(limits).read(type, version(payload), in);
       item = value == null ? null : new HeapEntry(key.toArray(), value, expireAt);
     }
     if (in.remaining() != 0) {

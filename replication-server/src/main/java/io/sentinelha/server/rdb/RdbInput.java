@@ -93,6 +93,10 @@ public final class RdbInput {
     summed = at;
   }
 
+  RdbException unsupported(String what) {
+    return corrupt(what + ", which this server does not support,");
+  }
+
   RdbException corrupt(String what) {
     return new RdbException(what, offset());
   }

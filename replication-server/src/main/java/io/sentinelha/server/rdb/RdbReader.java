@@ -1,6 +1,5 @@
 package io.sentinelha.server.rdb;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Slice;
@@ -8,23 +7,16 @@ import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import java.io.IOException;
-import java.util.Set;
 
 /** Parses a complete RDB file and passes its content to an {@link RdbVisitor}. */
 public final class RdbReader {
-
-  /** The newest supported RDB version. */
-  public static final int MAX_VERSION = 14;
-
-  private static final Set<Integer> VALKEY = Set.of(80, 81);
-  private static final int FIRST_WITH_CHECKSUM = 5;
 
   private final RdbInput in;
   private final RdbValueReader values;
   private final RdbVisitor visitor;
   private final RdbStringBuffer keyText = new RdbStringBuffer();
   private final RdbStringBuffer text = new RdbStringBuffer();
-  private int version;
+
   private long expireAt = Items.NEVER;
   private long idleSeconds = RdbVisitor.UNKNOWN;
   private int frequency = RdbVisitor.UNKNOWN;
@@ -41,7 +33,7 @@ public final class RdbReader {
    * @throws RdbException if the data is corrupt or unsupported
    */
   public void read() throws IOException {
-    version = readVersion();
+    RdbVersion version = RdbVersion.read(in);
     while (true) {
       int type = in.u8();
       switch (type) {
@@ -62,36 +54,25 @@ public final class RdbReader {
         case RdbTypes.FREQUENCY -> frequency = in.u8();
         case RdbTypes.FUNCTION -> visitor.function(in.string());
         case RdbTypes.MODULE_AUX -> skipModule();
-        case RdbTypes.OLD_FUNCTION, RdbTypes.SLOT_IMPORT ->
-            throw in.corrupt("unsupported section (opcode " + type + ")");
+        case RdbTypes.OLD_FUNCTION ->
+            throw in.unsupported("a function of a release candidate of Redis 7.0");
+        case RdbTypes.SLOT_IMPORT_OR_KEY_METADATA ->
+            throw in.unsupported(
+                version.isValkey()
+                    ? "an unfinished import of cluster slots"
+                    : "key metadata of a module");
         case RdbTypes.END -> {
-          checkSum();
+          if (version.hasChecksum()) {
+            checkSum();
+          }
           return;
         }
-        default -> item(type);
+        default -> item(type, version);
       }
     }
   }
 
-  private int readVersion() throws IOException {
-    String magic = new String(in.bytes(5), ISO_8859_1);
-    String digits;
-    if (magic.equals("REDIS")) {
-      digits = new String(in.bytes(4), ISO_8859_1);
-    } else if (magic.equals("VALKE") && in.u8() == 'Y') {
-      digits = new String(in.bytes(3), ISO_8859_1);
-    } else {
-      throw new RdbException("not an RDB file: wrong signature", 0);
-    }
-    boolean isValkey = digits.length() == 3;
-    int number = digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
-    if (isValkey ? !VALKEY.contains(number) : number < 1 || number > MAX_VERSION) {
-      throw new RdbException("unsupported RDB version " + digits, 0);
-    }
-    return number;
-  }
-
-  private void item(int type) throws IOException {
+  private void item(int type, RdbVersion version) throws IOException {
     if (type == RdbTypes.STRING) {
       in.string(keyText);
       in.string(text);
@@ -105,7 +86,7 @@ public final class RdbReader {
           frequency);
     } else {
       byte[] key = in.string();
-      Value value = values.read(type, in);
+      Value value = values.read(type, version, in);
       if (value == null) {
         visitor.empty(key);
       } else {
@@ -134,9 +115,7 @@ public final class RdbReader {
   }
 
   private void checkSum() throws IOException {
-    if (version < FIRST_WITH_CHECKSUM) {
-      return;
-    }
+
     long computed = in.checksum();
     long stored = in.i64();
     if (stored != 0 && stored != computed) {

@@ -11,10 +11,14 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads a stream value from RDB data: nodes, counters, consumer groups and pending entries. */
 final class RdbStreamReader {
 
+  private static final Logger log = LoggerFactory.getLogger(RdbStreamReader.class);
+  private static final Slice NO_CONSUMER = Slice.of(new byte[0]);
   private static final int ID = 16;
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -47,9 +51,19 @@ final class RdbStreamReader {
   private void producers() throws IOException {
     in.length(); // Retention time.
     in.length(); // Entries kept per producer.
-    if (in.length() != 0) {
-      throw in.corrupt(
-          "a stream with idempotent producers (XADD IDMP), which this server does not support");
+    long producers = in.count(2);
+    for (long left = producers; left > 0; left--) {
+      in.string();
+      for (long records = in.count(3); records > 0; records--) {
+        in.string();
+        id();
+      }
+    }
+    if (producers > 0) {
+      log.warn(
+          "A stream is loaded with all its entries, but without the deduplication records of {}"
+              + " producers, because this server does not support XADD IDMP",
+          producers);
     }
     in.length(); // Entries added.
     in.length(); // Duplicates detected.
@@ -114,9 +128,8 @@ final class RdbStreamReader {
     for (long left = in.count(10); left > 0; left--) {
       consumer(group, deliveries);
     }
-    if (type >= RdbTypes.STREAM_5 && in.length() != 0) {
-      throw in.corrupt(
-          "a stream with released entries (XNACK), which this server does not support");
+    if (type >= RdbTypes.STREAM_5) {
+      released(group, deliveries);
     }
     if (!deliveries.isEmpty()) {
       throw in.corrupt("a pending entry has no consumer");
@@ -149,7 +162,25 @@ final class RdbStreamReader {
       throw in.corrupt("duplicate consumer in a group");
     }
     group.addConsumer(name, seen);
-    for (long left = in.count(ID); left > 0; left--) {
+    assign(in.count(ID), group, name, deliveries);
+  }
+
+  /**
+   * Entries released by XNACK go to a consumer with the empty name that XPENDING shows in Redis.
+   */
+  private void released(ConsumerGroup group, Map<StreamId, Delivery> deliveries)
+      throws IOException {
+    long count = in.count(ID);
+    if (count > 0 && group.consumer(NO_CONSUMER) == null) {
+      group.addConsumer(NO_CONSUMER, 0);
+    }
+    assign(count, group, NO_CONSUMER, deliveries);
+  }
+
+  private void assign(
+      long count, ConsumerGroup group, Slice name, Map<StreamId, Delivery> deliveries)
+      throws IOException {
+    for (long left = count; left > 0; left--) {
       StreamId id = id(in.bytes(ID));
       Delivery delivery = deliveries.remove(id);
       if (delivery == null) {

@@ -25,12 +25,15 @@ final class RdbTypes {
   static final int SET_LISTPACK = 20;
   static final int STREAM_3 = 21;
   static final int HASH_TIMED_OF_VALKEY = 22;
+  static final int HASH_TIMED_PRERELEASE = 22;
+  static final int HASH_TIMED_LISTPACK_PRERELEASE = 23;
   static final int HASH_TIMED = 24;
   static final int HASH_TIMED_LISTPACK = 25;
   static final int STREAM_4 = 26;
   static final int STREAM_5 = 27;
+  static final int ARRAY = 28;
 
-  static final int SLOT_IMPORT = 0xf3;
+  static final int SLOT_IMPORT_OR_KEY_METADATA = 0xf3;
   static final int SLOT_INFO = 0xf4;
   static final int FUNCTION = 0xf5;
   static final int OLD_FUNCTION = 0xf6;

@@ -3,7 +3,6 @@ package io.sentinelha.server.rdb;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
-import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
@@ -16,51 +15,69 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RdbValueReader {
 
+  /** The name "vectorset" in a module type ID, whose lowest 10 bits are a version. */
+  private static final long VECTOR_SET = 0xbde72da2bb1eb400L >>> 10;
+
   private final EncodingLimits limits;
+  private final RdbHashReader hashes;
 
   public RdbValueReader(EncodingLimits limits) {
     this.limits = limits;
+    this.hashes = new RdbHashReader(limits);
   }
 
   /** Reads a non-string value. Returns null for an empty collection. */
-  @Nullable Value read(int type, RdbInput in) throws IOException {
+  @Nullable Value read(int type, RdbVersion version, RdbInput in) throws IOException {
     Value value =
-        switch (type) {
-          case RdbTypes.LIST -> list(in);
-          case RdbTypes.SET -> set(in);
-          case RdbTypes.ZSET -> zset(in, false);
-          case RdbTypes.ZSET_2 -> zset(in, true);
-          case RdbTypes.HASH -> hash(in, false);
-          case RdbTypes.HASH_ZIPMAP -> hash(new ZipmapCursor(in), in, false);
-          case RdbTypes.HASH_ZIPLIST -> hash(new ZiplistCursor(in), in, false);
-          case RdbTypes.HASH_LISTPACK -> packedHash(in);
-          case RdbTypes.HASH_TIMED_OF_VALKEY -> throw fieldTtlUnsupported(in);
-          case RdbTypes.HASH_TIMED -> {
-            in.i64(); // The earliest expiry of a field.
-            yield hash(in, true);
-          }
-          case RdbTypes.HASH_TIMED_LISTPACK -> {
-            in.i64();
-            yield hash(new ListpackCursor(in), in, true);
-          }
-          case RdbTypes.LIST_ZIPLIST -> ziplists(in, 1);
-          case RdbTypes.LIST_QUICKLIST -> ziplists(in, in.count(1));
-          case RdbTypes.LIST_QUICKLIST_2 -> quicklist2(in);
-          case RdbTypes.SET_INTSET -> intset(in);
-          case RdbTypes.SET_LISTPACK -> packedSet(in);
-          case RdbTypes.ZSET_ZIPLIST -> zset(new ZiplistCursor(in));
-          case RdbTypes.ZSET_LISTPACK -> zset(new ListpackCursor(in));
-          case RdbTypes.STREAM,
-              RdbTypes.STREAM_2,
-              RdbTypes.STREAM_3,
-              RdbTypes.STREAM_4,
-              RdbTypes.STREAM_5 ->
-              RdbStreamReader.read(type, in);
-          case RdbTypes.MODULE, RdbTypes.MODULE_2 ->
-              throw in.corrupt("a module value, which this server does not support");
-          default -> throw in.corrupt("unknown type of value or opcode " + type);
-        };
+        version.isValkey() && type > RdbTypes.STREAM_3
+            ? valkeyValue(type, in)
+            : redisValue(type, in);
     return value.size() == 0 && !(value instanceof StreamValue) ? null : value;
+  }
+
+  private Value valkeyValue(int type, RdbInput in) throws IOException {
+    if (type != RdbTypes.HASH_TIMED_OF_VALKEY) {
+      throw in.corrupt("unknown type of value or opcode " + type);
+    }
+    return hashes.timesAfterValues(in);
+  }
+
+  private Value redisValue(int type, RdbInput in) throws IOException {
+    return switch (type) {
+      case RdbTypes.LIST -> list(in);
+      case RdbTypes.SET -> set(in);
+      case RdbTypes.ZSET -> zset(in, false);
+      case RdbTypes.ZSET_2 -> zset(in, true);
+      case RdbTypes.HASH -> hashes.plain(in);
+      case RdbTypes.HASH_ZIPMAP -> hashes.compact(new ZipmapCursor(in), false);
+      case RdbTypes.HASH_ZIPLIST -> hashes.compact(new ZiplistCursor(in), false);
+      case RdbTypes.HASH_LISTPACK -> hashes.listpack(in);
+      case RdbTypes.HASH_TIMED_PRERELEASE -> hashes.timesBeforeNames(in, 0);
+      case RdbTypes.HASH_TIMED_LISTPACK_PRERELEASE -> hashes.compact(new ListpackCursor(in), true);
+      case RdbTypes.HASH_TIMED -> hashes.timesBeforeNames(in, in.i64() - 1);
+      case RdbTypes.HASH_TIMED_LISTPACK -> {
+        in.i64(); // The earliest expiry of a field.
+        yield hashes.compact(new ListpackCursor(in), true);
+      }
+      case RdbTypes.LIST_ZIPLIST -> ziplists(in, 1);
+      case RdbTypes.LIST_QUICKLIST -> ziplists(in, in.count(1));
+      case RdbTypes.LIST_QUICKLIST_2 -> quicklist2(in);
+      case RdbTypes.SET_INTSET -> intset(in);
+      case RdbTypes.SET_LISTPACK -> packedSet(in);
+      case RdbTypes.ZSET_ZIPLIST -> zset(new ZiplistCursor(in));
+      case RdbTypes.ZSET_LISTPACK -> zset(new ListpackCursor(in));
+      case RdbTypes.STREAM,
+          RdbTypes.STREAM_2,
+          RdbTypes.STREAM_3,
+          RdbTypes.STREAM_4,
+          RdbTypes.STREAM_5 ->
+          RdbStreamReader.read(type, in);
+      case RdbTypes.MODULE, RdbTypes.MODULE_2 ->
+          throw in.unsupported(
+              in.length() >>> 10 == VECTOR_SET ? "a vector set" : "a module value");
+      case RdbTypes.ARRAY -> throw in.unsupported("an array");
+      default -> throw in.corrupt("unknown type of value or opcode " + type);
+    };
   }
 
   // --- Lists ---
@@ -167,60 +184,5 @@ public final class RdbValueReader {
       }
     }
     return zset;
-  }
-
-  // --- Hashes ---
-
-  private HashValue hash(RdbInput in, boolean hasFieldTtls) throws IOException {
-    HashValue hash = new HashValue(limits);
-    for (long left = in.count(hasFieldTtls ? 3 : 2); left > 0; left--) {
-      if (hasFieldTtls && in.length() != 0) {
-        throw fieldTtlUnsupported(in);
-      }
-      if (!hash.put(Slice.of(in.string()), Slice.of(in.string()))) {
-        throw in.corrupt("duplicate field in a hash");
-      }
-    }
-    return hash;
-  }
-
-  private HashValue hash(CompactValueCursor elements, RdbInput in, boolean hasFieldTtls)
-      throws IOException {
-    HashValue hash = new HashValue(limits);
-    while (elements.next()) {
-      byte[] field = elements.copy();
-      elements.require();
-      Slice value = hasFieldTtls ? Slice.of(elements.copy()) : elements.text();
-      if (hasFieldTtls) {
-        elements.require();
-        if (elements.number() != 0) {
-          throw fieldTtlUnsupported(in);
-        }
-      }
-      if (!hash.put(Slice.of(field), value)) {
-        throw elements.corrupt("duplicate field");
-      }
-    }
-    return hash;
-  }
-
-  private HashValue packedHash(RdbInput in) throws IOException {
-    ListpackCursor elements = new ListpackCursor(in);
-    int size = 0;
-    while (elements.next()) {
-      elements.require();
-      size++;
-    }
-    HashValue hash =
-        size == 0 ? new HashValue(limits) : HashValue.ofListpack(limits, elements.bytes);
-    if (hash == null) {
-      throw elements.corrupt("duplicate field");
-    }
-    return hash;
-  }
-
-  /** Rejects hash field TTLs: keeping a field that should expire is worse than failing the load. */
-  private static RdbException fieldTtlUnsupported(RdbInput in) {
-    return in.corrupt("a hash field has a time to live, which this server does not support");
   }
 }

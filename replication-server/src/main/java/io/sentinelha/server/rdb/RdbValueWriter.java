@@ -1,6 +1,7 @@
 package io.sentinelha.server.rdb;
 
 import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
@@ -11,7 +12,8 @@ import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 
 /**
- * Encodes collection values for RDB version 10. Compact encodings are written as they are stored.
+ * Encodes collection values as in RDB version 10, except for hashes with expiring fields. Compact
+ * encodings are written as they are stored.
  */
 final class RdbValueWriter {
 
@@ -23,8 +25,10 @@ final class RdbValueWriter {
   }
 
   private final RdbOutput out;
+  private final RdbVersion version;
 
-  RdbValueWriter(RdbOutput out) {
+  RdbValueWriter(RdbOutput out, RdbVersion version) {
+    this.version = version;
     this.out = out;
   }
 
@@ -57,10 +61,36 @@ final class RdbValueWriter {
   }
 
   private Encoded encoding(HashValue hash) {
+    if (hash.hasExpiringFields() && version.hasFieldExpiry()) {
+      return version.isValkey()
+          ? new Encoded(RdbTypes.HASH_TIMED_OF_VALKEY, () -> writeTimesAfterValues(hash))
+          : new Encoded(RdbTypes.HASH_TIMED, () -> writeTimesBeforeNames(hash));
+    }
     byte[] packed = mayCopy(hash) ? hash.listpack() : null;
     return packed != null
         ? new Encoded(RdbTypes.HASH_LISTPACK, () -> out.string(packed))
         : new Encoded(RdbTypes.HASH, () -> write(hash));
+  }
+
+  private void writeTimesBeforeNames(HashValue hash) throws IOException {
+    long earliest = hash.nextFieldExpiry();
+    out.i64(earliest);
+    out.length(hash.size());
+    for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
+      long at = hash.expiryOf(cursor.name().slice());
+      out.length(at == Items.NEVER ? 0 : at - earliest + 1);
+      text(cursor.name());
+      text(cursor.value());
+    }
+  }
+
+  private void writeTimesAfterValues(HashValue hash) throws IOException {
+    out.length(hash.size());
+    for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
+      text(cursor.name());
+      text(cursor.value());
+      out.i64(hash.expiryOf(cursor.name().slice()));
+    }
   }
 
   private void write(HashValue hash) throws IOException {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.Value;
 import java.io.IOException;
 
 /**
@@ -12,19 +13,18 @@ import java.io.IOException;
  */
 public final class RdbWriter {
 
-  /** The RDB version of Redis 7.0, which cannot read newer ones. */
-  public static final int VERSION = 10;
-
   private final RdbOutput out;
+  private final RdbVersion version;
   private final RdbValueWriter values;
 
-  public RdbWriter(RdbOutput out) {
+  public RdbWriter(RdbOutput out, RdbVersion version) {
+    this.version = version;
     this.out = out;
-    this.values = new RdbValueWriter(out);
+    this.values = new RdbValueWriter(out, version);
   }
 
   public void begin() throws IOException {
-    byte[] magic = "REDIS0010".getBytes(UTF_8);
+    byte[] magic = version.header();
     out.raw(magic, 0, magic.length);
   }
 
@@ -79,7 +79,11 @@ public final class RdbWriter {
       out.string(text.array(), text.start(), text.length());
       return;
     }
-    RdbValueWriter.Encoded form = values.encoding(((HeapEntry) item).value());
+    Value value = ((HeapEntry) item).value();
+    if (value.hasExpiringFields() && !version.hasFieldExpiry()) {
+      throw new IllegalStateException(version + " cannot hold expiring hash fields");
+    }
+    RdbValueWriter.Encoded form = values.encoding(value);
     out.u8(form.type());
     out.string(key.array(), key.start(), key.length());
     form.body().write();

@@ -1,5 +1,5 @@
 /**
- * The RDB format of files and DUMP payloads: writes version 10, reads versions 1 to 14. Callers
+ * The RDB format of files and DUMP payloads: see {@link RdbVersion} for the versions. Callers
  * supply the streams. The reader treats its input as untrusted: it reports every defect as an
  * {@link RdbException} with an offset, and allocates only as much memory as the input size
  * justifies.

@@ -145,7 +145,9 @@ final class SyncCommands {
       announced.snapshotOnly = number(args, at + 1, 1) == 1;
     } else if (args.is(at, ReplicaFetch.OPTION)) {
       announced.fencedIn = number(args, at + 1, Long.MAX_VALUE);
-    } else if (!args.is(at, "version")) { // Newer replicas send their version, which is ignored.
+    } else if (args.is(at, "version")) {
+      announced.readsValkeyRdb = true;
+    } else {
       throw CommandError.latin("ERR Unrecognized REPLCONF option: " + args.forErrorMessage(at));
     }
   }

@@ -27,6 +27,7 @@ public final class Keyspace extends BucketTable {
   private final Arena arena;
   private final HeapEntries entries = new HeapEntries();
   private final ArrayDeque<Open> open = new ArrayDeque<>();
+  private final ExpiringHashIndex expiringHashes = new ExpiringHashIndex();
   private long bytes;
   private boolean discarded;
 
@@ -38,12 +39,32 @@ public final class Keyspace extends BucketTable {
 
   /** Approximate bytes of all keys and values, excluding the hash table. */
   public long bytes() {
-    return bytes;
+    return bytes + expiringHashes.memory();
   }
 
   /** Accounts for the change in {@link Items#memory} of a value modified in place. */
   public void resized(long difference) {
     bytes += difference;
+  }
+
+  /** Accounts for a value modified in place, given its {@link Items#memory} before the change. */
+  public void modified(HeapEntry entry, long bytesBefore) {
+    resized(Items.memory(entry) - bytesBefore);
+    int indexed = expiringHashes.size();
+    expiringHashes.update(entry);
+    if (expiringHashes.size() < indexed && find(entry.key, 0, entry.key.length) == entry) {
+      open.add(new Open(foundHash(), foundAddress(), entry)); // It can be packed again.
+    }
+  }
+
+  /** The number of hashes in which a field has an expiry time. */
+  public int expiringHashes() {
+    return expiringHashes.size();
+  }
+
+  /** The hash with the field that expired first; null if no field has expired. */
+  public @Nullable HeapEntry hashWithExpiredField(long now) {
+    return expiringHashes.firstDue(now);
   }
 
   /** Looks up a key and remembers its slot for the next operation. */
@@ -110,6 +131,7 @@ public final class Keyspace extends BucketTable {
     long address;
     if (item instanceof HeapEntry entry) {
       address = entries.add(entry);
+      expiringHashes.update(entry);
       open.add(new Open(foundHash(), address, entry));
     } else {
       address = arena.add((byte[]) item);
@@ -121,6 +143,7 @@ public final class Keyspace extends BucketTable {
   private void free(long address) {
     if (HeapEntries.isHeapAddress(address)) {
       bytes -= Items.memory(entries.get(address));
+      expiringHashes.remove(entries.get(address));
       entries.free(address);
     } else {
       bytes -= Arena.memoryAt(address);

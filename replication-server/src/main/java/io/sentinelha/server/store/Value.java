@@ -9,6 +9,8 @@ public interface Value {
 
   int NOT_PACKED = Integer.MAX_VALUE;
 
+  long NO_FIELD_EXPIRY = Long.MAX_VALUE;
+
   ValueType type();
 
   /** The name that OBJECT ENCODING returns. */
@@ -25,6 +27,15 @@ public interface Value {
 
   /** A point-in-time view for another thread. Takes constant time, using copy-on-write. */
   Value frozen();
+
+  /** The earliest expiry time of a hash field, or {@link #NO_FIELD_EXPIRY}. */
+  default long nextFieldExpiry() {
+    return NO_FIELD_EXPIRY;
+  }
+
+  default boolean hasExpiringFields() {
+    return nextFieldExpiry() != NO_FIELD_EXPIRY;
+  }
 
   /** Bytes that {@link #pack} writes; {@link #NOT_PACKED} if this encoding cannot be packed. */
   default int packedLength() {

@@ -94,12 +94,12 @@ final class DeployedConfigTest {
             """
             # As Valkey 9.1 saves them.
             user default on nopass sanitize-payload ~* &* alldbs +@all
-            user app on >word ~* alldbs -@all +get +client|setinfo +hexpire +@json
+            user app on >word ~* alldbs -@all +get +client|setinfo +arset +@json
             """);
 
     try (ReplicationTestNode server =
         ReplicationTestNode.bundled(
-            folder, "--aclfile", "" + users, "--rename-command", "HEXPIRE", "")) {
+            folder, "--aclfile", "" + users, "--rename-command", "ARSET", "")) {
       assertThat(server.line("ACL LIST")).contains("-@all +get\r\n");
       assertThat(server.line("ACL SETUSER app db=1"))
           .as("a limit must not be lost")

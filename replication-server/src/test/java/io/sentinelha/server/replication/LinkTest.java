@@ -77,7 +77,8 @@ final class LinkTest {
     assertThat(master.command()).isEqualTo("REPLCONF listening-port " + replica.port());
     assertThat(master.command()).isEqualTo("REPLCONF ip-address 10.0.0.9");
     assertThat(master.command()).isEqualTo("REPLCONF capa eof capa psync2");
-    master.send("+OK\r\n+OK\r\n-ERR what is that\r\n+OK\r\n");
+    assertThat(master.command()).isEqualTo("REPLCONF version 9.1.0");
+    master.send("+OK\r\n+OK\r\n-ERR what is that\r\n+OK\r\n-ERR Unrecognized REPLCONF option\r\n");
     String id = replica.info("master_replid");
     assertThat(master.command()).isEqualTo("PSYNC " + id + " 1");
     assertThat(replica.line("ROLE")).contains("$9\r\nhandshake\r\n:-1\r\n");

@@ -20,7 +20,7 @@ final class MissedCommandTest {
 
   private static final String ID = "a".repeat(40);
   private static final String SET = encoded("SET n 1");
-  private static final String UNKNOWN = encoded("HPEXPIREAT h 99999999999999 FIELDS 1 secret");
+  private static final String UNKNOWN = encoded("ARSET a 0 secret");
 
   @TempDir private Path folder;
   private FakeMaster master;
@@ -65,8 +65,8 @@ final class MissedCommandTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "HPEXPIREAT h 99999999999999 FIELDS 1 f",
-        "HSETEX h PXAT 99999999999999 FIELDS 1 f v",
+        "ARSET a 0 f",
+        "HSETEX h NEWOPTION FIELDS 1 f v",
         "LPUSH k 1",
         "SET k v IFXX 1",
         "SELECT 99",
@@ -87,7 +87,7 @@ final class MissedCommandTest {
   @Test
   void fullSyncRestoresTheMissingEffect() throws Exception {
     master.send(UNKNOWN);
-    assertStopped("hpexpireat", 1000);
+    assertStopped("arset", 1000);
     master.accept();
     assertThat(master.greet()).isEqualTo("PSYNC ? -1");
     assertThat(replica.info("replica_incomplete")).isEqualTo("1");
@@ -114,7 +114,7 @@ final class MissedCommandTest {
     try (RawClient listener = new RawClient(replica.port())) {
       listener.call("SUBSCRIBE", "+refused-master-command");
       master.send(UNKNOWN);
-      assertThat(listener.receive()).contains("\r\n127.0.0.1 " + master.port() + " hpexpireat\r\n");
+      assertThat(listener.receive()).contains("\r\n127.0.0.1 " + master.port() + " arset\r\n");
     }
   }
 
@@ -141,7 +141,7 @@ final class MissedCommandTest {
   void aTransactionCountsAsAWholeOrNotAtAll() throws Exception {
     String begin = encoded("MULTI") + encoded("INCR n");
     master.send(SET + begin + UNKNOWN + encoded("EXEC"));
-    assertStopped("hpexpireat", 1000 + SET.length());
+    assertStopped("arset", 1000 + SET.length());
     assertThat(replica.line("GET n")).isEqualTo("$1\r\n1\r\n");
   }
 
@@ -164,7 +164,7 @@ final class MissedCommandTest {
   @Test
   void theFieldsAreThoseOfAReplica() throws Exception {
     master.send(UNKNOWN);
-    assertStopped("hpexpireat", 1000);
+    assertStopped("arset", 1000);
     replica.line("REPLICAOF NO ONE");
     assertThat(replica.info("replica_incomplete")).isEmpty();
     replica.follow(master.port());
@@ -174,7 +174,7 @@ final class MissedCommandTest {
   @Test
   void anotherMasterMakesItCompleteWithItsDataOnly() throws Exception {
     master.send(UNKNOWN);
-    assertStopped("hpexpireat", 1000);
+    assertStopped("arset", 1000);
     try (FakeMaster next = new FakeMaster()) {
       replica.follow(next.port());
       assertThat(next.accept().greet()).isEqualTo("PSYNC ? -1");
@@ -183,7 +183,7 @@ final class MissedCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"HPEXPIREAT", "LPUSH"})
+  @ValueSource(strings = {"ARSET", "LPUSH"})
   void aRestartDoesNotJumpOverIt(String command) throws Exception {
     // Then the first half of the transaction is executed.
     boolean isKnown = command.equals("LPUSH");

@@ -1,5 +1,6 @@
 package io.sentinelha.server.replication;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,16 +10,19 @@ import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.rdb.RdbValueReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests loading RDB files of newer Redis and Valkey versions. */
 final class NewerDumpTest {
@@ -52,21 +56,38 @@ final class NewerDumpTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "redis-8.8-idmp.rdb, XADD IDMP",
-    "redis-8.8-xnack.rdb, XNACK",
-    "valkey-9.1-hexpire.rdb, a hash field has a time to live"
-  })
-  void unsupportedDataIsRejectedByName(String file, String name) throws IOException {
+  @ValueSource(strings = {"redis-8.8-idmp.rdb", "redis-8.8-xnack.rdb", "valkey-9.1-hexpire.rdb"})
+  void newerFeaturesAreReadToTheChecksum(String file) throws IOException {
     try (InputStream dump = NewerDumpTest.class.getResourceAsStream(file)) {
-      RdbReader reader =
-          new RdbReader(
-              RdbInput.of(dump, Long.MAX_VALUE, RdbLimits.DEFAULT),
-              new RdbValueReader(new EncodingLimits(new SplittableRandom(1))),
-              new DiscardingRdbVisitor());
-
-      assertThatThrownBy(reader::read).hasMessageContaining(name);
+      read(dump);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REDIS0014, 1c016b, an array",
+    "REDIS0014, 07016b81bde72da2bb1eb400, a vector set",
+    "REDIS0014, 07016b01, a module value",
+    "REDIS0014, f3, key metadata of a module",
+    "VALKEY080, f3, import of cluster slots",
+    "VALKEY080, 18016b, unknown type",
+    "VALKEY080, 16016b0101660176feffffffffffffff, negative expiry time",
+    "REDIS0015, ff, unsupported RDB version",
+    "REDIS0080, ff, unsupported RDB version",
+    "VALKEY012, ff, unsupported RDB version"
+  })
+  void unsupportedDataIsRejectedByName(String header, String body, String name) {
+    byte[] dump =
+        (header + new String(HexFormat.of().parseHex(body), ISO_8859_1)).getBytes(ISO_8859_1);
+    assertThatThrownBy(() -> read(new ByteArrayInputStream(dump))).hasMessageContaining(name);
+  }
+
+  private static void read(InputStream dump) throws IOException {
+    new RdbReader(
+            RdbInput.of(dump, Long.MAX_VALUE, RdbLimits.DEFAULT),
+            new RdbValueReader(new EncodingLimits(new SplittableRandom(1))),
+            new DiscardingRdbVisitor())
+        .read();
   }
 
   private static void copy(String file, Path folder) throws IOException {

@@ -7,6 +7,7 @@ import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,10 +63,15 @@ public final class ReplicationTestNode implements AutoCloseable {
 
   /** Starts a redis-server in this directory. */
   public static ReplicationTestNode real(Path folder, String... directives) throws Exception {
+    return real(ServerBinary.REDIS, folder, directives);
+  }
+
+  public static ReplicationTestNode real(ServerBinary binary, Path folder, String... directives)
+      throws Exception {
     Files.createDirectories(folder);
     List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
     all.addAll(List.of(directives));
-    RealServer server = RealServer.start(folder, all.toArray(String[]::new));
+    RealServer server = RealServer.start(binary, folder, all.toArray(String[]::new));
     return new ReplicationTestNode(server::close, server.port());
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.DumpPayload;
+import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.arena.PagePool;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.server.store.collection.HashValue;
@@ -123,8 +124,8 @@ final class KeyspaceMemoryTest {
       keys.packAll();
       HeapEntry after = (HeapEntry) Objects.requireNonNull(find(1));
       assertThat(after.value()).isNotSameAs(value);
-      assertThat(DumpPayload.of(after, false, bytes -> {}))
-          .isEqualTo(DumpPayload.of(before, false, bytes -> {}));
+      assertThat(DumpPayload.of(after, RdbVersion.REDIS_7_4, false, bytes -> {}))
+          .isEqualTo(DumpPayload.of(before, RdbVersion.REDIS_7_4, false, bytes -> {}));
       assertThat(after.expireAt()).isEqualTo(77);
       assertThat(Items.access(after)).isEqualTo(0xabcdef);
       assertThat(keys.bytes()).isEqualTo(Items.memory(before));

@@ -160,6 +160,9 @@ final class InfoSections {
         long keys = db.keys().size();
         if (keys > 0) {
           String ttl = ",avg_ttl=" + averageMillis(engine, db);
+          if (db.keys().expiringHashes() > 0) {
+            ttl += ",subexpiry=" + db.keys().expiringHashes();
+          }
           line.accept("db" + db.index(), "keys=" + keys + ",expires=" + db.keys().expiring() + ttl);
         }
       }

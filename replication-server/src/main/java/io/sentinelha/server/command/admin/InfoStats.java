@@ -60,6 +60,7 @@ final class InfoStats implements InfoFieldProvider {
     line.accept("sync_full", stats.fullSyncs);
     line.accept("sync_partial_ok", stats.partialSyncs);
     line.accept("sync_partial_err", stats.partialSyncsRefused);
+    line.accept("expired_subkeys", stats.expiredFields);
     line.accept("expired_keys", stats.expired);
     line.accept("expired_stale_perc", "0.00");
     line.accept("expired_time_cap_reached_count", stats.expiryTimeCapReached);

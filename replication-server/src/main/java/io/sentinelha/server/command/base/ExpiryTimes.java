@@ -47,7 +47,7 @@ public final class ExpiryTimes {
     return at <= call.now() && keys.mayExpire() && !keys.isLoading();
   }
 
-  private static CommandError invalid(DataCall call) {
+  public static CommandError invalid(DataCall call) {
     return CommandError.of(
         "ERR invalid expire time in '" + call.command().fullName() + "' command");
   }

@@ -11,13 +11,15 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
+import io.sentinelha.server.command.base.FieldEffects;
 import io.sentinelha.server.command.base.LongDouble;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** Implements the hash commands: HSET, HGET, HINCRBY and the rest. */
 public final class HashCommands implements CommandFamily {
@@ -48,15 +50,7 @@ public final class HashCommands implements CommandFamily {
         .on("hgetall", call -> all(call, true, true))
         .on("hscan", HashCommands::scan)
         .on("hrandfield", new RandomFieldCommand()::pick);
-  }
-
-  private static HashValue open(DataCall call) {
-    HashValue hash = call.write(1, HashValue.class);
-    if (hash == null) {
-      hash = new HashValue(call.engine().encodingLimits());
-      call.add(1, hash);
-    }
-    return hash;
+    FieldExpiryCommands.register(registry);
   }
 
   private static boolean put(HashValue hash, Args args, int at) {
@@ -74,10 +68,13 @@ public final class HashCommands implements CommandFamily {
     if (args.count() % 2 != 0) {
       throw CommandArguments.wrongCount(call);
     }
-    HashValue hash = open(call);
+    HashValue hash = HashAccess.orCreate(call, HashAccess.write(call, 2, args.count(), 2));
     int added = 0;
     for (int i = 2; i < args.count(); i += 2) {
       added += put(hash, args, i) ? 1 : 0;
+      if (hash.hasExpiringFields()) {
+        hash.persist(args.slice(i));
+      }
     }
     call.changed(1, HASH, "hset", args.count() / 2 - 1L);
     if (call.command().name().equals("hset")) {
@@ -89,34 +86,18 @@ public final class HashCommands implements CommandFamily {
 
   private static void setIfNew(DataCall call) {
     Args args = call.args();
-    HashValue hash = call.write(1, HashValue.class);
+    HashValue hash = HashAccess.write(call, 2, 3, 1);
     if (hash != null && hash.has(args.buffer(), args.start(2), args.length(2))) {
       call.reply().integer(0);
       return;
     }
-    put(open(call), args, 2);
+    put(HashAccess.orCreate(call, hash), args, 2);
     call.changed(1, HASH, "hset");
     call.reply().integer(1);
   }
 
-  /** The value of the field that an argument names. */
-  private static @Nullable ElementView find(@Nullable HashValue hash, Args args, int name) {
-    ElementView found = new ElementView();
-    return hash != null && hash.get(args.buffer(), args.start(name), args.length(name), found)
-        ? found
-        : null;
-  }
-
   private void get(DataCall call) {
-    replyValue(call, find(call.read(1, HashValue.class), call.args(), 2));
-  }
-
-  private static void replyValue(DataCall call, @Nullable ElementView found) {
-    if (found != null) {
-      call.reply().bulk(found.array(), found.start(), found.length());
-    } else {
-      call.reply().nil();
-    }
+    HashAccess.replyValue(call, call.read(1, HashValue.class), 2);
   }
 
   private void getSeveral(DataCall call) {
@@ -124,13 +105,13 @@ public final class HashCommands implements CommandFamily {
     int count = call.args().count();
     call.reply().array(count - 2L);
     for (int i = 2; i < count; i++) {
-      replyValue(call, find(hash, call.args(), i));
+      HashAccess.replyValue(call, hash, i);
     }
   }
 
   private static void delete(DataCall call) {
     Args args = call.args();
-    HashValue hash = call.write(1, HashValue.class);
+    HashValue hash = HashAccess.write(call, 2, args.count(), 1);
     int removed = 0;
     for (int i = 2; hash != null && i < args.count() && hash.size() > 0; i++) {
       removed += hash.remove(args.buffer(), args.start(i), args.length(i)) ? 1 : 0;
@@ -144,23 +125,22 @@ public final class HashCommands implements CommandFamily {
 
   private void textLength(DataCall call) {
     HashValue hash = call.read(1, HashValue.class);
-    ElementView found = find(hash, call.args(), 2);
+    ElementView found = HashAccess.find(call, hash, 2);
     call.reply().integer(found != null ? found.length() : 0);
   }
 
   private static void exists(DataCall call) {
-    Args args = call.args();
     HashValue hash = call.read(1, HashValue.class);
-    boolean isThere = hash != null && hash.has(args.buffer(), args.start(2), args.length(2));
+    boolean isThere = hash != null && HashAccess.has(call, hash, 2);
     call.reply().integer(isThere ? 1 : 0);
   }
 
   private void add(DataCall call) {
     Args args = call.args();
     long by = args.number(3);
-    HashValue hash = call.write(1, HashValue.class);
+    HashValue hash = HashAccess.write(call, 2, 3, 1);
     long before = 0;
-    ElementView found = find(hash, args, 2);
+    ElementView found = HashAccess.find(call, hash, 2);
     if (found != null) {
       before = Numbers.parse(found.array(), found.start(), found.length(), NO_INTEGER);
     }
@@ -168,7 +148,7 @@ public final class HashCommands implements CommandFamily {
     if (((before ^ sum) & (by ^ sum)) < 0) {
       throw CommandError.of("ERR increment or decrement would overflow");
     }
-    open(call).put(args.slice(2), Slice.of(Numbers.text(sum)));
+    HashAccess.orCreate(call, hash).put(args.slice(2), Slice.of(Numbers.text(sum)));
     call.changed(1, HASH, "hincrby");
     call.reply().integer(sum);
   }
@@ -179,9 +159,9 @@ public final class HashCommands implements CommandFamily {
     if (!by.isFinite()) {
       throw NAN_OR_INFINITY;
     }
-    HashValue hash = call.write(1, HashValue.class);
+    HashValue hash = HashAccess.write(call, 2, 3, 1);
     LongDouble sum = by;
-    ElementView found = find(hash, args, 2);
+    ElementView found = HashAccess.find(call, hash, 2);
     if (found != null) {
       sum = existing(found).plus(by);
     }
@@ -189,9 +169,13 @@ public final class HashCommands implements CommandFamily {
       throw CommandError.of("ERR increment would produce NaN or Infinity");
     }
     byte[] text = sum.text().getBytes(ISO_8859_1);
-    open(call).put(args.slice(2), Slice.of(text));
+    HashAccess.orCreate(call, hash).put(args.slice(2), Slice.of(text));
     call.changed(1, HASH, "hincrbyfloat");
     call.propagate(HSET, args.bytes(1), args.bytes(2), text);
+    long at = hash == null ? Items.NEVER : hash.expiryOf(args.slice(2));
+    if (at != Items.NEVER) { // The HSET removes the expiry time.
+      FieldEffects.propagateExpiry(call, at, List.of(args.bytes(2)));
+    }
     call.reply().bulk(text);
   }
 
@@ -206,7 +190,8 @@ public final class HashCommands implements CommandFamily {
   private static void all(DataCall call, boolean names, boolean values) {
     HashValue hash = call.read(1, HashValue.class);
     ReplyBuffer reply = call.reply();
-    long size = hash == null ? 0 : hash.size();
+    long now = HashAccess.expiryTime(call);
+    long size = hash == null ? 0 : hash.liveSize(now);
     if (names && values) {
       reply.map(size);
     } else {
@@ -216,6 +201,9 @@ public final class HashCommands implements CommandFamily {
       return;
     }
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
+      if (hash.isExpired(cursor.name(), now)) {
+        continue;
+      }
       if (names) {
         CollectionCommandSupport.writeElement(reply, cursor.name());
       }
@@ -234,7 +222,7 @@ public final class HashCommands implements CommandFamily {
                 cursor,
                 most,
                 (name, value) -> {
-                  if (scan.matches(name)) {
+                  if (scan.matches(name) && !hash.isExpired(name, HashAccess.expiryTime(call))) {
                     scan.add(name);
                     scan.add(value);
                   }

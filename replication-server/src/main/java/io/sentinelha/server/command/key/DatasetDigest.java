@@ -34,6 +34,7 @@ final class DatasetDigest {
 
   static final int SIZE = 20;
 
+  private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(ISO_8859_1);
   private static final byte[] EXPIRES = "!!expire!!".getBytes(ISO_8859_1);
 
   private final MessageDigest sha;
@@ -110,6 +111,9 @@ final class DatasetDigest {
         Arrays.fill(element, (byte) 0);
         mix(element, cursor.name());
         mix(element, cursor.value());
+        if (hash.expiryOf(cursor.name().slice()) != Items.NEVER) {
+          xor(element, FIELD_EXPIRES, 0, FIELD_EXPIRES.length);
+        }
         xor(digest, element, 0, SIZE);
       }
     } else if (value instanceof StreamValue stream) {

@@ -5,19 +5,17 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
-import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.rdb.DumpPayload;
+import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +48,13 @@ public final class DumpCommands implements CommandFamily {
     }
     Setting compression = call.engine().settings().find("rdbcompression");
     boolean compresses = !(compression instanceof BoolSetting yes) || yes.value();
-    call.reply().bulk(DumpPayload.of(item, compresses, new ResultSizeGuard(call)::growTo));
+    call.reply()
+        .bulk(
+            DumpPayload.of(
+                item,
+                RdbVersion.dialect(call.engine().settings()),
+                compresses,
+                new ResultSizeGuard(call)::growTo));
   }
 
   private static void restore(DataCall call) {
@@ -68,6 +72,7 @@ public final class DumpCommands implements CommandFamily {
     }
     long expireAt = expireAt(call, time, options.absolute());
     Object item = item(call, expireAt);
+    RestoreEffects effects = new RestoreEffects(call, item);
     if (old != null) {
       call.find(1);
       call.remove(1);
@@ -84,7 +89,7 @@ public final class DumpCommands implements CommandFamily {
             item,
             call.engine().accessClock().loaded(options.idle(), options.frequency(), call.now()));
     call.changed(1, GENERIC, "restore");
-    propagate(call, expireAt, time > 0 && !options.absolute());
+    effects.propagate(expireAt, time > 0 && !options.absolute());
     call.reply().ok();
   }
 
@@ -122,17 +127,6 @@ public final class DumpCommands implements CommandFamily {
       call.propagate(ByteText.toBytes("DEL"), call.args().bytes(1));
     }
     call.reply().ok();
-  }
-
-  /** Propagates a relative TTL as an absolute time, so that it is the same on replicas. */
-  private static void propagate(DataCall call, long expireAt, boolean relative) {
-    if (!relative) {
-      return;
-    }
-    List<byte[]> words = CommandArguments.copies(call.args(), 0, call.args().count());
-    words.set(2, Numbers.text(expireAt));
-    words.add(ByteText.toBytes("ABSTTL"));
-    call.propagate(words.toArray(byte[][]::new));
   }
 
   private static Options options(Args args) {

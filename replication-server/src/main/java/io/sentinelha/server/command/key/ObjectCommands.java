@@ -7,6 +7,7 @@ import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.rdb.DumpPayload;
+import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import java.util.Locale;
@@ -124,7 +125,13 @@ final class ObjectCommands {
                 "Value at:0x0 refcount:%d encoding:%s serializedlength:%d lru:%d lru_seconds_idle:%d",
                 isShared(item) ? SHARED : 1,
                 encoding(item),
-                DumpPayload.of(item, true, new ResultSizeGuard(call)::growTo).length - DUMP_FRAME,
+                DumpPayload.of(
+                            item,
+                            RdbVersion.dialect(call.engine().settings()),
+                            true,
+                            new ResultSizeGuard(call)::growTo)
+                        .length
+                    - DUMP_FRAME,
                 access,
                 Math.max(0, call.engine().accessClock().idleSeconds(access, call.now()))));
   }

@@ -41,12 +41,15 @@ final class SortPattern {
       return Items.isString(item) ? Items.text(item).toArray() : null;
     }
     return item instanceof HeapEntry entry && entry.value() instanceof HashValue hash
-        ? field(hash, text, arrow + 2)
+        ? field(hash, text, arrow + 2, call.engine().keys().fieldExpiryTime())
         : null;
   }
 
-  private static byte @Nullable [] field(HashValue hash, byte[] text, int from) {
+  private static byte @Nullable [] field(HashValue hash, byte[] text, int from, long now) {
     ElementView found = new ElementView();
-    return hash.get(text, from, text.length - from, found) ? found.toArray() : null;
+    return hash.get(text, from, text.length - from, found)
+            && !hash.isExpired(text, from, text.length - from, now)
+        ? found.toArray()
+        : null;
   }
 }

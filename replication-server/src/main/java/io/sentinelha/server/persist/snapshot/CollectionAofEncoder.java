@@ -3,7 +3,9 @@ package io.sentinelha.server.persist.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
@@ -21,6 +23,8 @@ final class CollectionAofEncoder {
   private static final byte[] SADD = ascii("SADD");
   private static final byte[] ZADD = ascii("ZADD");
   private static final byte[] HMSET = ascii("HMSET");
+  private static final byte[] HPEXPIREAT = ascii("HPEXPIREAT");
+  private static final byte[] FIELDS = ascii("FIELDS");
 
   private final CommandOutput out;
   private final Slice key;
@@ -69,6 +73,14 @@ final class CollectionAofEncoder {
       element(HMSET, index, hash.size(), 2);
       text(cursor.name());
       text(cursor.value());
+    }
+    for (HashValue.Cursor cursor = hash.cursor(); hash.hasExpiringFields() && cursor.next(); ) {
+      long at = hash.expiryOf(cursor.name().slice());
+      if (at != Items.NEVER) {
+        out.array(6).bulk(HPEXPIREAT).bulk(key.array(), key.start(), key.length());
+        out.bulk(Numbers.text(at)).bulk(FIELDS).bulk(Numbers.text(1));
+        text(cursor.name());
+      }
     }
   }
 

@@ -1,7 +1,6 @@
 package io.sentinelha.server.persist.snapshot;
 
 import io.sentinelha.server.keyspace.AccessClock;
-import io.sentinelha.server.rdb.RdbOutput;
 import io.sentinelha.server.rdb.RdbVisitor;
 import io.sentinelha.server.rdb.RdbWriter;
 import io.sentinelha.server.store.Items;
@@ -28,13 +27,13 @@ public final class RdbSnapshotEncoder implements SnapshotEncoder {
    * @param access decodes the LRU/LFU data of items; null to omit that data
    */
   public RdbSnapshotEncoder(
-      RdbOutput out,
+      RdbWriter writer,
       Map<String, String> auxFields,
       List<byte[]> functions,
       List<SnapshotDatabase> databases,
       @Nullable AccessClock access,
       long nowMillis) {
-    this.writer = new RdbWriter(out);
+    this.writer = writer;
     this.access = access;
     this.nowMillis = nowMillis;
     this.auxFields = auxFields;

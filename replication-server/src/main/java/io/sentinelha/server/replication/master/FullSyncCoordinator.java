@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.replication.stream.MasterStreamWriter;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs full synchronizations, with one snapshot for all replicas that are waiting when it starts. A
- * replica that arrives later joins a disk-based snapshot, or waits for the next one.
+ * replica that arrives later joins a disk-based snapshot, or waits for the next one. Replicas that
+ * need different RDB versions take turns.
  */
 public final class FullSyncCoordinator {
 
@@ -37,6 +39,9 @@ public final class FullSyncCoordinator {
   private @Nullable DisklessSyncSnapshot diskless;
 
   private @Nullable DiskSyncSnapshot diskBased;
+
+  /** The version of the running snapshot. */
+  private RdbVersion version = RdbVersion.REDIS_7_0;
 
   private long files;
 
@@ -65,7 +70,9 @@ public final class FullSyncCoordinator {
 
   /** Schedules a full sync for a replica. */
   public void queue(ConnectedReplica replica) {
-    if (diskBased != null && join(replica)) {
+    if (diskBased != null
+        && (version.equals(RdbVersion.REDIS_7_0) || version.equals(dialect(replica)))
+        && join(replica)) {
       return;
     }
     if (isActive()) {
@@ -119,8 +126,22 @@ public final class FullSyncCoordinator {
             || (maxReplicas > 0 && waiting.size() >= maxReplicas)
             || engine.now() - since >= 1000 * settings.disklessDelay.value();
     if (due) {
-      begin(waiting, streams);
+      version = versionFor(waiting.get(0));
+      begin(
+          waiting.stream().filter(replica -> versionFor(replica).equals(version)).toList(),
+          streams);
     }
+  }
+
+  private RdbVersion versionFor(ConnectedReplica replica) {
+    return persistence.snapshotVersion(dialect(replica));
+  }
+
+  private RdbVersion dialect(ConnectedReplica replica) {
+    if (replica.announced().snapshotOnly) { // A backup, which is like this server's own files.
+      return RdbVersion.dialect(engine.settings());
+    }
+    return replica.announced().readsValkeyRdb ? RdbVersion.VALKEY_9 : RdbVersion.REDIS_7_4;
   }
 
   /** Whether writes are stalled for lack of replicas, in which case the delay is skipped. */
@@ -149,13 +170,13 @@ public final class FullSyncCoordinator {
     try {
       if (streams) {
         DisklessSyncSnapshot sockets = new DisklessSyncSnapshot(engine.newId());
-        persistence.snapshot(sockets, this::ended);
+        persistence.snapshot(version, sockets, this::ended);
         diskless = sockets;
         waiting.forEach(replica -> acceptNow(replica, sockets.share()));
         pump(sockets);
       } else {
         DiskSyncSnapshot file = new DiskSyncSnapshot(temporary());
-        persistence.snapshot(file, this::ended);
+        persistence.snapshot(version, file, this::ended);
         diskBased = file;
         waiting.forEach(replica -> acceptNow(replica, null));
       }

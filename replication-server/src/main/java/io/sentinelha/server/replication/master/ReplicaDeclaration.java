@@ -16,6 +16,11 @@ public final class ReplicaDeclaration {
 
   public boolean supportsPsync2;
 
+  /**
+   * Whether it has sent {@code version}, as Valkey and the bundled server do and Redis does not.
+   */
+  public boolean readsValkeyRdb;
+
   /** {@code rdb-only}: wants the RDB without the replication stream. */
   public boolean snapshotOnly;
 

@@ -71,6 +71,8 @@ final class MasterConnector {
       handshake.send(false, "REPLCONF", "ip-address", settings.announceIp.value());
     }
     handshake.send(false, "REPLCONF", "capa", "eof", "capa", "psync2");
+    // Without a version, Valkey falls back to a format that cannot hold expiring hash fields.
+    handshake.send(false, "REPLCONF", "version", "9.1.0");
   }
 
   private int ownPort() {

@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.collection;
 
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import java.util.Objects;
@@ -10,14 +11,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Redis hash. A small one is a listpack of alternating fields and values in insertion order; a
  * larger one is a {@link CollectionTable}.
+ *
+ * <p>Expiry times are stored apart from the fields. The hash has no clock, so it returns an expired
+ * field until that is removed.
  */
 public final class HashValue implements Value {
+
+  /** The latest expiry time of a field that Redis accepts, in the year 4199. */
+  public static final long MAX_EXPIRY = (1L << 46) - 1;
 
   private static final int OVERHEAD = 32;
 
   private final EncodingLimits limits;
   private @Nullable MutableListpack packed;
   private @Nullable CollectionTable table;
+
+  /** Null unless a field has an expiry time. */
+  private @Nullable FieldExpiries expiries;
 
   /** Whether a copy shares the listpack, which must then be copied before a write. */
   private boolean shared;
@@ -126,12 +136,16 @@ public final class HashValue implements Value {
         : table().find(name, from, length) != null;
   }
 
+  public boolean has(Slice name) {
+    return has(name.array(), name.start(), name.length());
+  }
+
   public boolean put(Slice name, Slice value) {
     return put(
         name.array(), name.start(), name.length(), value.array(), value.start(), value.length());
   }
 
-  /** Sets a field; returns whether it is new. */
+  /** Sets a field and keeps its expiry time; returns whether it is new. */
   public boolean put(
       byte[] name, int nameFrom, int nameLength, byte[] value, int valueFrom, int valueLength) {
     if (packed != null && (nameLength > limits.hashValue || valueLength > limits.hashValue)) {
@@ -154,8 +168,15 @@ public final class HashValue implements Value {
     return true;
   }
 
+  public boolean remove(Slice name) {
+    return remove(name.array(), name.start(), name.length());
+  }
+
   /** Removes a field; returns whether it existed. */
   public boolean remove(byte[] name, int from, int length) {
+    if (expiries != null) {
+      persist(new Slice(name, from, length));
+    }
     if (packed == null) {
       return table().remove(name, from, length) != null;
     }
@@ -167,6 +188,59 @@ public final class HashValue implements Value {
     MutableListpack listpack = writable(packed);
     listpack.remove(listpack.first() + distance, 2);
     return true;
+  }
+
+  /** A field's expiry time in Unix milliseconds, or {@link Items#NEVER}. */
+  public long expiryOf(Slice name) {
+    return expiries == null ? Items.NEVER : expiries.get(name);
+  }
+
+  /** Sets the expiry time of an existing field, clamped to the range that Redis can load. */
+  public void expireAt(Slice name, long at) {
+    if (expiries == null) {
+      expiries = new FieldExpiries(limits);
+    }
+    expiries.put(name, Math.max(1, Math.min(at, MAX_EXPIRY)));
+  }
+
+  /** Removes a field's expiry time; returns whether it had one. */
+  public boolean persist(Slice name) {
+    if (expiries == null || !expiries.remove(name)) {
+      return false;
+    }
+    if (expiries.isEmpty()) {
+      expiries = null;
+    }
+    return true;
+  }
+
+  public boolean isExpired(byte[] name, int from, int length, long now) {
+    if (nextFieldExpiry() > now) {
+      return false;
+    }
+    long at = expiryOf(new Slice(name, from, length));
+    return at != Items.NEVER && at <= now;
+  }
+
+  public boolean isExpired(ElementView name, long now) {
+    return isExpired(name.array(), name.start(), name.length(), now);
+  }
+
+  /** The number of fields that have not expired. */
+  public long liveSize(long now) {
+    return expiries == null ? size() : size() - expiries.countUpTo(now);
+  }
+
+  /** Removes the field that expires first, which must exist, and returns its name. */
+  public byte[] removeNextToExpire() {
+    byte[] name = Objects.requireNonNull(expiries).earliestName();
+    remove(name, 0, name.length);
+    return name;
+  }
+
+  @Override
+  public long nextFieldExpiry() {
+    return expiries == null ? NO_FIELD_EXPIRY : expiries.earliest();
   }
 
   private MutableListpack writable(MutableListpack listpack) {
@@ -288,12 +362,16 @@ public final class HashValue implements Value {
 
   @Override
   public String encoding() {
-    return packed != null ? "listpack" : "hashtable";
+    if (packed == null) {
+      return "hashtable";
+    }
+    return expiries == null ? "listpack" : "listpackex";
   }
 
   @Override
   public long memory() {
     return OVERHEAD
+        + (expiries == null ? 0 : expiries.memory())
         + (packed != null ? MutableListpack.OVERHEAD + packed.capacity() : table().memory());
   }
 
@@ -305,7 +383,9 @@ public final class HashValue implements Value {
   @Override
   public HashValue copy() {
     shared = true;
-    return new HashValue(limits, packed, table == null ? null : table.twin());
+    HashValue copy = new HashValue(limits, packed, table == null ? null : table.twin());
+    copy.expiries = expiries == null ? null : expiries.copy();
+    return copy;
   }
 
   @Override
@@ -315,7 +395,7 @@ public final class HashValue implements Value {
 
   @Override
   public int packedLength() {
-    return PackedEncoding.length(packed);
+    return expiries == null ? PackedEncoding.length(packed) : NOT_PACKED;
   }
 
   @Override

@@ -1,0 +1,217 @@
+package io.sentinelha.server.command.hash;
+
+import static io.sentinelha.server.keyspace.NotificationClass.HASH;
+
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.Slice;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.FieldEffects;
+import io.sentinelha.server.command.hash.FieldOptions.Option;
+import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.ValueType;
+import io.sentinelha.server.store.collection.HashValue;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Implements the HEXPIRE and HTTL families, HPERSIST, HGETEX, HSETEX and HGETDEL. */
+final class FieldExpiryCommands {
+
+  // The replies for one field.
+  private static final int NO_FIELD = -2;
+  private static final int NO_EXPIRY = -1;
+  private static final int CONDITION_NOT_MET = 0;
+  private static final int CHANGED = 1;
+  private static final int DELETED = 2;
+
+  /** Approximate bytes of one expiry time, without the field's name. */
+  private static final long EXPIRY_BYTES = 80;
+
+  private FieldExpiryCommands() {}
+
+  static void register(DataCommandRegistry registry) {
+    registry
+        .table(FieldExpiryCommands.class, "field-expiry.txt")
+        .on("hexpire", call -> expire(call, Option.EX))
+        .on("hpexpire", call -> expire(call, Option.PX))
+        .on("hexpireat", call -> expire(call, Option.EXAT))
+        .on("hpexpireat", call -> expire(call, Option.PXAT))
+        .on("httl", call -> replyTimes(call, call.now(), 1000))
+        .on("hpttl", call -> replyTimes(call, call.now(), 1))
+        .on("hexpiretime", call -> replyTimes(call, 0, 1000))
+        .on("hpexpiretime", call -> replyTimes(call, 0, 1))
+        .on("hpersist", FieldExpiryCommands::persist)
+        .on("hgetdel", FieldExpiryCommands::getAndDelete)
+        .on("hgetex", FieldExpiryCommands::getAndExpire)
+        .on("hsetex", FieldExpiryCommands::setAndExpire);
+  }
+
+  /** Redis reports the wrong type before any wrong argument. */
+  private static void checkType(DataCall call) {
+    Object item = call.peek(1);
+    if (item != null && Items.type(item) != ValueType.HASH) {
+      throw CommandError.WRONG_TYPE;
+    }
+  }
+
+  /**
+   * Expiry times can be set on a full server, to free memory later, but only within its reserve.
+   */
+  private static void requireMemory(DataCall call, FieldOptions options) {
+    if (options.expireAt() > call.now() && !LinkRole.isReplaying(call.client())) {
+      call.engine()
+          .eviction()
+          .requireReserve(call.args().size() + EXPIRY_BYTES * options.fields().count());
+    }
+  }
+
+  private static void expire(DataCall call, Option unit) {
+    checkType(call);
+    FieldOptions options = FieldOptions.ofExpire(call, unit);
+    requireMemory(call, options);
+    FieldArguments fields = options.fields();
+    HashValue hash = HashAccess.write(call, fields);
+    FieldChange change = FieldChange.expiry(call, hash, options.expireAt());
+    int[] results = new int[fields.count()];
+    for (int i = 0; i < results.length; i++) {
+      Slice name = call.args().slice(fields.first() + i);
+      if (hash == null || !hash.has(name)) {
+        results[i] = NO_FIELD;
+      } else if (options.allowsReplacing(hash.expiryOf(name))) {
+        change.apply(name);
+        results[i] = change.deletes() ? DELETED : CHANGED;
+      } else {
+        results[i] = CONDITION_NOT_MET;
+      }
+    }
+    change.publish();
+    replyResults(call, results);
+  }
+
+  private static void persist(DataCall call) {
+    checkType(call);
+    FieldArguments fields = FieldArguments.afterKey(call);
+    HashValue hash = HashAccess.write(call, fields);
+    FieldChange change = FieldChange.expiry(call, hash, Items.NEVER);
+    int[] results = new int[fields.count()];
+    for (int i = 0; i < results.length; i++) {
+      Slice name = call.args().slice(fields.first() + i);
+      if (hash == null || !hash.has(name)) {
+        results[i] = NO_FIELD;
+      } else {
+        results[i] = change.apply(name) ? CHANGED : NO_EXPIRY;
+      }
+    }
+    change.publish();
+    replyResults(call, results);
+  }
+
+  private static void replyResults(DataCall call, int[] results) {
+    call.reply().array(results.length);
+    for (int result : results) {
+      call.reply().integer(result);
+    }
+  }
+
+  private static void replyTimes(DataCall call, long since, long unitMillis) {
+    HashValue hash = call.read(1, HashValue.class);
+    FieldArguments fields = FieldArguments.afterKey(call);
+    call.reply().array(fields.count());
+    for (int i = fields.first(); i < fields.end(); i++) {
+      if (hash == null || !HashAccess.has(call, hash, i)) {
+        call.reply().integer(NO_FIELD);
+      } else {
+        long at = hash.expiryOf(call.args().slice(i));
+        call.reply()
+            .integer(at == Items.NEVER ? NO_EXPIRY : (at - since + unitMillis - 1) / unitMillis);
+      }
+    }
+  }
+
+  private static void getAndDelete(DataCall call) {
+    checkType(call);
+    FieldArguments fields = FieldArguments.afterKey(call);
+    HashValue hash = HashAccess.write(call, fields);
+    FieldChange change = FieldChange.deletion(call, hash);
+    call.reply().array(fields.count());
+    for (int i = fields.first(); i < fields.end(); i++) {
+      HashAccess.replyValue(call, hash, i);
+      change.apply(call.args().slice(i));
+    }
+    change.publish();
+  }
+
+  private static void getAndExpire(DataCall call) {
+    checkType(call);
+    FieldOptions options = FieldOptions.ofGet(call);
+    requireMemory(call, options);
+    FieldArguments fields = options.fields();
+    HashValue hash = HashAccess.write(call, fields);
+    FieldChange change = FieldChange.expiry(call, hash, options.expireAt());
+    call.reply().array(fields.count());
+    for (int i = fields.first(); i < fields.end(); i++) {
+      HashAccess.replyValue(call, hash, i);
+      if (options.expireAt() != Items.NEVER || options.has(Option.PERSIST)) {
+        change.apply(call.args().slice(i));
+      }
+    }
+    change.publish();
+  }
+
+  private static void setAndExpire(DataCall call) {
+    FieldOptions options = FieldOptions.ofSet(call);
+    FieldArguments fields = options.fields();
+    HashValue found = HashAccess.write(call, fields);
+    if (!maySet(call, found, options)) {
+      call.reply().integer(0);
+      return;
+    }
+    HashValue hash = HashAccess.orCreate(call, found);
+    FieldChange change = FieldChange.expiry(call, hash, options.expireAt());
+    for (int i = fields.first(); i < fields.end(); i += 2) {
+      hash.put(call.args().slice(i), call.args().slice(i + 1));
+      if (!options.has(Option.KEEPTTL)) {
+        change.apply(call.args().slice(i));
+      }
+    }
+    call.changed(1, HASH, "hset", fields.count());
+    if (change.deletes()) {
+      change.publish();
+    } else {
+      publishSet(call, hash, options);
+    }
+    call.reply().integer(1);
+  }
+
+  /** NX and XX, which only Valkey has, test the key. FNX and FXX test every field. */
+  private static boolean maySet(DataCall call, @Nullable HashValue hash, FieldOptions options) {
+    if (hash == null) {
+      return !options.has(Option.XX) && !options.has(Option.FXX);
+    }
+    if (options.has(Option.FNX) || options.has(Option.FXX)) {
+      for (int i = options.fields().first(); i < options.fields().end(); i += 2) {
+        if (hash.has(call.args().slice(i)) != options.has(Option.FXX)) {
+          return false;
+        }
+      }
+    }
+    return !options.has(Option.NX);
+  }
+
+  private static void publishSet(DataCall call, HashValue hash, FieldOptions options) {
+    FieldArguments fields = options.fields();
+    List<byte[]> pairs = CommandArguments.copies(call.args(), fields.first(), fields.end());
+    if (options.expireAt() != Items.NEVER) {
+      call.notify(1, HASH, "hexpire");
+      FieldEffects.propagate(
+          call, "HSETEX", List.of("PXAT", options.expireAt(), "FIELDS", fields.count()), pairs);
+    } else if (options.has(Option.KEEPTTL) && hash.hasExpiringFields()) {
+      FieldEffects.propagate(call, "HSETEX", List.of("KEEPTTL", "FIELDS", fields.count()), pairs);
+    } else {
+      // Redis 8 propagates every HINCRBYFLOAT as HSETEX, and the AOF must stay readable by 7.0.
+      FieldEffects.propagate(call, "HSET", List.of(), pairs);
+    }
+  }
+}
