@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
  * The product and release of a data node, and the RDB formats that it writes and loads.
  *
  * @param series major * 100 + minor; patch releases never change the format
+ * @param hasExpiringFields whether it is a bundled server whose expiring hash fields need a newer
+ *     format
  */
-record ServerVersion(Product product, int series, String number) {
+record ServerVersion(Product product, int series, String number, boolean hasExpiringFields) {
 
   enum Product {
     REDIS,
@@ -51,10 +53,12 @@ record ServerVersion(Product product, int series, String number) {
   private static final int LAST_SHARED_FORMAT = 11;
 
   private static final int BUNDLED_WRITES = 10;
+  private static final int FIRST_WITH_FIELD_EXPIRY = 12;
   private static final List<Integer> BUNDLED_LOADS_ABOVE_SHARED = List.of(12, 13, 14, 80, 81);
 
   private static final Pattern REDIS = versionLine("redis_version");
   private static final Pattern VALKEY = versionLine("valkey_version");
+  private static final Pattern EXPIRING_FIELDS = Pattern.compile("(?m)^db\\d+:.*,subexpiry=[1-9]");
 
   private static Pattern versionLine(String field) {
     return Pattern.compile("(?m)^" + field + ":((\\d{1,3})\\.(\\d{1,3})\\.\\d{1,3})");
@@ -72,13 +76,18 @@ record ServerVersion(Product product, int series, String number) {
       return Optional.empty();
     }
     int series = Integer.parseInt(found.group(2)) * 100 + Integer.parseInt(found.group(3));
-    return Optional.of(new ServerVersion(product, series, found.group(1)));
+    return Optional.of(
+        new ServerVersion(
+            product,
+            series,
+            found.group(1),
+            product == Product.BUNDLED && EXPIRING_FIELDS.matcher(info).find()));
   }
 
   /** The format of its dumps; for a release that is newer than the tables, a lower bound. */
   int rdbVersion() {
     if (product == Product.BUNDLED) {
-      return BUNDLED_WRITES;
+      return hasExpiringFields ? FIRST_WITH_FIELD_EXPIRY : BUNDLED_WRITES;
     }
     return (product == Product.VALKEY ? VALKEY_FORMATS : REDIS_FORMATS)
         .stream().filter(f -> series >= f.sinceSeries).findFirst().orElseThrow().rdbVersion;
@@ -103,6 +112,9 @@ record ServerVersion(Product product, int series, String number) {
     if (product == Product.BUNDLED) {
       return master.isKnown()
           && (format <= LAST_SHARED_FORMAT || BUNDLED_LOADS_ABOVE_SHARED.contains(format));
+    }
+    if (master.product == Product.BUNDLED) {
+      return format <= rdbVersion(); // It sends each product that product's own format.
     }
     return master.isKnown()
         && format <= rdbVersion()

@@ -57,6 +57,9 @@ final class PrecheckTest {
   private final Node other = new Node(3);
 
   private static String info(String version) {
+    if (version.equals("expiring")) {
+      return info("bundled") + "db3:keys=1,expires=0,avg_ttl=0,subexpiry=1\r\n";
+    }
     if (version.equals("bundled")) {
       return "redis_version:7.0.15\r\natomicvar_api:java\r\n";
     }
@@ -80,14 +83,36 @@ final class PrecheckTest {
 
   @ParameterizedTest
   @CsvSource({
-    "7.0.15, 7.0.1, true", "6.2.14, 7.0.15, false", "7.0.15, 7.2.4, false", "7.2.4, 7.4.0, false",
-    "7.4.0, 8.4.0, true", "8.4.0, 8.6.0, false", "8.6.0, 8.8.0, false", "8.8.0, 7.0.15, true",
-    "7.0.15, v8.1.0, false", "7.2.4, v8.1.0, true", "v8.1.0, 7.2.4, true", "v9.0.0, 7.0.15, true",
-    "v9.0.0, 7.4.0, false", "8.8.0, v9.0.0, false", "v8.1.0, v9.0.0, false", "v9.0.0, v9.1.0, true",
-    "bundled, 8.8.0, true", "bundled, v9.0.0, true", "bundled, v10.0.0, false",
-        "7.0.15, bundled, true",
-    "6.2.14, bundled, false", "8.8.0, 20.0.0, false", "20.0.0, 20.0.1, true",
-        "bundled, 20.0.0, false"
+    "7.0.15, 7.0.1, true",
+    "6.2.14, 7.0.15, false",
+    "7.0.15, 7.2.4, false",
+    "7.2.4, 7.4.0, false",
+    "7.4.0, 8.4.0, true",
+    "8.4.0, 8.6.0, false",
+    "8.6.0, 8.8.0, false",
+    "8.8.0, 7.0.15, true",
+    "7.0.15, v8.1.0, false",
+    "7.2.4, v8.1.0, true",
+    "v8.1.0, 7.2.4, true",
+    "v9.0.0, 7.0.15, true",
+    "v9.0.0, 7.4.0, false",
+    "8.8.0, v9.0.0, false",
+    "v8.1.0, v9.0.0, false",
+    "v9.0.0, v9.1.0, true",
+    "bundled, 8.8.0, true",
+    "bundled, v9.0.0, true",
+    "bundled, v10.0.0, false",
+    "7.0.15, bundled, true",
+    "6.2.14, bundled, false",
+    "8.8.0, 20.0.0, false",
+    "20.0.0, 20.0.1, true",
+    "bundled, 20.0.0, false",
+    "7.0.15, expiring, false",
+    "7.2.4, expiring, false",
+    "7.4.0, expiring, true",
+    "v8.1.0, expiring, false",
+    "v9.0.0, expiring, true",
+    "bundled, expiring, true"
   })
   void whichServerLoadsWhichDump(String reader, String writer, boolean loads) {
     ServerVersion source = ServerVersion.parse(info(writer)).orElseThrow();
