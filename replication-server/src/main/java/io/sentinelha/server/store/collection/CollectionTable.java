@@ -17,6 +17,10 @@ final class CollectionTable {
 
   private static final int ITEM_OVERHEAD = 16;
   private static final int PART_OVERHEAD = 96;
+
+  /** A hash and a reference, which ZGC does not compress. */
+  private static final long SLOT_BYTES = Integer.BYTES + Long.BYTES;
+
   private static final int TRIES = 64;
 
   /** Sibling segments with fewer items in total are merged. */
@@ -67,7 +71,7 @@ final class CollectionTable {
   }
 
   private static long memory(TableSegment part) {
-    return PART_OVERHEAD + 8L * part.slots() + part.slots() / 8;
+    return PART_OVERHEAD + SLOT_BYTES * part.slots() + part.slots() / 8;
   }
 
   private static long memory(byte[] item) {

@@ -9,6 +9,7 @@ final class RankInner extends RankNode {
   final RankNode[] children;
   private final double[] scores;
   private final byte[][] bounds;
+  private int leaves;
 
   private RankInner(int epoch, RankNode[] children, double[] scores, byte[][] bounds) {
     super(epoch);
@@ -37,6 +38,12 @@ final class RankInner extends RankNode {
     scores[at] = ItemLayout.score(bounds[at]);
     size++;
     count += child.count;
+    leaves += child.leaves();
+  }
+
+  @Override
+  int leaves() {
+    return leaves;
   }
 
   @Override
@@ -47,6 +54,7 @@ final class RankInner extends RankNode {
     RankInner copy = new RankInner(newEpoch, children.clone(), scores.clone(), bounds.clone());
     copy.size = size;
     copy.count = count;
+    copy.leaves = leaves;
     return copy;
   }
 
@@ -68,7 +76,9 @@ final class RankInner extends RankNode {
   @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch) {
     int at = childFor(score, item);
     RankNode child = ownChild(at, newEpoch);
+    leaves -= child.leaves();
     RankNode split = child.add(score, item, isLast && at == size - 1, newEpoch);
+    leaves += child.leaves();
     count++;
     if (split == null) {
       return null;
@@ -113,6 +123,10 @@ final class RankInner extends RankNode {
     System.arraycopy(scores, from, right.scores, 0, right.size);
     System.arraycopy(bounds, from, right.bounds, 0, right.size);
     right.count = right.sum();
+    for (int i = from; i < size; i++) {
+      right.leaves += children[i].leaves();
+    }
+    leaves -= right.leaves;
     Arrays.fill(children, from, size, null);
     Arrays.fill(bounds, from, size, null);
     size = from;
@@ -124,7 +138,9 @@ final class RankInner extends RankNode {
   void remove(double score, byte[] item, int newEpoch) {
     int at = childFor(score, item);
     RankNode child = ownChild(at, newEpoch);
+    leaves -= child.leaves();
     child.remove(score, item, newEpoch);
+    leaves += child.leaves();
     count--;
     if (child.size < MERGE_THRESHOLD) {
       joinSmall(at, newEpoch);
@@ -139,12 +155,15 @@ final class RankInner extends RankNode {
     }
     int left = at > 0 ? at - 1 : at;
     if (left + 1 < size && children[left].size + children[left + 1].size <= MAX_SIZE / 4 * 3) {
+      leaves -= children[left].leaves();
       ownChild(left, newEpoch).join(children[left + 1]);
+      leaves += children[left].leaves();
       drop(left + 1);
     }
   }
 
   private void drop(int at) {
+    leaves -= children[at].leaves();
     size--;
     System.arraycopy(children, at + 1, children, at, size - at);
     System.arraycopy(scores, at + 1, scores, at, size - at);
@@ -201,5 +220,6 @@ final class RankInner extends RankNode {
     scores[size] = ItemLayout.score(bound);
     size += other.size;
     count += other.count;
+    leaves += other.leaves;
   }
 }

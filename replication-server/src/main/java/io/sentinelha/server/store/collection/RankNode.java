@@ -37,6 +37,11 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
    */
   abstract @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch);
 
+  /** The number of leaves in this subtree. */
+  int leaves() {
+    return 1;
+  }
+
   abstract void remove(double score, byte[] item, int newEpoch);
 
   abstract long rank(double score, byte[] item);

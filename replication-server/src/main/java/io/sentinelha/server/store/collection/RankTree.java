@@ -7,6 +7,9 @@ package io.sentinelha.server.store.collection;
  */
 final class RankTree {
 
+  /** A leaf with 8-byte references, as under ZGC, and its share of the inner nodes. */
+  private static final long LEAF_BYTES = 1240;
+
   private RankNode root = new RankLeaf(0);
   private int epoch;
 
@@ -24,8 +27,8 @@ final class RankTree {
 
   /** Approximate bytes of the nodes. */
   long memory() {
-    // Leaves are two thirds full, inner nodes are few.
-    return 64 + root.count * 26L;
+    // A single leaf grows with its items. Others have their full size, however few they hold.
+    return 64 + (root instanceof RankLeaf ? root.count * 26L : root.leaves() * LEAF_BYTES);
   }
 
   /** Adds a new item. */
