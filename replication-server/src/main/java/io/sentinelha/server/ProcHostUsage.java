@@ -6,32 +6,52 @@ import io.sentinelha.server.observe.HostUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Reads memory and CPU usage from Linux's /proc. Returns zeros on other systems. */
 final class ProcHostUsage implements HostUsage {
   private static final long PAGE = 4096;
   private static final long TICK_MICROS = 10_000;
 
+  /** Clients send INFO on connecting, so hundreds arrive together after a failover. */
+  private static final long SAMPLE_NANOS = 100_000_000;
+
+  private record Sample(long takenNanos, long residentBytes, CpuTime process, CpuTime thread) {}
+
+  private final long totalBytes = 1024 * secondField("/proc/meminfo");
+  private @Nullable Sample last;
+
   @Override
   public long residentBytes() {
-    String[] fields = fields("/proc/self/statm");
-    return fields.length > 1 ? PAGE * Long.parseLong(fields[1]) : 0;
+    return sample().residentBytes();
   }
 
   @Override
   public long totalBytes() {
-    String[] fields = fields("/proc/meminfo");
-    return fields.length > 1 ? 1024 * Long.parseLong(fields[1]) : 0;
+    return totalBytes;
   }
 
   @Override
   public CpuTime process() {
-    return times("/proc/self/stat");
+    return sample().process();
   }
 
   @Override
   public CpuTime thread() {
-    return times("/proc/thread-self/stat");
+    return sample().thread();
+  }
+
+  private Sample sample() {
+    long now = System.nanoTime();
+    if (last == null || now - last.takenNanos() >= SAMPLE_NANOS) {
+      last =
+          new Sample(
+              now,
+              PAGE * secondField("/proc/self/statm"),
+              times("/proc/self/stat"),
+              times("/proc/thread-self/stat"));
+    }
+    return last;
   }
 
   private static CpuTime times(String file) {
@@ -45,8 +65,9 @@ final class ProcHostUsage implements HostUsage {
         TICK_MICROS * Long.parseLong(fields[11]), TICK_MICROS * Long.parseLong(fields[12]));
   }
 
-  private static String[] fields(String file) {
-    return text(file).split("\\s+");
+  private static long secondField(String file) {
+    String[] fields = text(file).split("\\s+", 3);
+    return fields.length > 1 ? Long.parseLong(fields[1]) : 0;
   }
 
   private static String text(String file) {

@@ -28,6 +28,9 @@ public final class InfoReplyBuilder {
           "Latencystats",
           "Cluster",
           "Keyspace");
+  private static final List<String> DEFAULT =
+      ALL.stream().filter(name -> !NOT_BY_DEFAULT.contains(name)).toList();
+  private static final int SECTION_CHARS = 512;
 
   private final Map<String, List<InfoFieldProvider>> sections = new LinkedHashMap<>();
 
@@ -50,18 +53,25 @@ public final class InfoReplyBuilder {
    *     an empty list means {@code default}
    */
   public String text(List<String> names) {
+    return render(names.isEmpty() ? DEFAULT : select(names));
+  }
+
+  private static List<String> select(List<String> names) {
     Set<String> wanted = new LinkedHashSet<>();
-    for (String name : names.isEmpty() ? List.of("default") : names) {
+    for (String name : names) {
       switch (name.toLowerCase(Locale.ROOT)) {
-        case "default" ->
-            ALL.stream().filter(s -> !NOT_BY_DEFAULT.contains(s)).forEach(wanted::add);
+        case "default" -> wanted.addAll(DEFAULT);
         case "all" -> ALL.stream().filter(s -> !s.equals("Modules")).forEach(wanted::add);
         case "everything" -> wanted.addAll(ALL);
         default -> ALL.stream().filter(name::equalsIgnoreCase).forEach(wanted::add);
       }
     }
-    StringBuilder text = new StringBuilder();
-    ALL.stream().filter(wanted::contains).forEach(section -> write(section, text));
+    return ALL.stream().filter(wanted::contains).toList();
+  }
+
+  private String render(List<String> wanted) {
+    StringBuilder text = new StringBuilder(SECTION_CHARS * wanted.size());
+    wanted.forEach(section -> write(section, text));
     return text.toString();
   }
 

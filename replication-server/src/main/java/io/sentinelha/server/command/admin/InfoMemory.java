@@ -2,9 +2,6 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoFieldProvider;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryUsage;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /**
@@ -21,10 +18,10 @@ final class InfoMemory implements InfoFieldProvider {
 
   @Override
   public void write(BiConsumer<String, Object> line) {
-    MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+    Runtime heap = Runtime.getRuntime();
     long pages = engine.memory().pages().allocatedBytes();
-    long allocated = heap.getUsed() + pages;
-    long active = heap.getCommitted() + pages;
+    long active = heap.totalMemory() + pages;
+    long allocated = active - heap.freeMemory();
     long resident = engine.diagnostics().hostUsage().residentBytes();
     long used = engine.usedMemory();
     long peak = engine.memory().peak();
@@ -58,7 +55,7 @@ final class InfoMemory implements InfoFieldProvider {
     line.accept("mem_clients_normal", engine.memory().clients());
     line.accept("mem_cluster_links", 0);
     line.accept("mem_allocator", "jvm");
-    line.accept("java_heap_max", heap.getMax());
+    line.accept("java_heap_max", heap.maxMemory());
     line.accept("active_defrag_running", 0);
     line.accept("lazyfree_pending_objects", 0);
     line.accept("lazyfreed_objects", 0);
@@ -70,10 +67,10 @@ final class InfoMemory implements InfoFieldProvider {
   }
 
   private static String percent(long part, long whole) {
-    return String.format(Locale.ROOT, "%.2f%%", whole == 0 ? 0 : 100.0 * part / whole);
+    return ratio(100 * part, whole) + "%";
   }
 
   private static String ratio(long part, long whole) {
-    return String.format(Locale.ROOT, "%.2f", whole == 0 ? 0 : (double) part / whole);
+    return InfoNumbers.twoDecimals(whole == 0 ? 0 : (double) part / whole);
   }
 }

@@ -8,7 +8,6 @@ import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.observe.HostUsage.CpuTime;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.store.Items;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /** Registers the sections of INFO, and writes Server, Clients, CPU, Errorstats and Keyspace. */
@@ -46,6 +45,8 @@ final class InfoSections {
   }
 
   private static InfoFieldProvider server(DataEngine engine, TextSetting zone) {
+    String executable = ProcessHandle.current().info().command().orElse("");
+    String javaVersion = Runtime.version().toString();
     return line -> {
       long uptime = (engine.now() - engine.startedMillis()) / 1000;
       line.accept("redis_version", DataEngine.REDIS_VERSION);
@@ -75,7 +76,7 @@ final class InfoSections {
       line.accept("hz", 10);
       line.accept("configured_hz", 10);
       line.accept("lru_clock", (engine.now() / 1000) & 0xffffff);
-      line.accept("executable", ProcessHandle.current().info().command().orElse(""));
+      line.accept("executable", executable);
       line.accept("config_file", engine.configFile().path());
       line.accept("io_threads_active", 0);
       if (!zone.value().isEmpty()) {
@@ -84,7 +85,7 @@ final class InfoSections {
       if (engine.shutdown().isPending()) {
         line.accept("shutdown_in_milliseconds", engine.shutdown().millisLeft());
       }
-      line.accept("java_version", Runtime.version());
+      line.accept("java_version", javaVersion);
     };
   }
 
@@ -93,8 +94,10 @@ final class InfoSections {
       long longestIn = 0;
       long longestOut = 0;
       int replicas = 0;
+      int paused = 0;
       for (ServerClient client : engine.clients().all()) {
         replicas += client.replicaFeed() == null ? 0 : 1;
+        paused += client.isPaused() ? 1 : 0;
         longestIn =
             Math.max(longestIn, client.transport().queryBytes() + client.transport().queryFree());
         longestOut = Math.max(longestOut, client.transport().outputBytes());
@@ -105,10 +108,7 @@ final class InfoSections {
       line.accept("maxclients", most == null ? "0" : most.get());
       line.accept("client_recent_max_input_buffer", longestIn);
       line.accept("client_recent_max_output_buffer", longestOut);
-      line.accept(
-          "blocked_clients",
-          engine.blocking().count()
-              + engine.clients().all().stream().filter(ServerClient::isPaused).count());
+      line.accept("blocked_clients", engine.blocking().count() + paused);
       line.accept("tracking_clients", engine.invalidations().clients());
       line.accept("clients_in_timeout_table", 0);
     };
@@ -123,9 +123,7 @@ final class InfoSections {
       value /= 1024;
       unit++;
     }
-    return unit == 0
-        ? bytes + "B"
-        : String.format(Locale.ROOT, "%.2f%c", value, units.charAt(unit));
+    return unit == 0 ? bytes + "B" : InfoNumbers.twoDecimals(value) + units.charAt(unit);
   }
 
   private static InfoFieldProvider cpu(DataEngine engine) {
@@ -142,8 +140,7 @@ final class InfoSections {
   }
 
   private static void seconds(BiConsumer<String, Object> line, String field, long micros) {
-    line.accept(
-        field, String.format(Locale.ROOT, "%d.%06d", micros / 1_000_000, micros % 1_000_000));
+    line.accept(field, InfoNumbers.seconds(micros));
   }
 
   private static InfoFieldProvider errorStats(DataEngine engine) {

@@ -6,7 +6,6 @@ import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InstantaneousRates;
 import io.sentinelha.server.observe.InstantaneousRates.Counter;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /** Writes the Stats section of INFO. */
@@ -77,6 +76,6 @@ final class InfoStats implements InfoFieldProvider {
   }
 
   private static String kilobytes(double perSecond) {
-    return String.format(Locale.ROOT, "%.2f", perSecond / 1024);
+    return InfoNumbers.twoDecimals(perSecond / 1024);
   }
 }
