@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the source code of function libraries, which is saved and replicated with the dataset. */
@@ -18,6 +19,17 @@ public final class FunctionSources {
   private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
   private long version;
+  private LongSupplier unsupported = () -> 0;
+
+  /** The number of libraries that this server holds but cannot run in full. */
+  public long countUnsupported() {
+    return unsupported.getAsLong();
+  }
+
+  /** Sets the source of {@link #countUnsupported}, which only the interpreter can determine. */
+  public void countUnsupportedWith(LongSupplier counter) {
+    unsupported = counter;
+  }
 
   /** Increases with every change. */
   public long version() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Parses Lua expressions by precedence climbing. */
 final class ExpressionParser {
@@ -12,10 +13,12 @@ final class ExpressionParser {
 
   private final Lexer in;
   private final StatementParser parser;
+  private final Consumer<String> onGlobal;
 
-  ExpressionParser(Lexer in, StatementParser parser) {
+  ExpressionParser(Lexer in, StatementParser parser, Consumer<String> onGlobal) {
     this.in = in;
     this.parser = parser;
+    this.onGlobal = onGlobal;
   }
 
   List<Expression> list() {
@@ -80,13 +83,15 @@ final class ExpressionParser {
   Expression variable() {
     String name = in.expect(Lexer.NAME);
     Variable variable = parser.scope().find(name);
-    return variable != null
-        ? variable
-        : new Expression.Index(
-            frame -> frame.lua.globals(),
-            new Expression.Constant(name),
-            "global '" + name + "'",
-            in.lastLine());
+    if (variable != null) {
+      return variable;
+    }
+    onGlobal.accept(name);
+    return new Expression.Index(
+        frame -> frame.lua.globals(),
+        new Expression.Constant(name),
+        "global '" + name + "'",
+        in.lastLine());
   }
 
   Expression field(Expression container) {

@@ -7,6 +7,8 @@ public final class LuaError extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
+  private static final int MAX_TEXT_LENGTH = 256 << 10;
+
   private transient Object value;
   private int level;
   private String origin = "";
@@ -23,12 +25,21 @@ public final class LuaError extends RuntimeException {
     this.level = level;
   }
 
+  /**
+   * A value as text for an error message. It is cut short, because a message is copied several
+   * times on its way to the client, and reporting an error must not run out of memory.
+   */
+  public static String abbreviate(Object value) {
+    String text = LuaValues.show(value);
+    return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
+  }
+
   void unwindThrough(String chunk, int line) {
     if (origin.isEmpty()) {
       origin = chunk + ":" + line;
     }
     if (--level == 0 && LuaValues.text(value) != null) {
-      value = chunk + ":" + line + ": " + LuaValues.text(value);
+      value = chunk + ":" + line + ": " + abbreviate(value);
     }
   }
 
@@ -43,6 +54,6 @@ public final class LuaError extends RuntimeException {
 
   @Override
   public String getMessage() {
-    return LuaValues.show(value);
+    return abbreviate(value);
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.server.lua;
 
 import static io.sentinelha.server.lua.LuaValues.NIL;
 
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A Lua interpreter state: globals, stack and step accounting, and operations with metamethods. */
@@ -45,8 +46,15 @@ public final class LuaState {
 
   /** Throws a {@link LuaError} with the position of a syntax error. */
   public LuaFunction compile(String source, String chunk) {
+    return compile(source, chunk, name -> {});
+  }
+
+  /** Like {@link #compile(String, String)}, and reports each global that the source refers to. */
+  public LuaFunction compile(String source, String chunk, Consumer<String> onGlobal) {
     return new Closure(
-        this, new StatementParser(new Lexer(source, chunk)).chunk(), new Variable.Cell[0]);
+        this,
+        new StatementParser(new Lexer(source, chunk), onGlobal).chunk(),
+        new Variable.Cell[0]);
   }
 
   /** Call in every loop whose length a script controls, so that the script can be interrupted. */

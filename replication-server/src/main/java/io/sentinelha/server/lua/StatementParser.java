@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Parses statements and function bodies by the grammar of the Lua 5.1 manual. */
@@ -19,9 +20,9 @@ final class StatementParser {
   private Scope scope = new Scope(null);
   private int depth;
 
-  StatementParser(Lexer in) {
+  StatementParser(Lexer in, Consumer<String> onGlobal) {
     this.in = in;
-    this.expressions = new ExpressionParser(in, this);
+    this.expressions = new ExpressionParser(in, this, onGlobal);
   }
 
   Closure.Code chunk() {

@@ -32,6 +32,7 @@ final class CompiledLibraries {
   private final Map<String, FunctionLibrary.RegisteredFunction> members = new HashMap<>();
   private Map<String, FunctionLibrary> compiled = new LinkedHashMap<>();
   private long version;
+  private long unsupported;
 
   CompiledLibraries(FunctionSources sources, LuaScriptRunner runner) {
     this.sources = sources;
@@ -41,6 +42,12 @@ final class CompiledLibraries {
   Collection<FunctionLibrary> libraries() {
     refresh();
     return compiled.values();
+  }
+
+  /** The number of libraries that failed to load, or that refer to an unsupported global. */
+  long countUnsupported() {
+    refresh();
+    return unsupported;
   }
 
   /** By name in lower case. */
@@ -77,6 +84,7 @@ final class CompiledLibraries {
     Map<String, FunctionLibrary> before = compiled;
     compiled = new LinkedHashMap<>();
     members.clear();
+    unsupported = 0;
     for (byte[] source : sources.sources()) {
       FunctionLibrary known = before.get(FunctionSources.name(source));
       try {
@@ -86,7 +94,15 @@ final class CompiledLibraries {
                 : new FunctionLibrary(source, runner, RELOAD_TIMEOUT);
         compiled.put(library.name, library);
         members.putAll(library.members);
+        if (!library.missingGlobals.isEmpty()) {
+          unsupported++;
+          log.warn(
+              "function library {} refers to {}, which this server lacks; calls that reach them fail",
+              library.name,
+              library.missingGlobals);
+        }
       } catch (CommandError e) {
+        unsupported++;
         log.warn(
             "function library {} failed to load; it stays in the dataset but cannot be called: {}",
             FunctionSources.name(source),

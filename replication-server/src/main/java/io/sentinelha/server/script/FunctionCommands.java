@@ -33,6 +33,7 @@ final class FunctionCommands {
   FunctionCommands(FunctionSources sources, LuaScriptRunner runner) {
     this.runner = runner;
     this.functions = new CompiledLibraries(sources, runner);
+    sources.countUnsupportedWith(functions::countUnsupported);
   }
 
   void register(DataCommandRegistry registry) {

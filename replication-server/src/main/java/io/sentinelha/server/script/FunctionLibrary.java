@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** One compiled FUNCTION LOAD library, with its own Lua state and the functions it registered. */
@@ -32,6 +33,10 @@ final class FunctionLibrary {
   private static final List<String> ARGUMENTS =
       List.of("function_name", "callback", "flags", "description");
 
+  /** Globals that Redis or Valkey provide and this interpreter lacks. */
+  private static final Set<String> UNSUPPORTED_GLOBALS =
+      Set.of("coroutine", "gcinfo", "load", "os");
+
   /** One function of a library. */
   record RegisteredFunction(
       FunctionLibrary library, CompiledScript script, @Nullable String description) {}
@@ -42,6 +47,9 @@ final class FunctionLibrary {
 
   /** By lower-case name, because FCALL ignores case. */
   final Map<String, RegisteredFunction> members = new LinkedHashMap<>();
+
+  /** The unsupported globals that the source refers to. A call fails when it reaches one. */
+  final Set<String> missingGlobals = new TreeSet<>();
 
   private final LuaScriptRunner runner;
   private OptionalLong loadEndsNanos = OptionalLong.empty();
@@ -54,7 +62,8 @@ final class FunctionLibrary {
     this.runner = runner;
     this.lua = RedisApi.newState(runner, this::watch);
     try {
-      load(lua.compile(ScriptText.withoutShebang(text), CHUNK), timeout);
+      load(lua.compile(ScriptText.withoutShebang(text), CHUNK, missingGlobals::add), timeout);
+      missingGlobals.retainAll(UNSUPPORTED_GLOBALS);
     } catch (LuaError e) {
       throw CommandError.latin("ERR Error compiling function: " + e.getMessage());
     }
@@ -97,7 +106,7 @@ final class FunctionLibrary {
     LuaTable redis = RedisApi.basics();
     LuaArguments.define(redis, "register_function", this::register);
     RedisApi.seal(redis);
-    lua.globals().force("redis", redis);
+    RedisApi.install(lua, redis);
     loadEndsNanos = OptionalLong.of(System.nanoTime() + timeout.toNanos());
     try {
       lua.apply(chunk);

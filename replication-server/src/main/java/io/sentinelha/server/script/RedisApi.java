@@ -44,8 +44,15 @@ final class RedisApi {
   static LuaState newState(LuaScriptRunner runner, Runnable watchdog) {
     LuaState lua = new LuaState(watchdog);
     BaseLibrary.install(lua, runner.random);
-    seal(lua.globals().set("redis", new RedisApi(runner).table()));
+    install(lua, new RedisApi(runner).table());
+    seal(lua.globals());
     return lua;
+  }
+
+  /** Makes the API visible under the names of both Redis and Valkey. */
+  static void install(LuaState lua, LuaTable api) {
+    lua.globals().force("redis", api);
+    lua.globals().force("server", api);
   }
 
   /** Makes a table read-only, and makes reading a missing name an error. */
@@ -57,7 +64,7 @@ final class RedisApi {
         a -> {
           throw new LuaError(
               "Script attempted to access nonexistent global variable '"
-                  + LuaValues.show(a.get(2))
+                  + LuaError.abbreviate(a.get(2))
                   + "'");
         });
     names.metatable(metatable);
@@ -111,7 +118,9 @@ final class RedisApi {
   /** The error reply for an uncaught Lua error. */
   static String message(LuaError error) {
     if (error.value() instanceof LuaTable table) {
-      return table.get("err") instanceof String text ? text : "ERR unknown error";
+      return table.get("err") instanceof String text
+          ? LuaError.abbreviate(text)
+          : "ERR unknown error";
     }
     return "ERR " + error.getMessage();
   }
@@ -173,7 +182,8 @@ final class RedisApi {
         : error("wrong number or type of arguments").value();
   }
 
-  private static LuaTable errorReply(String given) {
+  private static LuaTable errorReply(String message) {
+    String given = LuaError.abbreviate(message);
     String text = given.startsWith("-") ? given.substring(1) : given;
     return LuaTable.of("err", text.contains(" ") ? text : "ERR " + text);
   }

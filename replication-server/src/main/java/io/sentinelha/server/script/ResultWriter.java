@@ -3,8 +3,10 @@ package io.sentinelha.server.script;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.Iterator;
 
 /** Converts a script's return value to a RESP reply. */
@@ -14,6 +16,9 @@ final class ResultWriter {
 
   /** Tables can share subtables, so a small value can expand to an unbounded reply. */
   private static final long MAX_VALUES = 100_000_000;
+
+  /** Line breaks are replaced, a header is added, and the result is converted to bytes. */
+  private static final int COPIES_OF_A_LINE = 4;
 
   private final ReplyBuffer reply;
   private final boolean knowsBooleans;
@@ -28,7 +33,9 @@ final class ResultWriter {
   void write(Object value, int depth) {
     values = depth == MAX_DEPTH ? MAX_VALUES : values + 1;
     if (value instanceof String text) {
-      reply.bulk(text.getBytes(ISO_8859_1));
+      if (reserve(text, 1)) {
+        reply.bulk(text.getBytes(ISO_8859_1));
+      }
     } else if (value instanceof Double number) {
       reply.integer(LuaValues.truncate(number));
     } else if (value instanceof LuaTable table) {
@@ -46,17 +53,23 @@ final class ResultWriter {
     if (values >= MAX_VALUES) {
       reply.error("ERR reached lua stack limit");
     } else if (table.get("err") instanceof String error) {
-      reply.error(error.getBytes(ISO_8859_1));
+      reply.error(LuaError.abbreviate(error).getBytes(ISO_8859_1));
     } else if (table.get("ok") instanceof String status) {
-      reply.simple(oneLine(status));
+      if (reserve(status, COPIES_OF_A_LINE)) {
+        reply.simple(oneLine(status));
+      }
     } else if (table.get("double") instanceof Double number) {
       reply.dbl(number);
     } else if (table.get("big_number") instanceof String digits) {
-      typed("(", oneLine(digits));
+      if (reserve(digits, COPIES_OF_A_LINE)) {
+        typed("(", oneLine(digits));
+      }
     } else if (table.get("verbatim_string") instanceof LuaTable parts
         && parts.get("format") instanceof String format
         && parts.get("string") instanceof String text) {
-      typed("=" + (text.length() + 4) + "\r\n" + String.format("%-3.3s:", format), text);
+      if (reserve(text, COPIES_OF_A_LINE)) {
+        typed("=" + (text.length() + 4) + "\r\n" + String.format("%-3.3s:", format), text);
+      }
     } else {
       collection(table, depth);
     }
@@ -82,6 +95,19 @@ final class ResultWriter {
       for (int i = 1; i <= length; i++) {
         write(table.at(i), depth);
       }
+    }
+  }
+
+  /**
+   * Whether the heap can hold copies of a string. If not, an error takes its place in the reply.
+   */
+  private boolean reserve(String text, long copies) {
+    try {
+      ScriptHeapGuard.reserve(copies * text.length());
+      return true;
+    } catch (LuaError e) {
+      reply.error(RedisApi.message(e));
+      return false;
     }
   }
 

@@ -9,7 +9,6 @@ import io.sentinelha.server.lua.LuaFunction;
 import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.LuaValues;
-import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -85,9 +84,6 @@ public final class BaseLibrary {
   }
 
   private static Object raise(Object value, int level) {
-    if (value instanceof String text) {
-      ScriptHeapGuard.reserve(3L * text.length()); // Prefixing the position copies the message.
-    }
     throw new LuaError(value, level);
   }
 

@@ -42,9 +42,15 @@ public final class ReplicaInfoFields {
       line.accept("master_lost_writes", 1);
     }
     String missed = upstream.missedCommand().name();
-    if (missed != null) {
+    long libraries = parts.engine().databases().libraries().countUnsupported();
+    if (missed != null || libraries > 0) {
       line.accept("replica_incomplete", 1);
+    }
+    if (missed != null) {
       line.accept("master_refused_command", missed);
+    }
+    if (libraries > 0) {
+      line.accept("replica_unsupported_libraries", libraries);
     }
     if (upstream.fencing().isFenced()) {
       line.accept("replication_fenced_epoch", upstream.fencing().epoch());

@@ -252,7 +252,7 @@ public final class ReplicaSelection {
 
   private static String data(NodeSnapshot r, SelectionContext c) {
     if (r.info().isIncomplete()) {
-      return "incomplete: it skipped a command from the master that it cannot run";
+      return "incomplete: it cannot run a command or function library of the master";
     }
     return c.byRank() ? "rank " + r.rank() : ReplicaDataChecks.certainty(r, c).text;
   }

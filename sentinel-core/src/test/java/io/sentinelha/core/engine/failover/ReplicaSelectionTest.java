@@ -292,7 +292,7 @@ final class ReplicaSelectionTest {
     assertThat(verdicts().get(0).replica()).isEqualTo(incomplete.address);
     replica(r -> {});
     assertThat(passedOver())
-        .startsWith("incomplete: it skipped a command from the master that it cannot run");
+        .startsWith("incomplete: it cannot run a command or function library of the master");
   }
 
   @Test
