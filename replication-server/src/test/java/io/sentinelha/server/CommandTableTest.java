@@ -2,6 +2,7 @@ package io.sentinelha.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.resp.lines.NewerCommands;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
@@ -13,6 +14,7 @@ import io.sentinelha.server.replication.FieldExpiryParityTest;
 import io.sentinelha.server.replication.Replication;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +52,27 @@ final class CommandTableTest {
                   .filter(line -> line.matches("[a-z].*"))
                   .toList());
       for (String name : names()) {
-        assertThat(description(ours, name)).as(name).isEqualTo(description(real, name));
+        if (!NewerCommands.has(name)) {
+          assertThat(description(ours, name)).as(name).isEqualTo(description(real, name));
+        }
+      }
+    }
+  }
+
+  @Test
+  void newerCommandsAreDescribedAsByRedis8OrValkey9() throws Exception {
+    try (RealServer redis = RealServer.start(ServerBinary.REDIS_8, folder);
+        RealServer valkey = RealServer.start(ServerBinary.VALKEY_9, folder);
+        DataServer server =
+            DataServer.start(
+                ServerConfig.of(List.of("--port", "0", "--dir", folder.toString())), status -> {});
+        RawClient ofRedis = new RawClient(redis.port());
+        RawClient ofValkey = new RawClient(valkey.port());
+        RawClient ours = new RawClient(server.listen())) {
+      for (String name : names().stream().filter(NewerCommands::has).toList()) {
+        assertThat(description(ours, name))
+            .as(name)
+            .isIn(description(ofRedis, name), description(ofValkey, name));
       }
     }
   }

@@ -92,7 +92,7 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   /** Looks up the key at an argument index for reading. Returns null if it does not exist. */
   public @Nullable Object read(int key) {
     Object item = inspect(key);
-    if (item != null && !engine.eviction().policy().ignoresReads()) {
+    if (item != null && !engine.eviction().policy().ignoresReads() && countsAsUse()) {
       engine.recordAccess(db, item);
     }
     return item;
@@ -137,10 +137,16 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   /** Looks up a key in order to replace or remove it. Returns null if it does not exist. */
   public @Nullable Object find(int key) {
     Object item = peek(key);
-    if (item != null) {
+    if (item != null && (countsAsUse() || engine.eviction().policy().ignoresReads())) {
       engine.recordAccess(db, item);
     }
     return item;
+  }
+
+  /** CLIENT NO-TOUCH also covers the client's scripts, but not TOUCH. */
+  private boolean countsAsUse() {
+    ServerClient caller = engine.executor().running();
+    return caller == null || !caller.isNoTouch() || command().name().equals("touch");
   }
 
   /** Like {@link #find}, but fails with WRONGTYPE if the value is not a string. */

@@ -124,6 +124,11 @@ public final class BlockedClients {
     }
   }
 
+  public boolean isBlockedIn(ServerClient client, String command) {
+    BlockedRequest wait = DataSession.of(client).wait;
+    return wait != null && wait.command().name().equals(command);
+  }
+
   private void timeOut(ServerClient client) {
     BlockedRequest wait = DataSession.of(client).wait;
     if (wait != null) {

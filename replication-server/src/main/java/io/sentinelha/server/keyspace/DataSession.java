@@ -23,6 +23,10 @@ public final class DataSession implements ClientSession {
   public long queuedBytes;
   public boolean hasQueueError;
   public boolean watchedChanged;
+
+  /** The sequence number of this client's last write to the AOF, for WAITAOF. */
+  public long aofSequence;
+
   final List<Watched> watched = new ArrayList<>();
   @Nullable BlockedRequest wait;
 

@@ -6,6 +6,7 @@ import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.PropagationSink;
 import io.sentinelha.server.persist.file.AofPositionMarks;
 import io.sentinelha.server.persist.file.IncrementalAofFile;
@@ -15,6 +16,7 @@ import java.nio.channels.ClosedChannelException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,11 @@ final class AofWriter implements PropagationSink {
   private volatile boolean syncing;
   private volatile @Nullable String syncError;
 
+  // Writes are numbered across files: the last one buffered, passed to the kernel, and synced.
+  private long appendedSequence;
+  private long writtenSequence;
+  private final AtomicLong syncedSequence = new AtomicLong();
+
   AofWriter(
       DataEngine engine, PersistenceSettings settings, SnapshotRunner snapshots, Executor helper) {
     this.snapshots = snapshots;
@@ -69,6 +76,8 @@ final class AofWriter implements PropagationSink {
   /** Switches to another file, or to none. The caller must have synced the previous one. */
   void switchTo(@Nullable IncrementalAofFile next) {
     file = next;
+    writtenSequence = appendedSequence;
+    syncedSequence.set(appendedSequence);
     error = null;
     database = NO_DATABASE;
     writtenOffset = -1;
@@ -118,12 +127,22 @@ final class AofWriter implements PropagationSink {
     }
     database = lastDb;
     to.append(bytes, from, length);
-    if (isAlways()) {
-      ServerClient client = engine.executor().running();
-      if (client != null) {
+    appendedSequence++;
+    ServerClient client = engine.executor().running();
+    if (client != null) {
+      DataSession.of(client).aofSequence = appendedSequence;
+      if (isAlways()) {
         writers.add(client);
       }
     }
+  }
+
+  long appendedSequence() {
+    return appendedSequence;
+  }
+
+  long syncedSequence() {
+    return syncedSequence.get();
   }
 
   private boolean maySync() {
@@ -202,12 +221,13 @@ final class AofWriter implements PropagationSink {
       try {
         to.write();
         writtenOffset = marks.offset();
+        writtenSequence = appendedSequence;
         if (error != null) {
           log.warn("AOF write error looks solved, writes are accepted again");
         }
         error = null;
         if (isAlways() && maySync()) {
-          sync(to, to.size());
+          sync(to, to.size(), writtenSequence);
         }
       } catch (IOException e) {
         if (error == null) {
@@ -225,9 +245,10 @@ final class AofWriter implements PropagationSink {
    * Runs fsync. After a failure the state of the file is unknown, and a successful retry proves
    * nothing, so only a rewrite clears the error.
    */
-  private void sync(IncrementalAofFile to, long size) {
+  private void sync(IncrementalAofFile to, long size, long sequence) {
     try {
       to.sync(size);
+      syncedSequence.accumulateAndGet(sequence, Math::max);
     } catch (ClosedChannelException e) {
       log.debug("{} was already synced and closed", to.path());
     } catch (IOException e) {
@@ -242,9 +263,10 @@ final class AofWriter implements PropagationSink {
       lastSyncNanos = now;
       syncing = true;
       long size = to.size();
+      long sequence = writtenSequence;
       helper.execute(
           () -> {
-            sync(to, size);
+            sync(to, size, sequence);
             syncing = false;
           });
     }
@@ -256,7 +278,9 @@ final class AofWriter implements PropagationSink {
     if (to != null) {
       marks.mark(to);
       to.write();
+      writtenSequence = appendedSequence;
       to.sync(to.size());
+      syncedSequence.set(writtenSequence);
     }
   }
 

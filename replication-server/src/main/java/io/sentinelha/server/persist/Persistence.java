@@ -278,12 +278,27 @@ public final class Persistence implements CommandFamily {
 
   /** Writes the AOF up to a replication offset. Returns false if it is enabled but incomplete. */
   public boolean catchUp(long offset) {
+    parts().aof().writeUpTo(offset);
+    return !isAppendOnly() || isAofComplete();
+  }
+
+  private boolean isAofComplete() {
     Parts all = parts();
-    all.aof().writeUpTo(offset);
-    return !isAppendOnly()
-        || (all.rewrites().isEnabled()
-            && all.aof().error() == null
-            && !all.rewrites().awaitsFirstBase());
+    return all.rewrites().isEnabled()
+        && all.aof().error() == null
+        && !all.rewrites().awaitsFirstBase();
+  }
+
+  /** The sequence number of the last write to the AOF. */
+  public long aofSequence() {
+    return parts().aof().appendedSequence();
+  }
+
+  /** The sequence number up to which the AOF is on disk; -1 if it is disabled or incomplete. */
+  public long fsyncedSequence() {
+    // Read first: a successful fsync after a failed one proves nothing.
+    long synced = parts().aof().syncedSequence();
+    return isAofComplete() ? synced : -1;
   }
 
   /**

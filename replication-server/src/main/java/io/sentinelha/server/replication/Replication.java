@@ -144,6 +144,8 @@ public final class Replication implements CommandFamily {
     replicas.onAck(afterScript(engine, failover::check));
     registry
         .on("wait", waits::waitForReplicas)
+        .on("waitaof", waits::waitForFsync)
+        .cron(waits::cron)
         .shutdownDelay(handOver)
         .beforeStart(synced::applySetting)
         .cron(periodicTasks::cron)

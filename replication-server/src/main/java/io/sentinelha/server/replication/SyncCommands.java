@@ -182,6 +182,8 @@ final class SyncCommands {
           history.offset());
       return;
     }
+    boolean hasAof = at + 2 < call.args().count() && call.args().is(at + 1, "FACK");
+    replica.fsynced(hasAof ? Math.min(offset, call.args().integer(at + 2).orElse(-1)) : -1);
     replica.acknowledge(offset);
   }
 

@@ -94,7 +94,7 @@ final class DeployedConfigTest {
             """
             # As Valkey 9.1 saves them.
             user default on nopass sanitize-payload ~* &* alldbs +@all
-            user app on >word ~* alldbs -@all +get +client|setinfo +arset +@json
+            user app on >word ~* alldbs -@all +get +client|capa +arset +@json
             """);
 
     try (ReplicationTestNode server =

@@ -89,7 +89,7 @@ final class FakeMaster implements AutoCloseable {
     while (true) {
       String command = command();
       if (command.startsWith("REPLCONF ACK ")) {
-        long told = Long.parseLong(command.substring("REPLCONF ACK ".length()));
+        long told = Long.parseLong(command.split(" ", -1)[2]);
         if (told >= offset) {
           return told;
         }

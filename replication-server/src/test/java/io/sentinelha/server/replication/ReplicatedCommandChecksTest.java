@@ -54,7 +54,7 @@ final class ReplicatedCommandChecksTest {
     assertThat(master.acknowledged(1001)).isEqualTo(1000 + stream.length());
     assertThat(replica.line("MGET k m")).isEqualTo("*2\r\n$3\r\nnew\r\n$1\r\n1\r\n");
     replica.line("REPLICAOF NO ONE");
-    assertThat(replica.line("SET k v " + condition + " get")).isEqualTo("-ERR syntax error\r\n");
+    assertThat(replica.line("SET k v IFEQ other")).as("from a client").isEqualTo("$-1\r\n");
     replica.line("DEBUG LOADAOF");
     assertThat(replica.line("MGET k m")).isEqualTo("*2\r\n$3\r\nnew\r\n$1\r\n1\r\n");
   }

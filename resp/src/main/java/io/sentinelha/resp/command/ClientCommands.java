@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Implements the CLIENT subcommands, apart from KILL and those for tracking. */
 final class ClientCommands {
@@ -30,7 +31,8 @@ final class ClientCommands {
         .offer("client|pause", ClientCommands::pause)
         .offer("client|unpause", ClientCommands::unpause)
         .offer("client|unblock", ClientCommands::unblock)
-        .offer("client|no-evict", ClientCommands::noEvict)
+        .offer("client|no-evict", call -> toggle(call, call.client()::noEvict))
+        .offer("client|no-touch", call -> toggle(call, call.client()::noTouch))
         .offer("client|help", call -> SubcommandHelp.write(call, "CLIENT"))
         .offer("client|kill", ClientKill::kill);
   }
@@ -170,12 +172,12 @@ final class ClientCommands {
     call.reply().integer(done ? 1 : 0);
   }
 
-  private static void noEvict(CommandCall call) {
+  private static void toggle(CommandCall call, Consumer<Boolean> flag) {
     String word = call.args().text(2).toLowerCase(Locale.ROOT);
     if (!word.equals("on") && !word.equals("off")) {
       throw CommandError.SYNTAX;
     }
-    call.client().noEvict(word.equals("on"));
+    flag.accept(word.equals("on"));
     call.reply().ok();
   }
 }

@@ -68,6 +68,7 @@ public final class ClientInfoFormatter {
     append(flags, client.isClosing(), 'c');
     append(flags, client.transport().isUnix(), 'U');
     append(flags, client.isNoEvict(), 'e');
+    append(flags, client.isNoTouch(), 'T');
     return flags.length() == 0 ? "N" : flags.toString();
   }
 

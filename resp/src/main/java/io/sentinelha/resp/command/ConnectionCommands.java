@@ -147,6 +147,7 @@ public final class ConnectionCommands {
     CommandServer server = call.server();
     server.pubSub().removeSubscription(client);
     client.noEvict(false);
+    client.noTouch(false);
     client.detach(TrackingOptions.class);
     client.name("");
     client.protocol(2);

@@ -43,6 +43,7 @@ public final class ServerClient {
   private boolean authenticated;
   private boolean monitor;
   private boolean noEvict;
+  private boolean noTouch;
   private boolean closing;
   private boolean blocked;
   private boolean replyPending;
@@ -155,6 +156,15 @@ public final class ServerClient {
 
   public void noEvict(boolean on) {
     noEvict = on;
+  }
+
+  /** Whether its commands leave the LRU and LFU data of keys unchanged. */
+  public boolean isNoTouch() {
+    return noTouch;
+  }
+
+  public void noTouch(boolean on) {
+    noTouch = on;
   }
 
   /** The state that a command module has attached under this class, or null. */

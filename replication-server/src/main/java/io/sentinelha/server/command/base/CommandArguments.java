@@ -95,7 +95,7 @@ public final class CommandArguments {
     return IntStream.range(from, args.count()).mapToObj(args::text).toList();
   }
 
-  private static long between(long min, long max, Args args, int index) {
+  public static long between(long min, long max, Args args, int index) {
     long value = args.number(index);
     if (value < min || value > max) {
       throw CommandError.of("ERR value is out of range, value must between " + min + " and " + max);

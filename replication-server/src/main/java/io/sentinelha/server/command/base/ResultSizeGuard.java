@@ -1,6 +1,8 @@
 package io.sentinelha.server.command.base;
 
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataCall;
 
 /**
@@ -39,6 +41,16 @@ public final class ResultSizeGuard {
     if (total > nextCheckAt && !LinkRole.isReplaying(call.client())) {
       call.engine().eviction().requireHeap(total);
       nextCheckAt = total + STEP_BYTES;
+    }
+  }
+
+  /**
+   * Throws an OOM error unless a result of this size can be propagated in place of its command.
+   * Applies to replicated commands too: a full sync needs less memory.
+   */
+  public static void requirePropagation(DataCall call, long bytes) {
+    if (!HeapHeadroom.OF_PROCESS.fitsWrite(call.engine().propagator().pendingBytes() + bytes)) {
+      throw CommandError.HEAP_EXHAUSTED;
     }
   }
 }

@@ -38,6 +38,7 @@ public final class StreamEntryCommands implements CommandFamily {
         .on("xdel", StreamEntryCommands::delete)
         .on("xsetid", StreamEntryCommands::setId);
     StreamRead.register(registry);
+    StreamDeletion.register(registry);
     StreamGroups.register(registry);
     StreamClaims.register(registry);
     StreamPending.register(registry);
@@ -89,7 +90,10 @@ public final class StreamEntryCommands implements CommandFamily {
     stream.append(id, pairs, nodeLimit(), nodeEntries.value());
     StreamReplies.id(call.reply(), id);
     call.changed(1, STREAM, "xadd");
-    if (trim.apply(stream) > 0) {
+    if (trim.propagatesEffects()) {
+      propagateWithoutOptions(call, idAt, id);
+    }
+    if (trim.apply(call, stream) > 0) {
       call.notify(1, STREAM, "xtrim");
     }
     propagate(call, trim, stream, automatic || open ? id : null);
@@ -113,20 +117,25 @@ public final class StreamEntryCommands implements CommandFamily {
     return last.seq() == -1 ? null : last.next();
   }
 
+  private static void propagateWithoutOptions(DataCall call, int idAt, StreamId id) {
+    Args args = call.args();
+    List<byte[]> arguments = CommandArguments.copies(args, 0, 2);
+    arguments.add(StreamIds.bytes(id));
+    arguments.addAll(CommandArguments.copies(args, idAt + 1, args.count()));
+    call.propagate(arguments.toArray(byte[][]::new));
+  }
+
   private static void propagate(
       DataCall call, StreamTrim trim, StreamValue stream, @Nullable StreamId id) {
-    if (id == null && !trim.needsRewriting()) {
+    if (trim.propagatesEffects() || (id == null && !trim.needsRewriting())) {
       return;
     }
-    byte[][] arguments =
-        CommandArguments.copies(call.args(), 0, call.args().count()).toArray(byte[][]::new);
-    if (trim.needsRewriting()) {
-      trim.rewrite(arguments, stream);
-    }
+    List<byte[]> arguments = CommandArguments.copies(call.args(), 0, call.args().count());
     if (id != null) {
-      arguments[trim.idArgument()] = StreamIds.bytes(id);
+      arguments.set(trim.idArgument(), StreamIds.bytes(id));
     }
-    call.propagate(arguments);
+    trim.rewrite(arguments, stream);
+    call.propagate(arguments.toArray(byte[][]::new));
   }
 
   /** Wakes the clients blocked on the stream. */
@@ -137,7 +146,7 @@ public final class StreamEntryCommands implements CommandFamily {
   private void trim(DataCall call) {
     StreamTrim trim = StreamTrim.parse(call, false, nodeEntries.value());
     StreamValue stream = call.write(1, StreamValue.class);
-    long removed = stream == null ? 0 : trim.apply(stream);
+    long removed = stream == null ? 0 : trim.apply(call, stream);
     if (stream != null && removed > 0) {
       call.changed(1, STREAM, "xtrim", removed);
       propagate(call, trim, stream, null);

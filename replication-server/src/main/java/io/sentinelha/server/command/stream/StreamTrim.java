@@ -9,8 +9,9 @@ import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
+import java.util.List;
 
-/** Parses and applies the options of XADD and XTRIM: MAXLEN, MINID, LIMIT and NOMKSTREAM. */
+/** Parses and applies the options of XADD and XTRIM. */
 final class StreamTrim {
 
   private static final byte[] EXACTLY = "=".getBytes(ISO_8859_1);
@@ -36,6 +37,10 @@ final class StreamTrim {
   private int bound;
 
   private int idArgument;
+  private ReferencePolicy policy = ReferencePolicy.KEEPREF;
+
+  /** The index of the policy argument; 0 if there is none. */
+  private int policyArgument;
 
   private StreamTrim() {}
 
@@ -65,6 +70,10 @@ final class StreamTrim {
         trim.limitGiven = true;
       } else if (add && args.is(i, "NOMKSTREAM")) {
         trim.mayCreate = false;
+      } else if (trim.takesPolicy(args, i)) {
+        trim.policyArgument = i;
+      } else if (add && (args.is(i, "IDMP") || args.is(i, "IDMPAUTO"))) {
+        throw CommandError.of("ERR This server does not support IDMP and IDMPAUTO");
       } else if (add) {
         if (!StreamIds.hasAutoSequence(args, i)) {
           StreamIds.strict(args, i);
@@ -79,6 +88,15 @@ final class StreamTrim {
     trim.idArgument = i;
     trim.checkLimit(call, add, nodeEntries);
     return trim;
+  }
+
+  private boolean takesPolicy(Args args, int at) {
+    ReferencePolicy named = ReferencePolicy.named(args, at);
+    if (named == null || policyArgument > 0) {
+      return false;
+    }
+    policy = named;
+    return true;
   }
 
   private int begin(Args args, int at, Strategy wanted) {
@@ -120,8 +138,17 @@ final class StreamTrim {
     return idArgument;
   }
 
+  /** Whether {@link #apply} propagates its own effects, because Redis 7.0 lacks the policy. */
+  boolean propagatesEffects() {
+    return policy != ReferencePolicy.KEEPREF;
+  }
+
   /** Trims the stream; returns the number of entries removed. */
-  long apply(StreamValue stream) {
+  long apply(DataCall call, StreamValue stream) {
+    if (propagatesEffects() && strategy != Strategy.NONE) {
+      return new EntryRemover(call, stream, policy)
+          .trim(length, strategy == Strategy.LEAST_ID ? minId : null, limit);
+    }
     return switch (strategy) {
       case NONE -> 0;
       case LENGTH -> stream.trimToLength(length, approximate, limit);
@@ -129,17 +156,23 @@ final class StreamTrim {
     };
   }
 
-  /** Approximate trimming is not deterministic, so it is propagated as exact trimming. */
+  /** Approximate trimming is not deterministic, and Redis 7.0 does not know KEEPREF. */
   boolean needsRewriting() {
-    return approximate;
+    return approximate || policyArgument > 0;
   }
 
-  /** Replaces the approximate threshold with the exact result. */
-  void rewrite(byte[][] arguments, StreamValue stream) {
-    arguments[bound - 1] = EXACTLY;
-    arguments[bound] =
-        strategy == Strategy.LENGTH
-            ? Numbers.text(stream.size())
-            : StreamIds.bytes(stream.firstNodeId());
+  /** Replaces an approximate threshold with the exact result, and removes KEEPREF. */
+  void rewrite(List<byte[]> arguments, StreamValue stream) {
+    if (approximate) {
+      arguments.set(bound - 1, EXACTLY);
+      arguments.set(
+          bound,
+          strategy == Strategy.LENGTH
+              ? Numbers.text(stream.size())
+              : StreamIds.bytes(stream.firstNodeId()));
+    }
+    if (policyArgument > 0) {
+      arguments.remove(policyArgument);
+    }
   }
 }

@@ -4,10 +4,12 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. Bit 0 is a byte's most significant. */
 public final class BitCommands implements CommandFamily {
+  private static final byte[] SET = ByteText.toBytes("SET");
+  private static final byte[] DEL = ByteText.toBytes("DEL");
   private static final CommandError BAD_OFFSET =
       CommandError.of("ERR bit offset is not an integer or out of range");
   private static final CommandError BAD_BIT =
@@ -175,6 +179,10 @@ public final class BitCommands implements CommandFamily {
     if (operation == Bits.Operation.NOT && args.count() != 4) {
       throw CommandError.of("ERR BITOP NOT must be called with a single source key.");
     }
+    if (operation.comparesFirstWithOthers() && args.count() < 5) {
+      throw CommandError.of(
+          "ERR BITOP " + operation + " must be called with at least two source keys.");
+    }
     int length = 0;
     Slice[] sources = new Slice[args.count() - 3];
     for (int i = 0; i < sources.length; i++) {
@@ -183,14 +191,24 @@ public final class BitCommands implements CommandFamily {
       length = Math.max(length, sources[i].length());
     }
     StringEditCommands.requireHeap(call, length);
+    boolean propagatesResult = !operation.isInRedis70() && call.engine().propagator().isActive();
+    if (propagatesResult) {
+      ResultSizeGuard.requirePropagation(call, length);
+    }
     byte[] result = Bits.combine(operation, sources, length);
     Object old = call.find(2);
     if (length > 0) {
       call.putString(2, old, result, 0, length, Items.NEVER, true);
       call.changed(2, STRING, "set");
+      if (propagatesResult) {
+        call.propagate(SET, args.bytes(2), result);
+      }
     } else if (old != null) {
       call.remove(2);
       call.changed(2, GENERIC, "del");
+      if (propagatesResult) {
+        call.propagate(DEL, args.bytes(2));
+      }
     }
     call.reply().integer(length);
   }

@@ -14,7 +14,23 @@ final class Bits {
     AND,
     OR,
     XOR,
-    NOT
+    NOT,
+    /** In the first source and in no other. */
+    DIFF,
+    /** In another source, but not in the first. */
+    DIFF1,
+    /** In the first source and in another. */
+    ANDOR,
+    /** In exactly one source. */
+    ONE;
+
+    boolean comparesFirstWithOthers() {
+      return this == DIFF || this == DIFF1 || this == ANDOR;
+    }
+
+    boolean isInRedis70() {
+      return this != ONE && !comparesFirstWithOthers();
+    }
   }
 
   private static final VarHandle LONGS =
@@ -72,6 +88,12 @@ final class Bits {
 
   /** Applies a BITOP operation. Shorter strings are padded with zeros. */
   static byte[] combine(Operation operation, Slice[] sources, int length) {
+    if (operation.comparesFirstWithOthers()) {
+      return compareFirstWithOthers(operation, sources, length);
+    }
+    if (operation == Operation.ONE) {
+      return inExactlyOne(sources, length);
+    }
     byte[] result = new byte[length];
     Slice first = sources[0];
     System.arraycopy(first.array(), first.start(), result, 0, first.length());
@@ -106,5 +128,34 @@ final class Bits {
       }
     }
     return result;
+  }
+
+  private static byte[] compareFirstWithOthers(Operation operation, Slice[] sources, int length) {
+    byte[] result = combine(Operation.OR, Arrays.copyOfRange(sources, 1, sources.length), length);
+    int flipFirst = operation == Operation.DIFF1 ? -1 : 0;
+    int flipOthers = operation == Operation.DIFF ? -1 : 0;
+    for (int i = 0; i < length; i++) {
+      result[i] = (byte) ((paddedByte(sources[0], i) ^ flipFirst) & (result[i] ^ flipOthers));
+    }
+    return result;
+  }
+
+  private static byte[] inExactlyOne(Slice[] sources, int length) {
+    byte[] result = new byte[length];
+    for (int i = 0; i < length; i++) {
+      int seen = 0;
+      int repeated = 0;
+      for (Slice source : sources) {
+        int bits = paddedByte(source, i);
+        repeated |= seen & bits;
+        seen |= bits;
+      }
+      result[i] = (byte) (seen & ~repeated);
+    }
+    return result;
+  }
+
+  private static int paddedByte(Slice text, int at) {
+    return at < text.length() ? text.array()[text.start() + at] : 0;
   }
 }

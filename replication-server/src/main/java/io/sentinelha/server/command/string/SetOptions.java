@@ -3,10 +3,21 @@ package io.sentinelha.server.command.string;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.server.command.base.CommandArguments;
+import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.store.Items;
+import org.jspecify.annotations.Nullable;
 
-/** The parsed options of SET and GETEX. */
+/** The parsed options of SET, MSETEX and GETEX. */
 final class SetOptions {
+
+  /** The command whose options are parsed. */
+  enum Syntax {
+    SET,
+    MSETEX,
+    GETEX
+  }
 
   boolean onlyNew;
   boolean onlyOld;
@@ -19,28 +30,21 @@ final class SetOptions {
   /** Index of the time, 0 if there is none. */
   int expire;
 
-  /** The index of a condition such as IFEQ that a newer master already checked; 0 if none. */
-  int conditionIndex;
+  @Nullable ValueCondition condition;
+
+  /** The index of the value or digest that the condition compares with. */
+  private int operand;
 
   private SetOptions() {}
 
-  /**
-   * Parses the options of SET, or of GETEX if {@code ofSet} is false.
-   *
-   * <p>Value conditions (IFEQ of Valkey 8.1, IFNE and others of Redis 8.4) are accepted only from
-   * the master or the AOF. They are propagated only if they held, so they need no check.
-   */
-  static SetOptions parse(DataCall call, int from, boolean ofSet) {
-    Args args = call.args();
+  static SetOptions parse(Args args, int from, Syntax syntax) {
     SetOptions options = new SetOptions();
     int i = from;
     while (i < args.count()) {
-      if (options.takesFlag(args, i, ofSet)) {
+      if (options.takesFlag(args, i, syntax)) {
         i++;
-      } else if (options.takesTime(args, i)) {
-        i += 2;
-      } else if (ofSet && options.conditionIndex == 0 && isCheckedCondition(call, i)) {
-        options.conditionIndex = i;
+      } else if (options.takesTime(args, i)
+          || (syntax == Syntax.SET && options.takesCondition(args, i))) {
         i += 2;
       } else {
         throw CommandError.SYNTAX;
@@ -49,19 +53,41 @@ final class SetOptions {
     return options;
   }
 
-  private static boolean isCheckedCondition(DataCall call, int i) {
-    Args args = call.args();
-    return LinkRole.isReplaying(call.client())
-        && i + 1 < args.count()
-        && (args.is(i, "IFEQ") || args.is(i, "IFNE") || args.is(i, "IFDEQ") || args.is(i, "IFDNE"));
+  /** The expiry time in Unix milliseconds, or {@link Items#NEVER}. */
+  long expireAt(DataCall call) {
+    return expire == 0 ? Items.NEVER : ExpiryTimes.positive(call, expire, seconds, absolute);
   }
 
-  private boolean takesFlag(Args args, int i, boolean ofSet) {
+  /** Whether NX and XX allow replacing this item, which is null for a missing key. */
+  boolean allowsReplacing(@Nullable Object old) {
+    return old == null ? !onlyOld : !onlyNew;
+  }
+
+  /** Tests the first key. A master propagates a condition only if it held, so a replay skips it. */
+  boolean conditionHolds(DataCall call) {
+    return condition == null
+        || LinkRole.isReplaying(call.client())
+        || condition.holds(call.findString(1), call.args().slice(operand));
+  }
+
+  private boolean takesCondition(Args args, int i) {
+    ValueCondition named =
+        CommandArguments.choice(args, i, ValueCondition.values(), CommandError.SYNTAX);
+    if (onlyNew || onlyOld || i + 1 == args.count() || (condition != null && condition != named)) {
+      return false;
+    }
+    condition = named;
+    operand = i + 1;
+    return true;
+  }
+
+  private boolean takesFlag(Args args, int i, Syntax syntax) {
+    boolean ofSet = syntax != Syntax.GETEX;
     if (ofSet && args.is(i, "NX") && !onlyOld) {
       onlyNew = true;
     } else if (ofSet && args.is(i, "XX") && !onlyNew) {
       onlyOld = true;
-    } else if (ofSet && args.is(i, "GET")) {
+    } else if (syntax == Syntax.SET && args.is(i, "GET")) {
       get = true;
     } else if (ofSet && args.is(i, "KEEPTTL") && !persist && expire == 0) {
       keepTtl = true;

@@ -5,6 +5,7 @@ import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ExpiryTimes;
@@ -20,6 +21,7 @@ public final class StringCommands implements CommandFamily {
   private static final byte[] SET = ByteText.toBytes("SET");
   private static final byte[] DEL = ByteText.toBytes("DEL");
   private static final byte[] PXAT = ByteText.toBytes("PXAT");
+  private static final byte[] KEEPTTL = ByteText.toBytes("KEEPTTL");
   private static final byte[] PERSIST = ByteText.toBytes("PERSIST");
   private static final byte[] PEXPIREAT = ByteText.toBytes("PEXPIREAT");
 
@@ -38,9 +40,11 @@ public final class StringCommands implements CommandFamily {
         .on("mget", StringCommands::mGet)
         .on("mset", StringCommands::mSet)
         .on("msetnx", StringCommands::mSetNx)
+        .on("msetex", StringCommands::mSetEx)
         .on("strlen", StringCommands::strLen);
     new StringEditCommands().register(registry);
     new LcsCommand().register(registry);
+    CompareCommands.register(registry);
   }
 
   private static void get(DataCall call) {
@@ -62,16 +66,14 @@ public final class StringCommands implements CommandFamily {
       call.reply().ok();
       return;
     }
-    SetOptions options = SetOptions.parse(call, 3, true);
-    long expireAt =
-        options.expire == 0
-            ? Items.NEVER
-            : ExpiryTimes.positive(call, options.expire, options.seconds, options.absolute);
+    SetOptions options = SetOptions.parse(args, 3, SetOptions.Syntax.SET);
+    long expireAt = options.expireAt(call);
+    boolean conditionHolds = options.conditionHolds(call);
     if (options.get) {
       reply(call, call.readString(1));
     }
     Object old = call.borrowing().find(1);
-    if ((options.onlyNew && old != null) || (options.onlyOld && old == null)) {
+    if (!conditionHolds || !options.allowsReplacing(old)) {
       if (!options.get) {
         call.reply().nil();
       }
@@ -81,8 +83,10 @@ public final class StringCommands implements CommandFamily {
     if (options.expire != 0) {
       propagateWithTime(call, 2, expireAt);
       call.notify(1, GENERIC, "expire");
-    } else if (options.get || options.conditionIndex > 0) {
-      propagateWithoutGet(call, options.conditionIndex);
+    } else if (options.condition != null) {
+      propagateAsSet(call, 1, options, expireAt);
+    } else if (options.get) {
+      propagateWithoutGet(call);
     }
     if (!options.get) {
       call.reply().ok();
@@ -101,14 +105,25 @@ public final class StringCommands implements CommandFamily {
     call.propagate(SET, args.bytes(1), args.bytes(text), PXAT, Numbers.text(expireAt));
   }
 
-  /** Propagates SET without its GET option and without an already checked condition. */
-  private static void propagateWithoutGet(DataCall call, int met) {
+  /** Propagates one key and the value after it as an unconditional SET, which Redis 7.0 can run. */
+  private static void propagateAsSet(DataCall call, int at, SetOptions options, long expireAt) {
+    byte[] key = call.args().bytes(at);
+    byte[] value = call.args().bytes(at + 1);
+    if (options.expire != 0) {
+      call.propagate(SET, key, value, PXAT, Numbers.text(expireAt));
+    } else if (options.keepTtl) {
+      call.propagate(SET, key, value, KEEPTTL);
+    } else {
+      call.propagate(SET, key, value);
+    }
+  }
+
+  private static void propagateWithoutGet(DataCall call) {
     Args args = call.args();
     byte[][] rest = new byte[args.count()][];
     int count = 0;
     for (int i = 0; i < args.count(); i++) {
-      boolean isCondition = met > 0 && (i == met || i == met + 1);
-      if (i < 3 || !(isCondition || args.is(i, "GET"))) {
+      if (i < 3 || !args.is(i, "GET")) {
         rest[count++] = args.bytes(i);
       }
     }
@@ -148,7 +163,7 @@ public final class StringCommands implements CommandFamily {
   }
 
   private static void getEx(DataCall call) {
-    SetOptions options = SetOptions.parse(call, 2, false);
+    SetOptions options = SetOptions.parse(call.args(), 2, SetOptions.Syntax.GETEX);
     Object string = call.readString(1);
     if (string == null) {
       call.reply().nil();
@@ -156,7 +171,7 @@ public final class StringCommands implements CommandFamily {
     }
     byte[] key = call.args().bytes(1);
     if (options.expire != 0) {
-      long at = ExpiryTimes.positive(call, options.expire, options.seconds, options.absolute);
+      long at = options.expireAt(call);
       reply(call, string);
       if (options.absolute && ExpiryTimes.deletesImmediately(call, at)) {
         call.find(1);
@@ -209,6 +224,42 @@ public final class StringCommands implements CommandFamily {
     }
     putAll(call);
     call.reply().integer(1);
+  }
+
+  private static void mSetEx(DataCall call) {
+    Args args = call.args();
+    int end = endOfPairs(args);
+    SetOptions options = SetOptions.parse(args, end, SetOptions.Syntax.MSETEX);
+    long expireAt = options.expireAt(call);
+    for (int i = 2; i < end && (options.onlyNew || options.onlyOld); i += 2) {
+      if (!options.allowsReplacing(call.borrowing().peek(i))) {
+        call.reply().integer(0);
+        return;
+      }
+    }
+    for (int i = 2; i < end; i += 2) {
+      Object old = call.borrowing().find(i);
+      long at = options.keepTtl && old != null ? Items.expireAt(old) : expireAt;
+      call.putString(i, old, args.buffer(), args.start(i + 1), args.length(i + 1), at, false);
+      call.changed(i, STRING, "set");
+      if (options.expire != 0) {
+        call.notify(i, GENERIC, "expire");
+      }
+      propagateAsSet(call, i, options, expireAt);
+    }
+    call.reply().integer(1);
+  }
+
+  /** The index after the keys and values of MSETEX. */
+  private static int endOfPairs(Args args) {
+    long pairs = args.integer(1).orElse(0);
+    if (pairs < 1 || pairs > Integer.MAX_VALUE) {
+      throw CommandError.of("ERR invalid numkeys value");
+    }
+    if (2 + 2 * pairs > args.count()) {
+      throw CommandError.of("ERR wrong number of key-value pairs");
+    }
+    return 2 + 2 * (int) pairs;
   }
 
   private static void putAll(DataCall call) {

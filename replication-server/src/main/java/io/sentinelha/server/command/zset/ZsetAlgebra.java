@@ -3,7 +3,9 @@ package io.sentinelha.server.command.zset;
 import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
@@ -20,6 +22,9 @@ import java.util.Locale;
 
 /** Implements ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. */
 final class ZsetAlgebra {
+  private static final byte[] DEL = ByteText.toBytes("DEL");
+  private static final byte[] ZADD = ByteText.toBytes("ZADD");
+  private static final int MEMBERS_PER_ZADD = 512;
   private static final CommandError BAD_WEIGHT = CommandError.of("ERR weight value is not a float");
   private static final CommandError BAD_LIMIT = CommandError.of("ERR LIMIT can't be negative");
 
@@ -33,11 +38,17 @@ final class ZsetAlgebra {
   private enum Aggregate {
     SUM,
     MIN,
-    MAX;
+    MAX,
+    COUNT;
+
+    /** COUNT sums the weights of the sources that have the member. */
+    double weighted(ScoredSource source, double score) {
+      return this == COUNT ? source.weight() : source.weight() * score;
+    }
 
     double of(double one, double other) {
       return switch (this) {
-        case SUM -> orZero(one + other);
+        case SUM, COUNT -> orZero(one + other);
         case MIN -> other < one ? other : one;
         case MAX -> other > one ? other : one;
       };
@@ -55,6 +66,10 @@ final class ZsetAlgebra {
     private final List<ScoredSource> sources = new ArrayList<>();
     private final ResultSizeGuard growth;
     private Aggregate aggregate = Aggregate.SUM;
+
+    /** Whether COUNT was named, even if a later AGGREGATE replaced it. */
+    private boolean namesCount;
+
     private boolean withScores;
     private long limit;
 
@@ -92,6 +107,7 @@ final class ZsetAlgebra {
         } else if (weighs && left >= 2 && args.is(at, "AGGREGATE")) {
           aggregate =
               CommandArguments.choice(args, at + 1, Aggregate.values(), CommandError.SYNTAX);
+          namesCount |= aggregate == Aggregate.COUNT;
           at += 2;
         } else if (!storing && kind != Kind.INTER_COUNT && args.is(at, "WITHSCORES")) {
           withScores = true;
@@ -116,8 +132,31 @@ final class ZsetAlgebra {
   }
 
   private static void store(DataCall call, Kind kind, String event) {
-    CollectionCommandSupport.store(
-        call, 1, result(call, new Request(call, kind, true)).compacted(), ZSET, event, 1);
+    Request request = new Request(call, kind, true);
+    ZsetValue result = result(call, request).compacted();
+    if (request.namesCount && call.engine().propagator().isActive()) {
+      propagateResult(call, result);
+    }
+    CollectionCommandSupport.store(call, 1, result, ZSET, event, 1);
+  }
+
+  /** Redis 7.0 lacks AGGREGATE COUNT, so the replicas and the AOF get the result instead. */
+  private static void propagateResult(DataCall call, ZsetValue result) {
+    ResultSizeGuard.requirePropagation(call, result.memory());
+    byte[] key = call.args().bytes(1);
+    // The lookup also propagates the expiry of an old value, which must precede the ZADD.
+    if (call.peek(1) != null) {
+      call.propagate(DEL, key);
+    }
+    ZsetValue.Cursor cursor = result.cursor(0, false);
+    for (long left = result.size(); left > 0; left -= MEMBERS_PER_ZADD) {
+      List<byte[]> command = new ArrayList<>(List.of(ZADD, key));
+      for (int i = 0; i < MEMBERS_PER_ZADD && cursor.next(); i++) {
+        command.add(ByteText.toBytes(DoubleFormat.format(cursor.score())));
+        command.add(cursor.member().toArray());
+      }
+      call.propagate(command.toArray(byte[][]::new));
+    }
   }
 
   private static void replyResult(DataCall call, Kind kind) {
@@ -156,7 +195,7 @@ final class ZsetAlgebra {
     for (ScoredSource source : request.sources) {
       source.forEach(
           (member, score) -> {
-            double weighted = orZero(source.weight() * score);
+            double weighted = orZero(request.aggregate.weighted(source, score));
             double before = result.score(member.array(), member.start(), member.length());
             if (before == 0) { // A score of -0 would not be replaced by 0, which equals it.
               result.remove(member.array(), member.start(), member.length());
@@ -176,13 +215,13 @@ final class ZsetAlgebra {
     ScoredSource first = sources.get(0);
     first.forEach(
         (member, score) -> {
-          double all = orZero(first.weight() * score);
+          double all = orZero(request.aggregate.weighted(first, score));
           for (int i = 1; i < sources.size(); i++) {
             double other = sources.get(i).score(member);
             if (Double.isNaN(other)) {
               return true;
             }
-            all = request.aggregate.of(all, sources.get(i).weight() * other);
+            all = request.aggregate.of(all, request.aggregate.weighted(sources.get(i), other));
           }
           put(request, result, member, all);
           return true;

@@ -58,6 +58,7 @@ public final class ConnectedReplica implements ReplicaFeed {
   private boolean streaming;
   private long snapshotOffset;
   private long acknowledged;
+  private long fsynced = -1;
 
   /** The offset from which it knows the current term. Lower acknowledgements confirm nothing. */
   long knowsTermAt = Long.MAX_VALUE;
@@ -190,6 +191,15 @@ public final class ConnectedReplica implements ReplicaFeed {
 
   public long acknowledged() {
     return acknowledged;
+  }
+
+  /** Records the offset up to which its AOF is on disk; -1 if it reports none. */
+  public void fsynced(long offset) {
+    fsynced = offset;
+  }
+
+  boolean hasFsynced(long offset) {
+    return isOnline() && fsynced >= offset;
   }
 
   /** What it has acknowledged since it learned the current term or view; -1 if nothing. */

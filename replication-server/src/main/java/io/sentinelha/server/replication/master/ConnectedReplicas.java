@@ -150,6 +150,10 @@ public final class ConnectedReplicas {
     return count;
   }
 
+  long countFsynced(long offset) {
+    return all.stream().filter(replica -> replica.hasFsynced(offset)).count();
+  }
+
   /** The highest offset that {@code count} replicas have acknowledged in this term, or -1. */
   long offsetAcknowledgedBy(long count) {
     if (count > all.size()) {

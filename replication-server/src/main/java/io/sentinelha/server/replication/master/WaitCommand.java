@@ -1,18 +1,25 @@
 package io.sentinelha.server.replication.master;
 
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandExecutor;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.keyspace.DataSession;
+import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Implements WAIT and {@code min-replicas-to-write}. */
+/** Implements WAIT, WAITAOF and {@code min-replicas-to-write}. */
 public final class WaitCommand {
 
   private static final CommandError TOO_FEW =
@@ -22,14 +29,20 @@ public final class WaitCommand {
   private final ReplicationSettings settings;
   private final ConnectedReplicas replicas;
   private final AckRequester acks;
+  private final Persistence persistence;
   private final Set<ServerClient> waiting = new LinkedHashSet<>();
+
+  /** The clients in WAITAOF, and whether each still lacks replicas. */
+  private final Map<ServerClient, Boolean> awaitingFsync = new LinkedHashMap<>();
 
   public WaitCommand(ReplicationContext parts, AckRequester acks) {
     this.engine = parts.engine();
     this.settings = parts.settings();
     this.replicas = parts.replicas();
     this.acks = acks;
+    this.persistence = parts.persistence();
     engine.clients().onClose(waiting::remove);
+    engine.clients().onClose(awaitingFsync::remove);
   }
 
   public void waitForReplicas(DataCall call) {
@@ -40,11 +53,7 @@ public final class WaitCommand {
               + " replicas are just local and are not propagated.");
     }
     long wanted = call.args().number(1);
-    CommandError refusal = CommandError.of("ERR timeout is not an integer or out of range");
-    long millis = call.args().number(2, refusal);
-    if (millis < 0) {
-      throw CommandError.of("ERR timeout is negative");
-    }
+    long millis = timeout(call.args(), 2);
     ServerClient client = call.client();
     long offset = client.writeOffset();
     int acknowledged = replicas.countAcknowledged(offset);
@@ -67,8 +76,73 @@ public final class WaitCommand {
         });
   }
 
-  /** Wakes the clients in WAIT after an acknowledgement. */
+  /** WAITAOF numlocal numreplicas timeout. */
+  public void waitForFsync(DataCall call) {
+    long wantedLocal = CommandArguments.between(0, 1, call.args(), 1);
+    long wantedReplicas = CommandArguments.nonNegative(call.args(), 2);
+    long millis = timeout(call.args(), 3);
+    ServerClient client = call.client();
+    boolean isFirstTry = awaitingFsync.remove(client) == null;
+    if (engine.isReplica()) {
+      throw CommandError.of(
+          "ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
+              + " replicas are just local and are not propagated.");
+    }
+    if (wantedLocal > 0 && !persistence.isAppendOnly()) {
+      throw CommandError.of(
+          "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+    }
+    boolean lacksReplicas = replicas.countFsynced(client.writeOffset()) < wantedReplicas;
+    if ((!lacksReplicas && countLocalFsync(client) >= wantedLocal) || !call.mayBlock()) {
+      replyFsyncs(client, call.reply());
+      return;
+    }
+    awaitingFsync.put(client, lacksReplicas);
+    if (isFirstTry && lacksReplicas) {
+      acks.request();
+    }
+    call.block(List.of(), null, false, millis, reply -> replyFsyncs(client, reply));
+  }
+
+  private int countLocalFsync(ServerClient client) {
+    return persistence.fsyncedSequence() >= DataSession.of(client).aofSequence ? 1 : 0;
+  }
+
+  private void replyFsyncs(ServerClient client, ReplyBuffer reply) {
+    awaitingFsync.remove(client);
+    reply
+        .array(2)
+        .integer(countLocalFsync(client))
+        .integer(replicas.countFsynced(client.writeOffset()));
+  }
+
+  private static long timeout(Args args, int index) {
+    long millis =
+        args.number(index, CommandError.of("ERR timeout is not an integer or out of range"));
+    if (millis < 0) {
+      throw CommandError.of("ERR timeout is negative");
+    }
+    return millis;
+  }
+
+  /** Polls for WAITAOF, because neither the fsync thread nor a replica announces an fsync. */
+  public void cron() {
+    checkFsyncs();
+    if (awaitingFsync.containsValue(true)) {
+      acks.request();
+    }
+  }
+
+  private void checkFsyncs() {
+    if (!awaitingFsync.isEmpty()) {
+      awaitingFsync.keySet().removeIf(client -> !engine.blocking().isBlockedIn(client, "waitaof"));
+      List.copyOf(awaitingFsync.keySet()).forEach(engine.blocking()::wake);
+    }
+  }
+
+  /** Wakes the waiting clients after an acknowledgement. */
   public void check() {
+    checkFsyncs();
     if (!waiting.isEmpty()) {
       for (ServerClient client : List.copyOf(waiting)) {
         if (client.isBlocked()) {

@@ -41,6 +41,7 @@ final class MasterLink
   private final MasterLinkOutput output = new MasterLinkOutput();
   private final MasterLineBuffer line = new MasterLineBuffer();
   private final ReplicationHandshake handshake;
+  private final FsyncedOffset fsyncedOffset = new FsyncedOffset();
   private final ByteArrayOutputStream held = new ByteArrayOutputStream();
   private MasterLinkStage stage = MasterLinkStage.CONNECTING;
   private @Nullable MasterTransport wire;
@@ -348,8 +349,15 @@ final class MasterLink
 
   /** Sends REPLCONF ACK. */
   void acknowledge() {
-    if (!isLegacySync) {
-      output.send("REPLCONF", "ACK", Long.toString(owner.acknowledgeable()));
+    if (isLegacySync) {
+      return;
+    }
+    long offset = owner.acknowledgeable();
+    long fsynced = owner.fsynced(fsyncedOffset, offset);
+    if (fsynced == FsyncedOffset.NONE) {
+      output.send("REPLCONF", "ACK", Long.toString(offset));
+    } else {
+      output.send("REPLCONF", "ACK", Long.toString(offset), "FACK", Long.toString(fsynced));
     }
   }
 

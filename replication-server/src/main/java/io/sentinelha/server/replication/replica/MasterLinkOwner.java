@@ -26,6 +26,11 @@ interface MasterLinkOwner {
   /** The offset that may be acknowledged to the master. */
   long acknowledgeable();
 
+  /** How much of an acknowledged offset is on disk, for the master's WAITAOF. */
+  default long fsynced(FsyncedOffset tracker, long offset) {
+    return FsyncedOffset.NONE;
+  }
+
   /** The master has announced its term or view in the stream. */
   void onTermAnnounced(String term);
 

@@ -458,6 +458,12 @@ public final class RoleManager implements MasterLinkOwner {
   }
 
   @Override
+  public long fsynced(FsyncedOffset tracker, long offset) {
+    return tracker.update(
+        offset, parts.persistence().aofSequence(), parts.persistence().fsyncedSequence());
+  }
+
+  @Override
   public void onTermAnnounced(String term) {
     ViewFollower views = follower;
     if (views == null || !views.announced(term)) {

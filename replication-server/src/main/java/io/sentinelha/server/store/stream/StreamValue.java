@@ -174,6 +174,15 @@ public final class StreamValue implements Value {
     return nodes.isEmpty() ? StreamId.MAX : nodes.first().key();
   }
 
+  /** The ID range of a node, including deleted entries, and the number of its live entries. */
+  public record NodeSpan(StreamId first, StreamId last, long count) {}
+
+  /** The first node that begins at or after an ID, or null. */
+  public @Nullable NodeSpan nodeFrom(StreamId id) {
+    var at = nodes.ceiling(id);
+    return at.isEnd() ? null : new NodeSpan(at.key(), at.value().lastId(), at.value().count());
+  }
+
   public boolean contains(StreamId id) {
     return range(id, id, false).next();
   }

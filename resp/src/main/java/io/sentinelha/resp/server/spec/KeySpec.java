@@ -66,14 +66,16 @@ public record KeySpec(
     return !flags.contains("not_key");
   }
 
-  /** The access flags for a request. For SET and BITFIELD they depend on the options. */
+  /** The access flags for a request. For SET, DELEX and BITFIELD they depend on the options. */
   public List<String> flags(String command, Args args) {
     if (!flags.contains("variable_flags")) {
       return flags;
     }
-    return command.equals("set")
-        ? KeyOptions.has(args, 3, "GET") ? READ_AND_WRITTEN : WRITTEN
-        : KeyOptions.onlyReadsBits(args) ? READ : READ_AND_WRITTEN;
+    return switch (command) {
+      case "set" -> KeyOptions.has(args, 3, "GET") ? READ_AND_WRITTEN : WRITTEN;
+      case "delex" -> List.of(args.count() > 2 ? "RW" : "RM", "delete");
+      default -> KeyOptions.onlyReadsBits(args) ? READ : READ_AND_WRITTEN;
+    };
   }
 
   /** Whether the arguments are patterns, whose keys are not known in advance. */
