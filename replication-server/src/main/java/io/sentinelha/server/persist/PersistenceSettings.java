@@ -4,6 +4,7 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.persist.load.AofCommandLoader;
 import io.sentinelha.server.persist.snapshot.KeyDelay;
 import io.sentinelha.server.rdb.RdbVersion;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ final class PersistenceSettings {
   final BoolSetting timestamps = new BoolSetting("aof-timestamp-enabled", false);
   final BoolSetting preamble = new BoolSetting("aof-use-rdb-preamble", true);
   final BoolSetting loadTruncated = new BoolSetting("aof-load-truncated", true);
+  final BoolSetting loadIncomplete = new BoolSetting(AofCommandLoader.ALLOW_GAPS, false);
   final BoolSetting noSyncOnRewrite = new BoolSetting("no-appendfsync-on-rewrite", false);
   final BoolSetting aofIncrementalFsync = new BoolSetting("aof-rewrite-incremental-fsync", true);
 
@@ -54,6 +56,7 @@ final class PersistenceSettings {
     registry.setting(preamble);
     registry.setting(timestamps);
     registry.setting(loadTruncated);
+    registry.setting(loadIncomplete);
     registry.setting(noSyncOnRewrite);
     registry.setting(aofIncrementalFsync);
   }

@@ -100,16 +100,47 @@ final class ReplayTest {
     }
   }
 
-  @Test
-  void aCommandThatIsRefusedIsCountedAndTheRestIsLoadedAsInRedis() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "LPUSH a x",
+        "ARSET r 0 x",
+        "BITOP NEWER d a",
+        "XADD s IDMP p i 1-1 f v",
+        "MULTI;SET b 1 NEWER;SET c 1;EXEC",
+        "MULTI;NEWER;EXEC"
+      })
+  void aCommandThatCannotBeRunStopsTheStartUnlessGapsAreAllowed(String commands) throws Exception {
     try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
       server.line("SET a 1");
     }
-    append("LPUSH", "a", "x");
+    for (String command : commands.split(";", -1)) {
+      append(command.split(" "));
+    }
     append("INCR", "a");
-    try (PersistentTestEngine server = startedAfter(0)) {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
+      assertThat(server.ended).isEqualTo(1);
+    }
+    try (PersistentTestEngine server =
+        new PersistentTestEngine(folder, "appendonly", "yes", "aof-load-incomplete", "yes")) {
       assertThat(server.line("GET a")).isEqualTo("$1\r\n2\r\n");
       assertThat(server.line("INFO stats")).contains("unexpected_error_replies:1\r\n");
+    }
+  }
+
+  @Test
+  void optionsOfRedis8AreLoaded() throws Exception {
+    try (PersistentTestEngine server = new PersistentTestEngine(folder, ON)) {
+      server.line("MSET a s b A");
+      server.line("ZADD z 7 m");
+    }
+    append("XADD s KEEPREF 1-1 f v".split(" "));
+    append("BITOP DIFF d a b".split(" "));
+    append("ZUNIONSTORE u 2 z z AGGREGATE COUNT".split(" "));
+    try (PersistentTestEngine server = startedAfter(0)) {
+      assertThat(server.line("XLEN s")).isEqualTo(":1\r\n");
+      assertThat(server.line("GET d")).isEqualTo("$1\r\n2\r\n");
+      assertThat(server.line("ZSCORE u m")).isEqualTo("$1\r\n2\r\n");
     }
   }
 
@@ -120,7 +151,8 @@ final class ReplayTest {
       server.line("SET a 1");
     }
     try (PersistentTestEngine server =
-        new PersistentTestEngine(folder, "appendonly", "yes", "databases", "2")) {
+        new PersistentTestEngine(
+            folder, "appendonly", "yes", "aof-load-incomplete", "yes", "databases", "2")) {
       assertThat(server.ended).isEqualTo(1);
     }
   }

@@ -62,6 +62,13 @@ public final class AofPositionMarks {
     /** The bytes of commands since the last mark. */
     private long since;
 
+    private boolean hasGap;
+
+    /** Records that a command was skipped, so that the data matches no position any more. */
+    public void gap() {
+      hasGap = true;
+    }
+
     /** Sets the position, as given by the base file or a mark. */
     public void base(@Nullable SavedReplicationPosition position) {
       last = position;
@@ -91,7 +98,7 @@ public final class AofPositionMarks {
     /** The position at the end of the AOF, or null if it has none. */
     public @Nullable SavedReplicationPosition end() {
       SavedReplicationPosition known = last;
-      return known == null ? null : known.after(since);
+      return known == null || hasGap ? null : known.after(since);
     }
   }
 }

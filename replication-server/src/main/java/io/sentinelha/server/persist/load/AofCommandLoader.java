@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class AofCommandLoader implements IncrementalFileLoader {
 
+  /** The directive that lets a load skip commands that cannot be run. */
+  public static final String ALLOW_GAPS = "aof-load-incomplete";
+
   private static final Logger log = LoggerFactory.getLogger(AofCommandLoader.class);
   private static final int CHUNK = 256 << 10;
   private static final int MAX_ARGUMENT_BYTES = 1 << 30;
@@ -64,7 +67,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
     this.engine = engine;
     this.client = client;
     this.path = path;
-    this.replay = new AofReplayer(engine, client, path);
+    this.replay = new AofReplayer(engine, client, path, marks::gap);
     this.mayTruncate = mayTruncate;
     this.progress = progress;
     this.marks = marks;

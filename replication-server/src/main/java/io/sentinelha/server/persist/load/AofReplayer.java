@@ -4,16 +4,20 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataEngine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes AOF commands and handles their errors. As in Redis, a failed command is logged and
- * skipped. Errors that would corrupt the data, such as a failed SELECT, abort the load.
+ * Executes AOF commands and handles their errors. A command that cannot be run aborts the load,
+ * unless the operator allows gaps. Errors that would corrupt other data, such as a failed SELECT,
+ * always do.
  */
 final class AofReplayer {
 
@@ -24,12 +28,20 @@ final class AofReplayer {
   private final DataEngine engine;
   private final ServerClient client;
   private final Path path;
+  private final Runnable onSkip;
   private long failures;
 
-  AofReplayer(DataEngine engine, ServerClient client, Path path) {
+  /** The errors of the running command, or of the commands of its transaction. */
+  private final List<Failure> errors = new ArrayList<>();
+
+  private record Failure(String command, String reason) {}
+
+  AofReplayer(DataEngine engine, ServerClient client, Path path, Runnable onSkip) {
     this.engine = engine;
     this.client = client;
     this.path = path;
+    this.onSkip = onSkip;
+    client.reply().onError(this::recordError);
   }
 
   /**
@@ -39,33 +51,53 @@ final class AofReplayer {
    * @throws IOException if the load must be aborted
    */
   void run(Args args, long offset) throws IOException {
-    long errors = client.reply().errors();
+    errors.clear();
     long unexpected = engine.stats().unexpectedErrors;
     if (!engine.executor().replay(client, args)) {
+      errors.add(
+          new Failure(
+              args.forErrorMessage(0), "it is unknown, or has a wrong number of arguments"));
+    }
+    boolean isBroken = engine.stats().unexpectedErrors != unexpected;
+    for (Failure each : errors) {
+      String problem =
+          "%s: the command '%s' at offset %s fails: %s"
+              .formatted(path, each.command(), offset, each.reason());
+      if (isBroken
+          || each.reason().equals(NO_DATABASE)
+          || isSet("propagation-error-behavior", "panic")) {
+        throw new IOException(problem);
+      }
+      skip(problem);
+    }
+  }
+
+  private void recordError() {
+    Command command = client.running();
+    errors.add(
+        new Failure(
+            command == null ? "exec" : command.fullName(),
+            new String(client.reply().lastError(), ISO_8859_1)));
+  }
+
+  private void skip(String problem) throws IOException {
+    if (!isSet(AofCommandLoader.ALLOW_GAPS, "yes")) {
       throw new IOException(
-          location(args, offset) + " is unknown, or has a wrong number of arguments");
+          problem
+              + ". Load the file with the server that wrote it, or set '"
+              + AofCommandLoader.ALLOW_GAPS
+              + " yes' to start without the data of such commands");
     }
-    if (client.reply().errors() == errors) {
-      return;
-    }
-    String reason = new String(client.reply().lastError(), ISO_8859_1);
-    boolean broken = engine.stats().unexpectedErrors != unexpected;
-    if (broken || reason.equals(NO_DATABASE) || abortsOnError()) {
-      throw new IOException(location(args, offset) + " fails: " + reason);
-    }
+    onSkip.run();
     engine.stats().unexpectedErrors++;
     if (++failures <= MAX_LOGGED) {
-      log.error("== CRITICAL == {} failed and was skipped: {}", location(args, offset), reason);
+      log.error("== CRITICAL == {}. It was skipped", problem);
     }
   }
 
-  private String location(Args args, long offset) {
-    return path + ": the command '" + args.forErrorMessage(0) + "' at offset " + offset;
-  }
-
-  private boolean abortsOnError() {
-    Setting behaviour = engine.settings().find("propagation-error-behavior");
-    return behaviour != null && behaviour.get().equals("panic");
+  private boolean isSet(String directive, String value) {
+    Setting setting = engine.settings().find(directive);
+    return setting != null && setting.get().equals(value);
   }
 
   /** Logs the number of failed commands at the end of the file. */
