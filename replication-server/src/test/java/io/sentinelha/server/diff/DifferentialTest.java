@@ -3,9 +3,12 @@ package io.sentinelha.server.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.ServerBinary;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks that generated commands give the same replies and data on Redis and on this server. {@code
@@ -21,9 +24,20 @@ final class DifferentialTest {
   void generatedCommandsBehaveAsOnRedis() throws Exception {
     DifferentialRun run =
         new DifferentialRun(
+            ServerBinary.REDIS,
+            DifferentialRun.Mode.DIRECT,
             new DifferentialRun.Limit(Long.getLong("diff.commands", 150_000), 0),
             Long.getLong("diff.seed", 1),
             Integer.getInteger("diff.failures", 1));
+    assertThat(run.run(folder)).as("differences").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REDIS_8,DIRECT", "REDIS_8,REPLICA", "VALKEY_9,DIRECT", "VALKEY_9,REPLICA"})
+  void newerServersDifferOnlyInExplainedWays(ServerBinary server, DifferentialRun.Mode mode)
+      throws Exception {
+    DifferentialRun run =
+        new DifferentialRun(server, mode, new DifferentialRun.Limit(20_000, 0), 1, 1);
     assertThat(run.run(folder)).as("differences").isEmpty();
   }
 }

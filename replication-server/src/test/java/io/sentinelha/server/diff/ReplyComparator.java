@@ -3,6 +3,7 @@ package io.sentinelha.server.diff;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.server.diff.SequenceComparison.Difference;
+import io.sentinelha.testkit.ServerBinary;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,11 @@ final class ReplyComparator {
 
   private final Map<String, Integer> accepted = new TreeMap<>();
 
-  ReplyComparator() {}
+  private final ServerBinary reference;
+
+  ReplyComparator(ServerBinary reference) {
+    this.reference = reference;
+  }
 
   /** How often differences were accepted, by reason. */
   Map<String, Integer> accepted() {
@@ -36,7 +41,8 @@ final class ReplyComparator {
       return Optional.empty();
     }
     Optional<String> reason =
-        ToleratedDifferences.reason(step, ReplyTrees.tree(real), ReplyTrees.tree(ours), queued);
+        ToleratedDifferences.reason(
+            reference, step, ReplyTrees.tree(real), ReplyTrees.tree(ours), queued);
     reason.ifPresent(this::accept);
     return reason.isPresent()
         ? Optional.empty()

@@ -2,6 +2,7 @@ package io.sentinelha.server.diff;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ final class SequenceComparison {
 
   private static final byte[] QUEUED = "+QUEUED\r\n".getBytes(ISO_8859_1);
 
-  private final ReplyComparator judge = new ReplyComparator();
+  private final ReplyComparator judge;
 
   /** The commands queued in the open transaction. */
   private final List<Step> queued = new ArrayList<>();
@@ -40,6 +41,11 @@ final class SequenceComparison {
   }
 
   SequenceComparison(int realPort, int ourPort) {
+    this(ServerBinary.REDIS, realPort, ourPort);
+  }
+
+  SequenceComparison(ServerBinary reference, int realPort, int ourPort) {
+    this.judge = new ReplyComparator(reference);
     this.realPort = realPort;
     this.ourPort = ourPort;
   }
@@ -92,7 +98,7 @@ final class SequenceComparison {
       Step step = steps.get(at);
       Optional<Difference> found;
       if (step.isRest()) {
-        LockSupport.parkNanos(REST_NANOS);
+        rest();
         found = Optional.empty();
         at++;
       } else if (step.client() == 0) {
@@ -111,6 +117,11 @@ final class SequenceComparison {
       }
     }
     return endWait(steps.size(), new Step(1, List.of("(wait)")), real, ours);
+  }
+
+  /** Pauses so that short-lived keys expire. */
+  static void rest() {
+    LockSupport.parkNanos(REST_NANOS);
   }
 
   private static boolean isPlain(Step step) {

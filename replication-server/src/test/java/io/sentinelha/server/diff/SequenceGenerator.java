@@ -1,5 +1,6 @@
 package io.sentinelha.server.diff;
 
+import io.sentinelha.testkit.ServerBinary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,12 @@ final class SequenceGenerator {
           "(^pexpire \\S+|^psetex \\S+| px) [1-9]\\d{0,3}( |$)|(^expire \\S+|^setex \\S+| ex) [1-9]( |$)");
 
   /** Commands that are never mutated, because the servers' data could legitimately diverge. */
-  private static final Set<String> EXACT = Set.of("spop", "del", "set", "setex", "psetex", "getex");
+  private static final Set<String> EXACT =
+      Set.of(
+          "spop", "del", "set", "setex", "psetex", "getex", "msetex", "waitaof", "client", "eval");
+
+  /** Few entries per stream node, so that there are several nodes. */
+  static final List<String> SMALL_NODES = List.of("config", "set", "stream-node-max-entries", "7");
 
   private final List<Grammar> small =
       new ArrayList<>(
@@ -47,6 +53,17 @@ final class SequenceGenerator {
     }
   }
 
+  /** Generates the commands that both the given server and this one have. */
+  static SequenceGenerator of(ServerBinary reference) {
+    return switch (reference) {
+      case REDIS -> new SequenceGenerator();
+      case REDIS_8 ->
+          new SequenceGenerator(
+              "newer.txt", "redis8.txt", "redis8-streams.txt", "redis8-streams.txt");
+      case VALKEY_9 -> new SequenceGenerator("newer.txt", "valkey9.txt");
+    };
+  }
+
   /** Generates at least {@code count} steps. */
   List<Step> make(long seed, int count) {
     return make(seed, count, 0);
@@ -61,8 +78,7 @@ final class SequenceGenerator {
     ArgumentGenerator values = new ArgumentGenerator(random, soon);
     List<Step> steps = new ArrayList<>();
     boolean withLarge = random.nextInt(4) == 0;
-    // Few entries per node, so that there are several nodes.
-    steps.add(new Step(0, List.of("config", "set", "stream-node-max-entries", "7")));
+    steps.add(new Step(0, SMALL_NODES));
     while (steps.size() < count) {
       int roll = random.nextInt(1_000);
       if (roll < 8) {

@@ -1,6 +1,7 @@
 package io.sentinelha.server.diff;
 
 import io.sentinelha.server.diff.ReplyTrees.Aggregate;
+import io.sentinelha.testkit.ServerBinary;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,14 +45,23 @@ final class ToleratedDifferences {
    *
    * @param queued the queued commands, if the step is EXEC
    */
-  static Optional<String> reason(Step step, Object real, Object ours, List<Step> queued) {
+  static Optional<String> reason(
+      ServerBinary reference, Step step, Object real, Object ours, List<Step> queued) {
     if (real.equals(ours)) {
       return Optional.of("equal"); // One reply within a transaction.
     }
-    String name = step.name();
-    if (name.equals("exec")) {
-      return transaction(real, ours, queued);
+    if (step.name().equals("exec")) {
+      return transaction(reference, real, ours, queued);
     }
+    Optional<String> reason = inAnyVersion(step, real, ours);
+    return reason.isPresent() || reference == ServerBinary.REDIS
+        ? reason
+        : VersionDifferences.reason(step, real, ours);
+  }
+
+  /** Why two replies may differ even between servers of one version; empty if they may not. */
+  static Optional<String> inAnyVersion(Step step, Object real, Object ours) {
+    String name = step.name();
     if (name.startsWith("sort")) {
       return sort(step, real, ours);
     }
@@ -87,7 +97,8 @@ final class ToleratedDifferences {
   }
 
   /** Each reply of a transaction is judged as if it had come alone. */
-  private static Optional<String> transaction(Object real, Object ours, List<Step> queued) {
+  private static Optional<String> transaction(
+      ServerBinary reference, Object real, Object ours, List<Step> queued) {
     if (!(real instanceof Aggregate ones)
         || !(ours instanceof Aggregate others)
         || ones.type() != others.type()
@@ -97,7 +108,7 @@ final class ToleratedDifferences {
     }
     for (int i = 0; i < queued.size(); i++) {
       Object one = ones.items().get(i);
-      if (reason(queued.get(i), one, others.items().get(i), List.of()).isEmpty()) {
+      if (reason(reference, queued.get(i), one, others.items().get(i), List.of()).isEmpty()) {
         return Optional.empty();
       }
     }

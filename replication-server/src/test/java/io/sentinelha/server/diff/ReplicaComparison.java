@@ -1,0 +1,98 @@
+package io.sentinelha.server.diff;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs a command sequence on a master, and compares the data of its two replicas: one of the
+ * master's own kind, and this server. The master is no reference, because it does not replicate
+ * everything, such as the delivery counts of stream entries.
+ */
+final class ReplicaComparison {
+
+  private static final int PIPELINE_DEPTH = 200;
+
+  private final int masterPort;
+  private final SequenceComparison data;
+
+  ReplicaComparison(int masterPort, int realPort, int ourPort, SequenceComparison data)
+      throws IOException {
+    this.masterPort = masterPort;
+    this.data = data;
+    for (int port : List.of(realPort, ourPort)) {
+      try (DiffConnection replica = new DiffConnection(port)) {
+        replica.call(SequenceGenerator.SMALL_NODES.toArray(String[]::new));
+        replica.call("REPLICAOF", "127.0.0.1", Integer.toString(masterPort));
+      }
+    }
+  }
+
+  Optional<SequenceComparison.Difference> run(List<Step> steps, boolean resp3) {
+    try (ServerConnections master = new ServerConnections(masterPort, resp3)) {
+      master.admin.call("FLUSHALL");
+      awaitReplicas(master.admin);
+      String before = fullSyncs(master.admin);
+      send(steps, master);
+      awaitReplicas(master.admin);
+      // A full sync would hide that a replicated command was refused.
+      String after = fullSyncs(master.admin);
+      return (after.equals(before)
+              ? data.runWithoutFlush(List.of())
+              : Optional.of(
+                  new SequenceComparison.Difference(
+                      0, new Step(0, List.of("info")), before, after)))
+          .map(
+              found ->
+                  new SequenceComparison.Difference(
+                      steps.size(), found.step(), found.real(), found.ours()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Runs the steps and discards their replies. */
+  static void send(List<Step> steps, ServerConnections server) throws IOException {
+    List<Step> batch = new ArrayList<>();
+    for (Step step : steps) {
+      if (step.client() != 0 || step.isRest() || batch.size() == PIPELINE_DEPTH) {
+        flush(batch, server);
+      }
+      if (step.isRest()) {
+        SequenceComparison.rest();
+      } else if (step.client() == 0) {
+        batch.add(step);
+      } else {
+        server.endWait();
+        if (step.client() == 1) {
+          server.sendToWait(step);
+        }
+      }
+    }
+    flush(batch, server);
+    server.endWait();
+  }
+
+  private static void flush(List<Step> batch, ServerConnections server) throws IOException {
+    server.send(batch);
+    server.receive(batch.size());
+    batch.clear();
+  }
+
+  private static void awaitReplicas(DiffConnection master) throws IOException {
+    master.call("PUBLISH", "end", ""); // WAIT covers the stream up to this client's last write.
+    master.call("WAIT", "2", "0");
+  }
+
+  private static String fullSyncs(DiffConnection master) throws IOException {
+    return new String(master.call("INFO", "stats"), ISO_8859_1)
+        .lines()
+        .filter(line -> line.startsWith("sync_full:"))
+        .findFirst()
+        .orElseThrow();
+  }
+}
