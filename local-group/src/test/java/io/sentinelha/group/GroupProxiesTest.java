@@ -24,7 +24,11 @@ final class GroupProxiesTest {
       assertThatThrownBy(() -> group.startProxy("--no-such", "1")).hasMessageContaining("no-such");
       proxy = group.startProxy("--hold-timeout", "60000");
       try (RespClient client = group.connect(proxy)) {
-        String port = Integer.toString(group.switchover().port());
+        Node former = group.master();
+        // On a busy machine, a switchover can be aborted because votes arrive late.
+        Await.until(
+            "a switch", LocalGroup.TIMEOUT_MILLIS, () -> !group.switchover().equals(former));
+        String port = Integer.toString(group.master().port());
 
         Await.until(
             "the same connection leads to the new master",

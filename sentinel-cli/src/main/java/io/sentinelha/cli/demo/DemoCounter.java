@@ -73,6 +73,7 @@ final class DemoCounter implements AutoCloseable {
 
   @Override
   public void close() {
+    finish();
     client.close();
   }
 }
