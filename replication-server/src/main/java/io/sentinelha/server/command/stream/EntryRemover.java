@@ -109,7 +109,7 @@ final class EntryRemover {
 
   /** Spares each XADD a walk through the backlog of a slow group. */
   private boolean mayRemoveAfter(StreamId id) {
-    return policy == ReferencePolicy.ACKED && !groups.isEmpty()
+    return (policy == ReferencePolicy.ACKED && !groups.isEmpty())
         ? groups.stream()
             .allMatch(name -> Objects.requireNonNull(stream.group(name)).lastId().isAfter(id))
         : id.isBefore(StreamId.MAX);
