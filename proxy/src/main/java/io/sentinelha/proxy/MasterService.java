@@ -109,6 +109,10 @@ final class MasterService {
     update(() -> router.onSupervisor(address, report));
   }
 
+  void onSupervisorIdentified(HostPort address, String id) {
+    router.onSupervisorIdentified(address, id);
+  }
+
   void onSupervisorLost(HostPort address) {
     update(() -> router.onSupervisorLost(address));
   }

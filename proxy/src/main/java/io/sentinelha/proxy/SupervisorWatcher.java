@@ -73,17 +73,27 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     hello.addAll(service.section.supervisorLogin());
     registers = true;
     asking = true;
-    call(hello, this::onHello);
+    call(hello, reply -> onHello(reply, remote));
   }
 
-  private void onHello(RespValue reply) {
+  private void onHello(RespValue reply, InetSocketAddress remote) {
     if (reply instanceof RespValue.ErrorReply error) {
       giveUp(error.code() + " in reply to HELLO 3: check sentinel-user and sentinel-pass");
       return;
     }
+    call(List.of("SENTINEL", "MYID"), id -> onId(id, remote));
     EVENTS.forEach(event -> call(List.of("SUBSCRIBE", event), this::warnIfRefused));
     asking = false;
     ask();
+  }
+
+  /** Without permission for MYID, the resolved address is the best identity. */
+  private void onId(RespValue id, InetSocketAddress remote) {
+    service.onSupervisorIdentified(
+        address,
+        id instanceof RespValue.ErrorReply
+            ? remote.getAddress().getHostAddress() + ":" + remote.getPort()
+            : text(id));
   }
 
   private void warnIfRefused(RespValue reply) {

@@ -46,6 +46,7 @@ public final class MasterRouter {
   private final Policy policy;
   private final ReplicaFreshness freshness;
   private final Map<HostPort, SupervisorReport> reports = new HashMap<>();
+  private final Map<HostPort, String> supervisorIds = new HashMap<>();
   private final Map<HostPort, Hold> holds = new HashMap<>();
   private final Map<HostPort, Server> servers = new HashMap<>();
   private Map<HostPort, String> replicas = Map.of();
@@ -102,9 +103,15 @@ public final class MasterRouter {
     knownSupervisors = count;
   }
 
+  /** A supervisor can be configured under one address and discovered under another. */
+  public void onSupervisorIdentified(HostPort supervisor, String id) {
+    supervisorIds.put(supervisor, id);
+  }
+
   /** Its hold lasts until the lease ends: the master may still be paused. */
   public void onSupervisorLost(HostPort supervisor) {
     reports.remove(supervisor);
+    supervisorIds.remove(supervisor);
   }
 
   /**
@@ -113,7 +120,7 @@ public final class MasterRouter {
    * unusable.
    */
   private boolean isEpochReset(SupervisorReport report) {
-    return reports.size() > Math.max(policy.supervisors, knownSupervisors) / 2
+    return reachableSupervisors() > Math.max(policy.supervisors, knownSupervisors) / 2
         && reports.values().stream()
             .allMatch(r -> r.epoch() == report.epoch() && r.master().equals(report.master()))
         && (report.master().equals(master) || isMasterKnownBad());
@@ -171,7 +178,11 @@ public final class MasterRouter {
   }
 
   public int reachableSupervisors() {
-    return reports.size();
+    return (int)
+        reports.keySet().stream()
+            .map(at -> supervisorIds.getOrDefault(at, at.toString()))
+            .distinct()
+            .count();
   }
 
   public Set<HostPort> serversToProbe() {

@@ -150,6 +150,17 @@ final class MasterRouterTest {
   }
 
   @Test
+  void aSupervisorWithTwoAddressesIsNoMajority() {
+    router.onSupervisorIdentified(S1, "same");
+    router.onSupervisorIdentified(S2, "same");
+    announce(S1, B, 4, 0);
+    pass(6_000, () -> announce(S2, B, 4, 0));
+
+    assertThat(router.master()).contains(A);
+    assertThat(router.reachableSupervisors()).isEqualTo(1);
+  }
+
+  @Test
   void olderEpochNeedsAMajorityOfTheDiscoveredSupervisorsToo() {
     router.onSupervisorsKnown(5);
     announce(S1, B, 4, 0);
