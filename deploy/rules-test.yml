@@ -251,3 +251,12 @@ tests:
           - labels: 'ALERTS{alertname="SentinelDegraded", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
             value: 1
       - { eval_time: 17m, expr: *firing }
+
+  - name: a proxy that is down is not a supervisor
+    interval: 15s
+    input_series:
+      - series: 'up{job="sentinel-ha-proxy",instance="p1"}'
+        values: "0x40"
+    alert_rule_test:
+      - { eval_time: 5m, alertname: SentinelSupervisorDown, exp_alerts: [] }
+      - { eval_time: 5m, alertname: SentinelAllSupervisorsDown, exp_alerts: [] }

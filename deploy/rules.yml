@@ -60,7 +60,7 @@ groups:
       # The rules above need a supervisor's metrics. The range covers targets that service discovery dropped.
       - alert: SentinelAllSupervisorsDown
         expr: >-
-          group by (job) (up{job=~".*sentinel.*"} or max_over_time(sentinelha_current_epoch[1h]))
+          group by (job) (up{job=~".*sentinel.*",job!~".*-proxy"} or max_over_time(sentinelha_current_epoch[1h]))
           unless on (job) up == 1
         for: 30s
         labels: { severity: critical }
@@ -99,7 +99,7 @@ groups:
         annotations:
           summary: "Failovers of {{ $labels.master_name }} have been paused for an hour. Run: sentinel resume"
       - alert: SentinelSupervisorDown
-        expr: up{job=~".*sentinel.*"} == 0
+        expr: up{job=~".*sentinel.*",job!~".*-proxy"} == 0
         for: 2m
         labels: { severity: warning }
         annotations:
