@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads and writes the file named by {@code aclfile}. */
+/** Reads and writes the lines of the {@code aclfile}, without parsing them. */
 final class AclFile {
 
   private AclFile() {}

@@ -33,8 +33,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes operator commands such as SENTINEL MONITOR, SET and FAILOVER, and applies DNS and
- * membership changes. A command is acknowledged once its change is saved.
+ * Executes operator commands such as SENTINEL MONITOR, SET and FAILOVER, handles handover requests,
+ * and applies DNS and membership changes. A command that changes the stored configuration is
+ * acknowledged once it is saved.
  */
 final class OperatorCommands {
 
