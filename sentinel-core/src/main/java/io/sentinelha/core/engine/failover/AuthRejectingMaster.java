@@ -28,7 +28,10 @@ final class AuthRejectingMaster {
         : Optional.empty();
   }
 
+  /** A replica that rejects the login too is judged by its last INFO. */
   private static boolean isLinked(DataNode replica) {
-    return !replica.isDown() && replica.isReplicaOfMaster() && replica.info().replicationUp();
+    return (!replica.isDown() || replica.link.isAuthRejected())
+        && replica.isReplicaOfMaster()
+        && replica.info().replicationUp();
   }
 }

@@ -31,7 +31,9 @@ final class RedisPromotion {
     if (SelectionDelay.awaitsFreshInfo(selecting, selection, deadline)) {
       return;
     }
-    Optional<Restraint> awaited = LastMasterWait.awaitedByLeader(ctx, master);
+    Optional<Restraint> awaited =
+        LastMasterWait.awaitedByLeader(ctx, master)
+            .or(() -> AuthRejectingMaster.restraint(ctx, master));
     if (!selecting.forced() && awaited.isPresent()) { // The first replica came back just now.
       ReplicaPromotion.abort(ctx, master, "-failover-abort-no-good-slave", awaited.get().reason());
       return;

@@ -190,10 +190,10 @@ public final class MonitorLink {
   }
 
   /**
-   * Closes both connections, because the node is removed or its credentials or commands changed.
+   * Closes both connections, because the node is removed or its credentials or commands changed. A
+   * rejected login is remembered until the next valid reply: it shows that the node is running.
    */
   public void closeAll(EngineContext ctx) {
-    authRejectedOn = 0;
     lostAt = ctx.now + RENEWAL_MILLIS;
     closeNow(ctx, id, command);
     pubsub.ifPresent(channel -> closeNow(ctx, id, channel));

@@ -2,8 +2,10 @@ package io.sentinelha.core.engine.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.PingReply;
 import io.sentinelha.core.engine.machine.EngineFixture;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,26 @@ final class AuthRejectingMasterTest {
         5_000, ThreeNodeFixture.LINKED, () -> trio.pong(EngineFixture.MASTER, PingReply.PONG));
 
     assertThat(trio.events()).contains("-odown").doesNotContain("+try-failover");
+  }
+
+  @Test
+  void itIsKeptWhenTheReplicasAcceptANewPasswordFirst() {
+    trio.subject.ask(id -> new Event.Set(id, EngineFixture.NAME, List.of("auth-pass", "right")));
+
+    trio.advance(1_500, ThreeNodeFixture.LINKED, () -> {});
+
+    assertThat(trio.events()).doesNotContain("+try-failover");
+  }
+
+  @Test
+  void itIsKeptWhenTheReplicasRejectTheLoginToo() {
+    for (int i = 0; i < 200; i++) {
+      trio.subject.advance(100);
+      ThreeNodeFixture.REPLICAS.forEach(replica -> trio.pong(replica, PingReply.LOCKED_OUT));
+      refuse();
+    }
+
+    assertThat(trio.events()).doesNotContain("+try-failover");
   }
 
   private void refuse() {
