@@ -8,11 +8,15 @@ import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.engine.TestEngine;
+import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,10 @@ final class RestartedDataTest {
   private static final int ROUNDS = Integer.getInteger("restart.rounds", 5);
   private static final long SEED = Long.getLong("restart.seed", 1);
 
+  /** The grammars of the commands that Redis 7.0 lacks. */
+  private static final List<String> NEWER =
+      List.of("newer.txt", "valkey9.txt", "redis8.txt", "redis8-streams.txt", "field-expiry.txt");
+
   @TempDir Path folder;
 
   @Test
@@ -38,6 +46,39 @@ final class RestartedDataTest {
         assertThat(round(run, seed)).isEmpty();
       }
     }
+  }
+
+  /** No other server has all of these commands, so this one is compared with its earlier self. */
+  @Test
+  void newerCommandsAreReplayedFromTheAppendOnlyFile() throws Exception {
+    List<String> before;
+    try (var server = ReplicationTestNode.bundled(folder, "--appendonly", "yes");
+        var client = new ServerConnections(server.port(), false)) {
+      SplittableRandom random = new SplittableRandom(SEED);
+      ArgumentGenerator values = new ArgumentGenerator(random, 0);
+      for (String name : NEWER) {
+        server.line("SWAPDB 0 " + NEWER.indexOf(name)); // Each grammar starts on an empty database.
+        Grammar grammar = Grammar.of(name);
+        ReplicaComparison.send(
+            Stream.generate(() -> new Step(0, grammar.make(values, random))).limit(400).toList(),
+            client);
+      }
+      before = state(server);
+    }
+    try (var server = ReplicationTestNode.bundled(folder, "--appendonly", "yes")) {
+      ReplicationTestNode.until(() -> server.info("loading").equals("0"));
+      assertThat(state(server))
+          .isEqualTo(before)
+          .anyMatch(reply -> reply.matches("(?s).*:\\d{13}.*"));
+    }
+  }
+
+  private static List<String> state(ReplicationTestNode server) throws IOException {
+    List<String> replies = new ArrayList<>(List.of(server.digest()));
+    for (String hash : List.of("h0", "h1", "h2")) {
+      replies.add(server.line("HPEXPIRETIME " + hash + " FIELDS 3 a b c"));
+    }
+    return replies;
   }
 
   private static Optional<String> round(RestartRun run, long seed) {
@@ -59,7 +100,9 @@ final class RestartedDataTest {
         .map(Command::fullName)
         .filter(name -> !name.startsWith("function")) // CompiledLibrariesTest has them.
         .forEach(missing::add);
-    SequenceGenerator maker = new SequenceGenerator("restarts.txt");
+    SequenceGenerator maker =
+        new SequenceGenerator(
+            Stream.concat(Stream.of("restarts.txt"), NEWER.stream()).toArray(String[]::new));
     for (long seed = 1; seed < 200 && !missing.isEmpty(); seed++) {
       for (Step step : maker.make(seed, 1_000)) {
         Command command =
