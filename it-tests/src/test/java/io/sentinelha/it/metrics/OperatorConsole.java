@@ -121,6 +121,7 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
         "PATH=" + CheckedCommand.ROOT.resolve("bin") + ":" + System.getenv("PATH"),
         "REDISCLI_AUTH=" + SUPERVISOR_PASSWORD,
         "MASTER_PASSWORD=" + NODE_PASSWORD,
+        "MASTER_USER=default",
         "sh",
         "-c",
         command + "; echo exit $?");

@@ -12,8 +12,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 record MasterFacts(SupervisorView view, PrimaryView master, long now, Observations observed) {
 
   RemedyCommands commands() {
-    return new RemedyCommands(
-        master.name(), master.settings().auth().password().isPresent(), observed);
+    return new RemedyCommands(master.name(), master.settings().auth(), observed);
   }
 
   /** The last error with which a node or peer refused this supervisor; empty if there is none. */

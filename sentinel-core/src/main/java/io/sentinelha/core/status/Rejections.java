@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /** Explains the errors with which a running node or peer refuses a supervisor. */
 public final class Rejections {
 
-  private static final Pattern LOGIN = Pattern.compile("(NOAUTH|WRONGPASS|ERR invalid password).*");
+  private static final Pattern LOGIN =
+      Pattern.compile("(EXECABORT .*)?(NOAUTH|WRONGPASS|ERR invalid password).*");
 
   /** Errors for single commands; the node may serve the supervisor otherwise. */
   private static final Pattern ONE_COMMAND = Pattern.compile(".*(NOPERM|unknown (sub)?command).*");

@@ -1,5 +1,6 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,11 @@ public final class RemedyCommands {
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
 
   private final String name;
-  private final boolean nodesNeedLogin;
+  private final Credentials nodeLogin;
   private final Observations observed;
 
-  RemedyCommands(String masterName, boolean nodesNeedLogin, Observations observed) {
-    this.nodesNeedLogin = nodesNeedLogin;
+  RemedyCommands(String masterName, Credentials nodeLogin, Observations observed) {
+    this.nodeLogin = nodeLogin;
     this.name = masterName;
     this.observed = observed;
   }
@@ -50,7 +51,9 @@ public final class RemedyCommands {
 
   /** The operator's own REDISCLI_AUTH is the supervisors' password, so it is overridden. */
   String redis(Endpoint node, String command) {
-    String login = nodesNeedLogin ? "REDISCLI_AUTH=" + PASSWORD + " " : "";
-    return login + "redis-cli " + connection(node, observed.nodesUseTls()) + " " + command;
+    String login = nodeLogin.password().isPresent() ? "REDISCLI_AUTH=" + PASSWORD + " " : "";
+    // Where nodes have ACL users, the default user is usually off.
+    String user = nodeLogin.user().isPresent() ? " --user \"${MASTER_USER:?}\"" : "";
+    return login + "redis-cli " + connection(node, observed.nodesUseTls()) + user + " " + command;
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
@@ -37,7 +38,8 @@ final class LosslessFindingsTest {
           + new View(1, TERM, 0, List.of(SET));
   private static final String LEADING = PROMISED + "\r\nreplication_leading:1";
 
-  private static final RemedyCommands COMMANDS = new RemedyCommands("p", false, Observations.NONE);
+  private static final RemedyCommands COMMANDS =
+      new RemedyCommands("p", Credentials.NONE, Observations.NONE);
 
   private final EngineFixture subject = EngineFixture.fresh();
 
