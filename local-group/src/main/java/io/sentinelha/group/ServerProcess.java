@@ -108,7 +108,8 @@ public final class ServerProcess implements Node {
   }
 
   private void signal(String signal) throws IOException, InterruptedException {
-    List<String> arguments = List.of("kill", "-" + signal, Long.toString(process.pid()));
+    // The shell's builtin, because minimal systems have no kill program.
+    List<String> arguments = List.of("sh", "-c", "kill -" + signal + " " + process.pid());
     Process kill = new ProcessBuilder(arguments).inheritIO().start();
     if (kill.waitFor() != 0) {
       throw new IOException("cannot send SIG" + signal + " to " + name);
