@@ -192,8 +192,8 @@ final class FullHeapTest {
             "local t = {} for i = 1, 10000 do t[i] = i end t[1] = t return cjson.encode(t)",
             "return cmsgpack.unpack(string.char(221, 255, 255, 255, 255):rep(20000))",
             "local s, t = ('x'):rep(1e6), {}"
-                + " for i = 1, 400 do t[i] = select(2, pcall(function() error(s) end)) end"
-                + " return t[400]:sub(1, 17)");
+                + " for i = 1, 4000 do t[i] = select(2, pcall(function() error(s) end)) end"
+                + " return t[4000]:sub(1, 17)");
 
     assertThat(replies.get(0)).isEqualTo("8000000");
     assertThat(replies.get(1)).contains("excessive nesting");
