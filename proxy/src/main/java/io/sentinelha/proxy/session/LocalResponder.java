@@ -1,0 +1,78 @@
+package io.sentinelha.proxy.session;
+
+import static io.sentinelha.proxy.session.SessionContext.NEVER;
+
+import io.sentinelha.proxy.session.SessionEffects.Incident;
+
+/** Answers the requests that need no server, or that no server will answer. */
+final class LocalResponder {
+  private final SessionContext session;
+  private final RequestLog requests;
+
+  LocalResponder(SessionContext session) {
+    this.session = session;
+    this.requests = session.requests;
+  }
+
+  boolean handleLocally(CommandKind kind) {
+    switch (kind) {
+      case EMPTY -> {
+        requests.take(kind);
+        requests.acknowledge();
+      }
+      case QUIT -> session.closeWith(ProxyReplies.OK);
+      case REJECTED -> session.reject(ProxyReplies.error(requests.rejection()));
+      default -> {
+        session.effects.count(Incident.REJECTED);
+        session.close();
+      }
+    }
+    return true;
+  }
+
+  void failWaitingRequests() {
+    CommandKind kind;
+    while (!session.closed && (kind = requests.next()) != null) {
+      if (kind.isLocal()) {
+        handleLocally(kind);
+      } else if (kind.changesSession()) {
+        // The commands behind it would run as the wrong user or in the wrong database.
+        session.effects.count(Incident.TIMED_OUT);
+        session.closeWith(ProxyReplies.NO_SERVER);
+      } else {
+        requests.take(kind);
+        failOldest(ProxyReplies.NO_SERVER, Incident.TIMED_OUT);
+      }
+    }
+    session.waitingSince = NEVER;
+  }
+
+  /**
+   * Answers the oldest request without a server. A transaction fails only at its EXEC: after a
+   * failed MULTI, the rest of it would be executed command by command.
+   */
+  void failOldest(String error, Incident incident) {
+    CommandKind kind = requests.kind(0);
+    boolean open = session.transaction.isOpen();
+    boolean succeeds =
+        switch (kind) {
+          case MULTI, WATCH -> !open;
+          case DISCARD -> open;
+          case EXEC -> false;
+          case UNWATCH -> true;
+          default -> open;
+        };
+    if (succeeds) {
+      session.replies.inject(open && kind.isQueued() ? ProxyReplies.QUEUED : ProxyReplies.OK);
+    } else {
+      session.effects.count(incident);
+      session.replies.inject(error);
+    }
+    boolean dropsSettings =
+        kind == CommandKind.EXEC && !session.transaction.queuedSettings().isEmpty();
+    session.acknowledge(kind, !succeeds);
+    if (dropsSettings) {
+      session.abandon(); // The commands behind it could run in the wrong database.
+    }
+  }
+}

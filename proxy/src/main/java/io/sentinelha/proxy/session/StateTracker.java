@@ -1,0 +1,73 @@
+package io.sentinelha.proxy.session;
+
+import java.util.List;
+
+/** Learns from replies what a switch must carry over: settings, scripts, cursors and writes. */
+final class StateTracker {
+  private final SessionContext session;
+  private final ScriptRegistry scripts;
+  private final CursorRegistry cursors;
+  private final ReplyRelay replies;
+
+  StateTracker(SessionContext session, ScriptRegistry scripts, CursorRegistry cursors) {
+    this.session = session;
+    this.scripts = scripts;
+    this.cursors = cursors;
+    this.replies = session.replies;
+  }
+
+  /** Records what the current reply says about the session and the server. */
+  void learn(CommandKind kind, boolean executed, ServerLink server) {
+    if (!session.transaction.isOpen() ? kind != CommandKind.MULTI : !kind.isQueued()) {
+      session.state.commandEnded();
+    }
+    if (executed && kind.writes()) {
+      session.unwaited.onWrite();
+    }
+    switch (kind) {
+      case EVAL, SCRIPT -> {
+        if (!replies.isError() || (kind == CommandKind.EVAL && mayHaveCompiled())) {
+          scripts.record(session.requests.oldestArguments(3));
+        }
+      }
+      case SCAN -> {
+        if (executed) {
+          cursors.advance(
+              session.requests.oldestArguments(3), replies.firstText(), server.serverId);
+        }
+      }
+      case EXEC -> {
+        if (executed && !replies.isNull()) {
+          session
+              .transaction
+              .queuedSettings()
+              .forEach(args -> session.state.apply(CommandKind.SETTING, args));
+        }
+      }
+      default -> {
+        if (session.exclusive != null && kind.changesSession() && !replies.isError()) {
+          changeSession(kind, session.exclusive.arguments(), executed, server);
+        }
+      }
+    }
+  }
+
+  /** A script that failed is cached too, but a client without permission must not add any. */
+  private boolean mayHaveCompiled() {
+    String error = replies.firstText();
+    return !error.startsWith("NOAUTH") && !error.startsWith("NOPERM");
+  }
+
+  private void changeSession(
+      CommandKind kind, List<String> args, boolean executed, ServerLink server) {
+    if (!executed) {
+      session.transaction.queueSetting(args);
+      return;
+    }
+    session.state.apply(kind, args);
+    if (kind == CommandKind.LOGIN || kind == CommandKind.RESET) {
+      session.transaction.userChanged();
+      server.userChanged();
+    }
+  }
+}

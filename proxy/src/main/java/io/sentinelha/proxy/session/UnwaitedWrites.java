@@ -1,0 +1,44 @@
+package io.sentinelha.proxy.session;
+
+import java.util.Collection;
+
+/** A client's writes since its last WAIT. A server's WAIT covers only those of one connection. */
+final class UnwaitedWrites {
+  /** From best to worst. */
+  private enum Fate {
+    NONE,
+    ON_THIS_CONNECTION,
+    MOVED,
+    POSSIBLY_LOST
+  }
+
+  private Fate fate = Fate.NONE;
+
+  boolean mayBeLost() {
+    return fate == Fate.POSSIBLY_LOST;
+  }
+
+  void onWrite() {
+    if (!mayBeLost()) {
+      fate = Fate.ON_THIS_CONNECTION;
+    }
+  }
+
+  void onConnectionEnded(boolean planned) {
+    if (fate != Fate.NONE && !mayBeLost()) {
+      fate = planned ? Fate.MOVED : Fate.POSSIBLY_LOST;
+    }
+  }
+
+  /** Makes the next WAIT cover the writes from before a planned switch. */
+  void prepareWait(Collection<InternalCommand> into) {
+    if (fate == Fate.MOVED) {
+      fate = Fate.ON_THIS_CONNECTION;
+      into.add(InternalCommand.query(reply -> {}, "PUBLISH", ProxySession.BARRIER_CHANNEL, ""));
+    }
+  }
+
+  void onWaitAnswered() {
+    fate = Fate.NONE;
+  }
+}
