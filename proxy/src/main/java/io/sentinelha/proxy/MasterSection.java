@@ -7,6 +7,7 @@ import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The directives that apply to one master. They do not change after the start. */
 final class MasterSection {
@@ -70,6 +71,15 @@ final class MasterSection {
         .filter(p -> p != 0)
         .findFirst()
         .orElseThrow();
+  }
+
+  String describe() {
+    String open =
+        ports().stream()
+            .filter(p -> p.value() != 0)
+            .map(p -> p.name() + " " + p.value())
+            .collect(Collectors.joining(", "));
+    return name + " on " + open + ", sentinels " + sentinels.value();
   }
 
   boolean usesReplicas() {

@@ -5,6 +5,7 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.net.BindAddress;
 import io.sentinelha.resp.net.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
 public final class ProxyConfig {
   final Settings settings = new Settings();
   final List<MasterSection> masters = new ArrayList<>();
+  final List<String> warnings = new ArrayList<>();
   final TlsSettings tls = TlsSettings.declare(settings);
 
   /** Loopback by default: a server's protected mode cannot see the clients behind a proxy. */
@@ -46,7 +48,29 @@ public final class ProxyConfig {
 
   /** Reads {@code [FILE] [--directive value ...]}. */
   public static ProxyConfig of(List<String> arguments) throws ProxyConfigException {
-    return new ProxyConfigReader().read(arguments);
+    return new ProxyConfigReader(false).read(arguments);
+  }
+
+  /** Reads a file for another machine: problems with the files that it names become warnings. */
+  public static ProxyConfig readElsewhere(String file) throws ProxyConfigException {
+    return new ProxyConfigReader(true).read(List.of(file));
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** One line for each master, without secrets. */
+  public List<String> describeMasters() {
+    return masters.stream().map(MasterSection::describe).toList();
+  }
+
+  List<BindAddress> bindAddresses() {
+    return BindAddress.parse(List.of(bind.value().split(" +")));
+  }
+
+  boolean listensWithTls() {
+    return masters.stream().anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() > 0);
   }
 
   private static int defaultThreads() {

@@ -9,6 +9,7 @@ import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.InvalidValueException;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,14 +34,25 @@ final class ProxyConfigReader {
   private final List<Line> defaultLines = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
 
+  /** The list for problems that another machine may not have: errors, or else warnings. */
+  private final List<String> hostProblems;
+
+  ProxyConfigReader(boolean elsewhere) {
+    hostProblems = elsewhere ? config.warnings : problems;
+  }
+
   ProxyConfig read(List<String> arguments) throws ProxyConfigException {
     boolean hasFile = !arguments.isEmpty() && !arguments.get(0).startsWith("--");
     if (hasFile) {
       include(arguments.get(0), COMMAND_LINE);
     }
     readOptions(arguments.subList(hasFile ? 1 : 0, arguments.size()));
-    if (problems.isEmpty()) {
-      check();
+    // After an invalid line or a missing include, these checks would report only the consequences.
+    if (problems.isEmpty() && hostProblems.isEmpty()) {
+      String source = hasFile ? arguments.get(0) + ": " : "";
+      checkMasters(source);
+      attempt(config::bindAddresses, source + "bind: ", problems);
+      checkFiles(source);
     }
     if (!problems.isEmpty()) {
       throw new ProxyConfigException(String.join("\n", problems.stream().distinct().toList()));
@@ -54,7 +66,8 @@ final class ProxyConfigReader {
       includes.include(
           file, name, () -> lines(file), (number, text) -> readLine(file + ":" + number, text));
     } catch (InvalidValueException e) {
-      problems.add(place + ": " + name + " " + e.rule());
+      boolean isMissingInclude = !place.equals(COMMAND_LINE) && !Files.isReadable(file);
+      (isMissingInclude ? hostProblems : problems).add(place + ": " + name + " " + e.rule());
     }
   }
 
@@ -132,13 +145,38 @@ final class ProxyConfigReader {
     }
   }
 
-  private void check() {
+  private void checkFiles(String source) {
+    if (config.listensWithTls()) {
+      attempt(config.tls.files()::server, source + "tls-port: ", hostProblems);
+    }
+    if (config.tlsReplication.value()) {
+      attempt(config.tls::clientContext, source + "tls-replication: ", hostProblems);
+    }
+    attempt(this::checkLogDirectory, source + "logfile: ", hostProblems);
+  }
+
+  private void checkLogDirectory() {
+    Path directory = Path.of(config.logFile()).getParent();
+    if (directory != null && !Files.isDirectory(directory)) {
+      throw new IllegalArgumentException("must be in an existing directory: create " + directory);
+    }
+  }
+
+  private static void attempt(Runnable check, String subject, List<String> failures) {
+    try {
+      check.run();
+    } catch (IllegalArgumentException e) {
+      failures.add(subject + e.getMessage());
+    }
+  }
+
+  private void checkMasters(String source) {
     if (config.masters.isEmpty()) {
-      problems.add("no master is configured: add --master NAME --sentinels HOST:PORT,...");
+      problems.add(source + "no master is configured: add --master NAME --sentinels HOST:PORT,...");
     }
     Map<Long, String> owners = new HashMap<>();
     for (MasterSection master : config.masters) {
-      String subject = "master " + master.name + ": ";
+      String subject = source + "master " + master.name + ": ";
       if (master.supervisors().isEmpty()) {
         problems.add(subject + "sentinels is missing: list the supervisors as HOST:PORT,...");
       }

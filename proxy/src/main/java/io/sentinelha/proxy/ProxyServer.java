@@ -67,10 +67,9 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   private void open() throws ListenException {
-    config.tls.start(
-        config.masters.stream().anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() > 0));
+    config.tls.start(config.listensWithTls());
     resources.refreshOutgoingTls();
-    List<BindAddress> addresses = BindAddress.parse(List.of(config.bind.value().split(" +")));
+    List<BindAddress> addresses = config.bindAddresses();
     for (MasterSection master : config.masters) {
       MasterService service = new MasterService(resources, master);
       services.add(service);

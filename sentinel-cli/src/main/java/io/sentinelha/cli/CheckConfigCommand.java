@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     name = "check-config",
     mixinStandardHelpOptions = true,
     description = {
-      "Validates a sentinel.conf, a redis.conf or an ACL file, and changes nothing.",
+      "Validates a sentinel.conf, redis.conf, proxy.conf or ACL file, and changes nothing.",
       "",
       "A redis.conf is checked as 'sentinel server' would read it. An ACL file is checked for a"
           + " supervisor if a rule names the command SENTINEL, and otherwise for the data server.",
@@ -65,7 +65,8 @@ final class CheckConfigCommand implements Callable<Integer> {
   @Option(
       names = "--type",
       paramLabel = "TYPE",
-      description = "sentinel, server or acl (default: detected from the file's lines and name).")
+      description =
+          "sentinel, server, proxy or acl (default: detected from the file's lines and name).")
   private Optional<ConfigFileType> type = Optional.empty();
 
   @Override
@@ -97,6 +98,9 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
     if (isEmpty) {
       return empty();
+    }
+    if (detected == ConfigFileType.PROXY) {
+      return ProxyFileCheck.check(file, elsewhere);
     }
     return detected == ConfigFileType.SERVER
         ? ServerFileChecks.redisConf(file, elsewhere)

@@ -13,10 +13,12 @@ import java.util.Locale;
 enum ConfigFileType {
   SENTINEL,
   SERVER,
+  PROXY,
   ACL;
 
   /**
-   * Decides by the directives that only a supervisor has, then by name, then by the other lines.
+   * Decides by the directives that only a proxy or a supervisor has, then by name, then by the
+   * other lines.
    */
   static ConfigFileType detect(Path file, List<String> lines) {
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
@@ -28,6 +30,12 @@ enum ConfigFileType {
                     ConfigLint.visiblePart(ConfigTokens.toAnyText(line).strip().split("\\s", 2)[0])
                         .toLowerCase(Locale.ROOT))
             .toList();
+    if (!directives.contains("sentinel")
+        && (directives.contains("master")
+            || directives.contains("sentinels")
+            || name.equals("proxy.conf"))) {
+      return PROXY;
+    }
     if (directives.stream().anyMatch(ConfigFileType::isSupervisorOnly)) {
       return SENTINEL;
     }

@@ -157,13 +157,14 @@ final class CheckConfigTest {
     return page.substring(page.indexOf("\n### " + heading + "\n")).split("```")[1];
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({"3. Configure the supervisors, user app on", "6. Add a proxy, masteruser proxy"})
   @NeedsLinux
-  void examplesOfThePageCanBeCopied() throws Exception {
+  void examplesOfThePageCanBeCopied(String heading, String line) throws Exception {
     Path key = pair("node");
     Files.copy(folder.resolve("node.crt"), folder.resolve("ca.crt"));
-    String text = example("3. Configure the supervisors");
-    assertThat(text).contains("user app on", "/etc/sentinel-ha/" + key.getFileName());
+    String text = example(heading);
+    assertThat(text).contains(line, "/etc/sentinel-ha/" + key.getFileName());
     Path file = config(text.replace("/etc/sentinel-ha", folder.toString()));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
     CliResult outcome = CliResult.of("check-config", file.toString());
@@ -229,6 +230,10 @@ final class CheckConfigTest {
           6379.conf     | appendfsync sometimes       | 1 | 6379.conf:1: appendfsync:
           redis.conf    | user app on +nosuch         | 1 | Unknown command
           redis.conf    | tls-replication yes         | 0 | needs tls-port
+          proxy.conf    | # nothing                   | 1 | has no directives
+          proxy.conf    | metrics-port 9122           | 1 | proxy.conf: no master is configured
+          proxy.conf    | hold-timeout soon           | 1 | proxy.conf:1: hold-timeout:
+          sentinel.conf | master orders               | 1 | master orders: sentinels is missing
           users.acl     | user app on >p ~* +get      | 0 | defines 1 user for a data server
           users         | user app on >p +sentinel    | 0 | defines 1 user for a supervisor
           users.acl     | user app on >p +nosuch      | 1 | users.acl:1: Unknown command
@@ -242,6 +247,45 @@ final class CheckConfigTest {
     CliResult outcome = check(name, text);
     assertThat(outcome.out() + outcome.err()).contains(expected);
     assertThat(outcome.status()).isEqualTo(status);
+  }
+
+  @Test
+  void theSampleOfAProxyIsSummarized() {
+    CliResult outcome = CliResult.of("check-config", "../deploy/proxy.conf");
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.out())
+        .contains("configures a proxy", "mymaster on port 7379, sentinels 127.0.0.1:26379");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "include /no/such/file",
+    "logfile /no/such/log",
+    "tls-port 7380",
+    "tls-replication yes"
+  })
+  void filesThatAProxyLacksAreErrorsOnlyOnItsOwnMachine(String line) throws Exception {
+    String text =
+        """
+        master m
+        sentinels 127.0.0.1:26379
+        tls-cert-file /no/such/crt
+        tls-key-file /no/such/key
+        tls-ca-cert-file /no/such/ca
+        """
+            + line;
+    CliResult here = check("p.conf", text);
+    assertThat(here.status()).isEqualTo(1);
+    assertThat(here.err()).contains("p.conf:", "/no/such");
+    CliResult there = check("p.conf", text, "--elsewhere");
+    assertThat(there.status()).isZero();
+    assertThat(there.out()).contains("warning: " + here.err());
+  }
+
+  @Test
+  void aMissingProxyFileIsAnErrorEverywhere() {
+    assertThat(CliResult.of("check-config", "--type=proxy", "--elsewhere", "/no/such").status())
+        .isEqualTo(1);
   }
 
   @Test

@@ -15,14 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The proxy with TLS on both sides and the manual's ACL rules, under a plain redis-sentinel. */
+/** The proxy with TLS on both sides and the manual's ACL rules, under both supervisors. */
 final class SecuredProxyTest {
-
-  private static final String RIGHTS =
-      "+ping +info +script|load +client|unblock +publish +wait &__sentinel__:barrier";
 
   @TempDir private Path directory;
 
@@ -33,8 +31,10 @@ final class SecuredProxyTest {
     processes.forEach(ServerProcess::close);
   }
 
-  @Test
-  void confirmsWritesAndFollowsAFailoverWithoutLoggingAPassword() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void confirmsWritesAndFollowsAFailoverWithoutLoggingAPassword(boolean isRedisSentinel)
+      throws Exception {
     CheckedCommand.run(
         directory,
         ("openssl req -x509 -newkey rsa:2048 -nodes -keyout node.key -out node.crt -days 2"
@@ -43,9 +43,13 @@ final class SecuredProxyTest {
     ServerProcess master = startServer("");
     ServerProcess replica = startServer("replicaof 127.0.0.1 " + master.port);
     until(() -> replica.output().contains("Finished with success"));
+    String user = documentedUser("Configure the supervisors");
     ServerProcess sentinel =
         start(
-            List.of("redis-server", "node.conf", "--sentinel"),
+            isRedisSentinel
+                ? List.of("redis-server", "node.conf", "--sentinel")
+                : List.of(Product.launcher(), "node.conf"),
+            isRedisSentinel ? user.replace(" +sentinel|proxy", "") : user,
             "requirepass secret-of-sentinel",
             "sentinel monitor orders 127.0.0.1 " + master.port + " 1",
             "sentinel auth-pass orders secret-of-admin",
@@ -56,7 +60,8 @@ final class SecuredProxyTest {
             "loglevel debug",
             "master orders",
             "sentinels 127.0.0.1:" + sentinel.port,
-            "sentinel-pass secret-of-sentinel",
+            "sentinel-user proxy",
+            "sentinel-pass secret-of-proxy",
             "masteruser proxy",
             "masterauth secret-of-proxy",
             "wait-replicas 1",
@@ -69,6 +74,8 @@ final class SecuredProxyTest {
     assertThat(call(proxy, "--user app --pass secret-of-app SET key two"))
         .contains("UNCONFIRMED The master executed");
     replica.resume();
+    assertThat(call(master, "--user proxy --pass secret-of-proxy CLIENT UNBLOCK 999999 ERROR"))
+        .startsWith("0");
 
     awaitReply(sentinel, "--pass secret-of-sentinel SENTINEL FAILOVER orders", "OK");
     awaitReply(
@@ -76,6 +83,19 @@ final class SecuredProxyTest {
     assertThat(call(proxy, "--user app --pass secret-of-app EVALSHA_RO " + sha + " 0"))
         .startsWith("42");
     assertThat(proxy.output()).doesNotContain("secret-of", "NOPERM");
+    assertThat(call(sentinel, "--pass secret-of-sentinel ACL LOG")).isBlank();
+    assertThat(call(master, "--pass secret-of-admin ACL LOG")).isBlank();
+    assertThat(call(replica, "--pass secret-of-admin ACL LOG")).isBlank();
+  }
+
+  /** The proxy's user line below a heading of the security page. */
+  private static String documentedUser(String heading) throws IOException {
+    return Files.readAllLines(Path.of("..", "docs", "security.md")).stream()
+        .dropWhile(line -> !line.endsWith(heading))
+        .filter(line -> line.startsWith("user proxy "))
+        .findFirst()
+        .orElseThrow()
+        .replace("PROXY_PASSWORD", "secret-of-proxy");
   }
 
   private ServerProcess startServer(String role) throws IOException {
@@ -87,7 +107,7 @@ final class SecuredProxyTest {
         "requirepass secret-of-admin",
         "masterauth secret-of-admin",
         "user app on >secret-of-app ~* +@all",
-        "user proxy on >secret-of-proxy " + RIGHTS);
+        documentedUser("Configure the data nodes"));
   }
 
   private ServerProcess start(List<String> command, String... ownLines) throws IOException {

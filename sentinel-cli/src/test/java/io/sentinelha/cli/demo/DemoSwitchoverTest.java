@@ -1,17 +1,15 @@
 package io.sentinelha.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.JvmGroup;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.LateVotes;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Duration;
-import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,12 +23,7 @@ final class DemoSwitchoverTest {
       int port = (isProxied ? group.startProxy() : group.master()).port();
       StringWriter text = new StringWriter();
 
-      // On a busy machine, a switchover can be aborted because votes arrive late.
-      boolean worked =
-          await()
-              .atMost(Duration.ofMinutes(3))
-              .ignoreExceptionsInstanceOf(IOException.class)
-              .until(() -> attempt(group, port, text), Objects::nonNull);
+      boolean worked = LateVotes.retry(() -> attempt(group, port, text));
 
       assertThat(worked).as("%s", text).isEqualTo(isProxied);
       assertThat(text.toString())
