@@ -3,6 +3,7 @@ package io.sentinelha.bench;
 import io.sentinelha.bench.proxy.ProxyBench;
 import io.sentinelha.bench.server.FullSyncBench;
 import io.sentinelha.bench.server.MemoryBench;
+import io.sentinelha.bench.server.PromotedBench;
 import io.sentinelha.bench.server.ReplicationBench;
 import io.sentinelha.bench.server.SaveBench;
 import io.sentinelha.bench.server.ServerBench;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
       ScaleBench.class,
       FootprintBench.class,
       ServerBench.class,
+      PromotedBench.class,
       MemoryBench.class,
       UsersBench.class,
       SaveBench.class,

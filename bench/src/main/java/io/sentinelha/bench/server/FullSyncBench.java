@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.bench.support.SummaryStatistics;
 import java.io.IOException;
@@ -49,6 +50,8 @@ public final class FullSyncBench implements Callable<Integer> {
       description = "Replicas to attach at once; 0 skips this (default ${DEFAULT-VALUE}).")
   private int crowd = 5;
 
+  @Mixin private PeerProgram peer = new PeerProgram();
+
   @Mixin private ServerKind.Bundled ours = new ServerKind.Bundled();
 
   private final PrintStream out = System.out;
@@ -58,7 +61,7 @@ public final class FullSyncBench implements Callable<Integer> {
     Path folder = RunDirectories.create("full-sync-bench");
     FullSyncRounds.Load load = new FullSyncRounds.Load(keys, value, rate, seconds);
     try (FullSyncRounds mine = new FullSyncRounds(ours.kind(), load, folder, out);
-        FullSyncRounds redis = new FullSyncRounds(ServerKind.redis(), load, folder, out)) {
+        FullSyncRounds redis = new FullSyncRounds(ServerKind.redis(peer), load, folder, out)) {
       LowStealRounds allMine = new LowStealRounds("ours", rounds);
       LowStealRounds allRedis = new LowStealRounds("redis", rounds);
       while (allMine.needsMore() || allRedis.needsMore()) {

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
@@ -42,6 +43,8 @@ public final class MemoryBench implements Callable<Integer> {
   @Option(names = "--seconds", description = "Duration of overwriting, per server.")
   private int seconds = 120;
 
+  @Mixin private PeerProgram peer = new PeerProgram();
+
   @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
 
   @Option(names = "--only-ours", description = "Skip redis-server.")
@@ -54,7 +57,7 @@ public final class MemoryBench implements Callable<Integer> {
     Result ours = measure(bundled.kind(), folder);
     print("ours", ours);
     if (!onlyOurs) {
-      Result redis = measure(ServerKind.redis(), folder);
+      Result redis = measure(ServerKind.redis(peer), folder);
       print("redis", redis);
       print(
           "ratio",

@@ -1,6 +1,7 @@
 package io.sentinelha.bench.server;
 
 import io.sentinelha.bench.support.LoadGenerator;
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.bench.support.SummaryStatistics;
 import java.io.IOException;
@@ -49,6 +50,8 @@ public final class ReplicationBench implements Callable<Integer> {
       description = "About how long one run takes (default ${DEFAULT-VALUE}).")
   private double seconds = 5;
 
+  @Mixin private PeerProgram peer = new PeerProgram();
+
   @Mixin private ServerKind.Bundled ours = new ServerKind.Bundled();
 
   private final PrintStream out = System.out;
@@ -60,7 +63,7 @@ public final class ReplicationBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Path folder = RunDirectories.create("replication-bench");
     try (ReplicatedServer mine = ReplicatedServer.start(ours.kind(), replicas, folder);
-        ReplicatedServer redis = ReplicatedServer.start(ServerKind.redis(), replicas, folder)) {
+        ReplicatedServer redis = ReplicatedServer.start(ServerKind.redis(peer), replicas, folder)) {
       measure(mine, redis);
     }
     return 0;

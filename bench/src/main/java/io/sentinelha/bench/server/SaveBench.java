@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ServerProcess;
@@ -44,6 +45,8 @@ public final class SaveBench implements Callable<Integer> {
           "Saves per server, not counting those with CPU steal (default ${DEFAULT-VALUE}).")
   private int rounds = 3;
 
+  @Mixin private PeerProgram peer = new PeerProgram();
+
   @Mixin private ServerKind.Bundled ours = new ServerKind.Bundled();
 
   private final PrintStream out = System.out;
@@ -52,7 +55,7 @@ public final class SaveBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Path directory = RunDirectories.create("save-bench");
     List<OperationImpact> mine = measure(ours.kind(), directory);
-    List<OperationImpact> redis = measure(ServerKind.redis(), directory);
+    List<OperationImpact> redis = measure(ServerKind.redis(peer), directory);
     double quiet = SummaryStatistics.median(mine, OperationImpact::quiet999);
     double during = SummaryStatistics.median(mine, OperationImpact::busy999);
     double duringThere = SummaryStatistics.median(redis, OperationImpact::busy999);
@@ -126,8 +129,8 @@ public final class SaveBench implements Callable<Integer> {
   }
 
   /** Loads the dump into a separate redis-server and compares its digest. */
-  private static void verify(Path data, String digest) throws IOException {
-    try (ServerProcess twin = ServerKind.redis().start(data, "twin", "--dir", data.toString());
+  private void verify(Path data, String digest) throws IOException {
+    try (ServerProcess twin = ServerKind.redis(peer).start(data, "twin", "--dir", data.toString());
         ControlConnection client = new ControlConnection(twin.port)) {
       if (!client.call("DEBUG", "DIGEST").equals(digest)) {
         throw new IOException("the dump in " + data + " differs from the data at BGSAVE");

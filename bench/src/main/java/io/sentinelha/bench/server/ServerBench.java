@@ -1,11 +1,11 @@
 package io.sentinelha.bench.server;
 
 import io.sentinelha.bench.support.LoadGenerator;
+import io.sentinelha.bench.support.LoadGenerator.Result;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Benchmarks the bundled server's throughput, latency and memory against redis-server. */
@@ -21,9 +22,9 @@ import picocli.CommandLine.Option;
     name = "server",
     mixinStandardHelpOptions = true,
     description = {
-      "Compares the bundled server with redis-server using redis-benchmark. Rounds"
-          + " alternate between the two, and medians and ratios are printed. Then measures"
-          + " memory per key, as the growth of the whole process."
+      "Compares the bundled server with Redis and Valkey using redis-benchmark. Rounds"
+          + " alternate between the servers. Prints medians, and the ratio of ours to each. Then"
+          + " measures memory per key, as the growth of the whole process."
     })
 public final class ServerBench implements Callable<Integer> {
 
@@ -63,22 +64,24 @@ public final class ServerBench implements Callable<Integer> {
   @Option(names = "--root", description = "Installation directory (default: the current one).")
   private Path root = Path.of("");
 
+  @Mixin private ServerKind.Peers peers = new ServerKind.Peers();
+
   private final PrintStream out = System.out;
-  private int portOfOurs;
-  private int portOfRedis;
+
+  /** The bundled server first. */
+  private final List<ServerProcess> servers = new ArrayList<>();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path folder = RunDirectories.create("server-bench");
     String launcher = root.toAbsolutePath().resolve("bin/sentinel").toString();
     ServerKind bundled = new ServerKind("ours", List.of(launcher, "server"));
-    try (ServerProcess ours = bundled.start(folder, "master");
-        ServerProcess redis = ServerKind.redis().start(folder, "master")) {
-      portOfOurs = ours.port;
-      portOfRedis = redis.port;
+    try {
+      for (ServerKind kind : peers.after(bundled)) {
+        servers.add(kind.start(folder, "master"));
+      }
       if (!tests.isEmpty()) {
-        out.println(
-            "test     P |     ours/s    redis/s  ratio | p50 ours    redis | p99 ours    redis  ratio");
+        out.println("test     P server         | requests/s  ratio |   p50 ms |   p99 ms  ratio");
       }
       for (int pipeline : pipelines) {
         for (String test : tests) {
@@ -86,67 +89,82 @@ public final class ServerBench implements Callable<Integer> {
         }
       }
       if (memoryKeys > 0) {
-        memory(ours, redis);
+        memory();
       }
+    } finally {
+      servers.forEach(ServerProcess::close);
     }
     return 0;
   }
 
   private void measure(String test, int pipeline) throws IOException, InterruptedException {
     LoadGenerator load = new LoadGenerator(clients, value, KEYS);
-    long requests = load.calibrate(portOfOurs, test, pipeline, seconds);
-    load.run(portOfRedis, test, pipeline, requests / 2);
-    List<LoadGenerator.Result> ours = new ArrayList<>();
-    List<LoadGenerator.Result> redis = new ArrayList<>();
+    long requests = load.calibrate(servers.get(0).port, test, pipeline, seconds);
+    List<Series> all = new ArrayList<>();
+    for (ServerProcess server : servers) {
+      load.run(server.port, test, pipeline, requests / 2);
+      all.add(new Series(server.port, new ArrayList<>()));
+    }
     for (int i = 0; i < rounds; i++) {
       flush();
-      if (test.equals("get")) { // Otherwise only misses would be measured.
-        load.run(portOfOurs, "set", 16, FILLING_REQUESTS);
-        load.run(portOfRedis, "set", 16, FILLING_REQUESTS);
+      for (Series series : all) {
+        if (test.equals("get")) { // Otherwise only misses would be measured.
+          load.run(series.port, "set", 16, FILLING_REQUESTS);
+        }
+        series.results.add(load.run(series.port, test, pipeline, requests));
       }
-      ours.add(load.run(portOfOurs, test, pipeline, requests));
-      redis.add(load.run(portOfRedis, test, pipeline, requests));
     }
-    double rateOurs = SummaryStatistics.median(ours, LoadGenerator.Result::rate);
-    double rateRedis = SummaryStatistics.median(redis, LoadGenerator.Result::rate);
-    double p99Ours = SummaryStatistics.median(ours, LoadGenerator.Result::p99);
-    double p99Redis = SummaryStatistics.median(redis, LoadGenerator.Result::p99);
-    out.printf(
-        Locale.ROOT,
-        "%-6s %3d | %10.0f %10.0f %6.2f | %8.3f %8.3f | %8.3f %8.3f %6.2f%n",
-        test,
-        pipeline,
-        rateOurs,
-        rateRedis,
-        rateOurs / rateRedis,
-        SummaryStatistics.median(ours, LoadGenerator.Result::p50),
-        SummaryStatistics.median(redis, LoadGenerator.Result::p50),
-        p99Ours,
-        p99Redis,
-        p99Ours / p99Redis);
+    Result ours = all.get(0).median();
+    for (Series series : all) {
+      Result median = series.median();
+      out.printf(
+          Locale.ROOT,
+          "%-6s %3d %-14s | %10.0f %6.2f | %8.3f | %8.3f %6.2f%n",
+          test,
+          pipeline,
+          ServerKind.label(series.port),
+          median.rate(),
+          ours.rate() / median.rate(),
+          median.p50(),
+          median.p99(),
+          ours.p99() / median.p99());
+    }
   }
 
-  private void flush() throws IOException, InterruptedException {
-    for (int port : List.of(portOfOurs, portOfRedis)) {
-      try (RespClient client = new RespClient(port, 1000)) {
+  private record Series(int port, List<Result> results) {
+    Result median() {
+      return new Result(
+          SummaryStatistics.median(results, Result::rate),
+          SummaryStatistics.median(results, Result::p50),
+          SummaryStatistics.median(results, Result::p99));
+    }
+  }
+
+  private void flush() throws IOException {
+    for (ServerProcess server : servers) {
+      try (ControlConnection client = new ControlConnection(server.port)) {
         client.call("FLUSHALL");
       }
     }
   }
 
-  private void memory(ServerProcess ours, ServerProcess redis)
-      throws IOException, InterruptedException {
+  private void memory() throws IOException, InterruptedException {
     flush();
-    double mine = bytesPerKey(ours);
-    double theirs = bytesPerKey(redis);
+    double ours = bytesPerKey(servers.get(0));
     out.printf(
         Locale.ROOT,
-        "memory per key of 10 bytes with 100 bytes of value, %d keys: ours %.0f, redis %.0f, ratio"
-            + " %.2f%n",
+        "memory per key of 10 bytes with 100 bytes of value, %d keys: ours %.0f%n",
         memoryKeys,
-        mine,
-        theirs,
-        mine / theirs);
+        ours);
+    for (ServerProcess peer : servers.subList(1, servers.size())) {
+      double theirs = bytesPerKey(peer);
+      out.printf(
+          Locale.ROOT,
+          "  %s: %.0f, ratio %.2f%n",
+          ServerKind.label(peer.port),
+          theirs,
+          ours / theirs);
+    }
   }
 
   /** Restarts the server first, because it would reuse memory from the earlier runs. */

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** A data server to benchmark: its name in the output, and its command line. */
@@ -23,8 +25,38 @@ record ServerKind(String name, List<String> program) {
     }
   }
 
-  static ServerKind redis() {
-    return new ServerKind("redis", List.of("redis-server"));
+  /** The --peer option of the benchmarks that compare several servers in one run. */
+  static final class Peers {
+    @Option(
+        names = "--peer",
+        split = ",",
+        paramLabel = "PROGRAM",
+        description = "Each redis-server or valkey-server to compare with (${DEFAULT-VALUE}).")
+    private List<String> programs = List.of("redis-server");
+
+    /** The bundled server first, then the peers. */
+    List<ServerKind> after(ServerKind ours) {
+      List<ServerKind> all = new ArrayList<>(List.of(ours));
+      for (String program : programs) {
+        all.add(new ServerKind("peer" + all.size(), List.of(RunDirectories.program(program))));
+      }
+      return all;
+    }
+  }
+
+  static ServerKind redis(PeerProgram peer) {
+    return new ServerKind("redis", List.of(peer.path()));
+  }
+
+  /** Names a running server for the output, such as "valkey 9.1.0". */
+  static String label(int port) throws IOException {
+    try (ControlConnection server = new ControlConnection(port)) {
+      Map<String, String> info = server.info("server");
+      String product = info.getOrDefault("server_name", "redis");
+      return info.containsKey("java_version")
+          ? "ours"
+          : product + " " + info.get(product + "_version");
+    }
   }
 
   /**

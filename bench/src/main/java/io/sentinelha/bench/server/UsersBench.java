@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.bench.support.SummaryStatistics;
@@ -39,6 +40,8 @@ public final class UsersBench implements Callable<Integer> {
       description = "Starts of each server.")
   private int rounds = 7;
 
+  @Mixin private PeerProgram peer = new PeerProgram();
+
   @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
 
   @Override
@@ -51,7 +54,7 @@ public final class UsersBench implements Callable<Integer> {
     for (int i = 1; i <= rounds; i++) {
       System.err.printf("round %d of %d%n", i, rounds);
       ours.add(start(bundled.kind(), folder, file));
-      redis.add(start(ServerKind.redis(), folder, file));
+      redis.add(start(ServerKind.redis(peer), folder, file));
     }
     Files.delete(file);
     System.out.println("medians               ours    redis  ratio");

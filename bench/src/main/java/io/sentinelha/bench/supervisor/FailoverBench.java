@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Starts one group per contender (a master, two replicas, three supervisors) and"
           + " fails their masters in turn. Times are milliseconds since the fault. Prints one"
-          + " JSON line per round and a summary."
+          + " JSON line per round and a summary.",
+      "Exits with 1 if a failover does not end, or if a lossless group loses a write."
     })
 public final class FailoverBench implements Callable<Integer> {
 
@@ -52,27 +53,24 @@ public final class FailoverBench implements Callable<Integer> {
       description = "connection-refused-down-after-milliseconds of our supervisors; 0 for off.")
   private int refusedDownAfter;
 
-  @Option(
-      names = "--cold",
-      description =
-          "Restart the supervisors before each round, so that it is their first failover.")
-  private boolean cold;
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     Map<Contender, List<Round>> all =
         groups.runRounds(
-            out,
-            linesOfOurs(),
-            (contender, group, number) -> {
-              if (cold) {
-                group.restartSupervisors();
-              }
-              return new RoundRunner(group).run(number);
-            });
+            out, linesOfOurs(), (contender, group, number) -> new RoundRunner(group).run(number));
     all.forEach((contender, rounds) -> summarize(out, contender, rounds));
-    return all.values().stream().flatMap(List::stream).allMatch(Round::isComplete) ? 0 : 1;
+    return exitStatus(all);
+  }
+
+  int exitStatus(Map<Contender, List<Round>> all) {
+    boolean complete = all.values().stream().flatMap(List::stream).allMatch(Round::isComplete);
+    boolean lost =
+        all.entrySet().stream()
+            .filter(entry -> groups.isLossless(entry.getKey()))
+            .flatMap(entry -> entry.getValue().stream())
+            .anyMatch(round -> round.lost > 0);
+    return complete && !lost ? 0 : 1;
   }
 
   private List<String> linesOfOurs() {
@@ -90,7 +88,7 @@ public final class FailoverBench implements Callable<Integer> {
    * @param lost acknowledged writes that are missing on the new master
    * @param epochs increase of the configuration epoch; 1 if the first election succeeded
    */
-  private record Round(
+  record Round(
       double firstTold, double allTold, double firstWrite, double rejoined, long lost, long epochs)
       implements RoundResult {
 

@@ -2,6 +2,7 @@ package io.sentinelha.bench.supervisor;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RoundResult;
 import io.sentinelha.bench.support.RunDirectories;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -100,6 +102,22 @@ final class GroupHarness {
       description = "For our supervisors and the baseline's; lossless needs --data bundled.")
   private Optional<String> writeSafety = Optional.empty();
 
+  @Option(
+      names = "--cold",
+      description =
+          "Start a new group for each round and leave it idle, so that the round is the first"
+              + " failover of every process. To measure a release, give its bin/sentinel in --ours"
+              + " and --our-server.")
+  private boolean cold;
+
+  @Option(
+      names = "--idle",
+      converter = PositiveIntConverter.class,
+      description = "Seconds without load before a cold round (${DEFAULT-VALUE}).")
+  private int idleSeconds = 10;
+
+  @Mixin private PeerProgram peer = new PeerProgram();
+
   /** Takes the benchmark's default for --down-after, in milliseconds. */
   GroupHarness(int downAfter) {
     this.downAfter = downAfter;
@@ -124,6 +142,13 @@ final class GroupHarness {
     return downAfter;
   }
 
+  /** Whether even a crash must lose none of this contender's acknowledged writes. */
+  boolean isLossless(Contender contender) {
+    return contender == Contender.OURS
+        && servers == ContenderCommands.Servers.OURS
+        && writeSafety.filter("lossless"::equalsIgnoreCase).isPresent();
+  }
+
   /** Returns the kind of data nodes, for the output. */
   String dataNodes() {
     return servers.name().toLowerCase(Locale.ROOT);
@@ -141,24 +166,38 @@ final class GroupHarness {
     Map<Contender, ProcessGroup> groups = new EnumMap<>(Contender.class);
     Map<Contender, List<R>> all = new EnumMap<>(Contender.class);
     try {
-      for (Contender contender : contenders) {
-        ProcessGroup.Setup setup = setup(contender, linesOfOurs);
-        groups.put(contender, ProcessGroup.start(setup, directory.resolve(contender.label())));
-      }
       for (int n = 1; n <= rounds; n++) {
-        for (Map.Entry<Contender, ProcessGroup> one : groups.entrySet()) {
-          one.getValue().awaitHealthy(HEALTH_MILLIS);
-          clear(one.getValue());
-          R round = measurement.take(one.getKey(), one.getValue(), n);
-          all.computeIfAbsent(one.getKey(), c -> new ArrayList<>()).add(round);
-          out.println(json(one.getKey(), n, round));
+        for (Contender contender : contenders) {
+          ProcessGroup group = groups.get(contender);
+          if (group == null) {
+            Path home = directory.resolve(contender.label() + n);
+            group = ProcessGroup.start(setup(contender, linesOfOurs), home);
+            groups.put(contender, group);
+          }
+          prepare(group);
+          R round = measurement.take(contender, group, n);
+          all.computeIfAbsent(contender, c -> new ArrayList<>()).add(round);
+          out.println(json(contender, n, round));
           out.flush();
+          if (cold) {
+            groups.remove(contender);
+            group.close();
+          }
         }
       }
     } finally {
       groups.values().forEach(ProcessGroup::close);
     }
     return all;
+  }
+
+  private void prepare(ProcessGroup group) throws IOException, InterruptedException {
+    group.awaitHealthy(HEALTH_MILLIS);
+    if (cold) {
+      Thread.sleep(idleSeconds * 1_000L);
+    } else {
+      clear(group);
+    }
   }
 
   /** Data from earlier rounds would make each later full sync longer. */
@@ -193,8 +232,10 @@ final class GroupHarness {
     writeSafety.ifPresent(
         level -> lines.add("sentinel write-safety " + ProcessGroup.NAME + " " + level));
     return new ProcessGroup.Setup(
-        List.of(first, others, others),
-        ContenderCommands.servers(servers, isBaseline ? baseline + " server {conf}" : ourServer),
+        peer.substitute(List.of(first, others, others)),
+        peer.substitute(
+            ContenderCommands.servers(
+                servers, isBaseline ? baseline + " server {conf}" : ourServer)),
         downAfter,
         failoverTimeout,
         contender == Contender.REDIS ? List.of() : lines);

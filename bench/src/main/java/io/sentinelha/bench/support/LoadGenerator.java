@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Generates load with redis-benchmark, as a neutral client for all contenders. */
 public record LoadGenerator(int clients, int valueBytes, int keys) {
@@ -25,10 +27,17 @@ public record LoadGenerator(int clients, int valueBytes, int keys) {
 
   /** Runs one redis-benchmark test, such as {@code set} or {@code mset}. */
   public Result run(int port, String test, int pipeline, long requests) throws IOException {
-    String[] command =
-        "redis-benchmark -p %s -t %s -c %s -d %s -P %s -n %s -r %s --csv"
-            .formatted(port, test, clients, valueBytes, pipeline, requests, keys)
-            .split(" ");
+    return run(port, List.of("-t", test), pipeline, requests);
+  }
+
+  /** Runs any command. In its arguments, {@code __rand_int__} stands for the number of a key. */
+  public Result run(int port, List<String> request, int pipeline, long requests)
+      throws IOException {
+    String options =
+        "redis-benchmark -p %s -c %s -d %s -P %s -n %s -r %s --csv"
+            .formatted(port, clients, valueBytes, pipeline, requests, keys);
+    List<String> command = new ArrayList<>(List.of(options.split(" ")));
+    command.addAll(request);
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     try (BufferedReader in =

@@ -23,10 +23,13 @@ public final class RunDirectories {
   /** Splits a command line. A relative program becomes absolute, since it runs elsewhere. */
   public static List<String> command(String line) {
     String[] words = line.split(" ");
-    if (words[0].indexOf('/') > 0) {
-      words[0] = Path.of(words[0]).toAbsolutePath().toString();
-    }
+    words[0] = program(words[0]);
     return List.of(words);
+  }
+
+  /** Makes a relative path absolute, and leaves a bare name to the PATH. */
+  public static String program(String name) {
+    return name.indexOf('/') > 0 ? Path.of(name).toAbsolutePath().toString() : name;
   }
 
   /** Deletes the directories after a successful run, and otherwise prints their paths. */

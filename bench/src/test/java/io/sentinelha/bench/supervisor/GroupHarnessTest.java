@@ -7,6 +7,7 @@ import io.sentinelha.group.ProcessGroup;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,29 @@ final class GroupHarnessTest {
 
       assertThat(options.setup(Contender.OURS, List.of()).servers().get(0)).startsWith(program);
     }
+  }
+
+  @Test
+  void aPeerReplacesRedisAsSupervisorAndAsDataNode() {
+    ProcessGroup.Setup setup = groups("--peer", "/opt/valkey").setup(Contender.REDIS, List.of());
+
+    assertThat(setup.supervisors()).containsOnly(List.of("/opt/valkey", "{conf}", "--sentinel"));
+    assertThat(setup.servers()).containsOnly(List.of("/opt/valkey", "{conf}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lossless, OURS, 1, 1",
+    "lossless, OURS, 0, 0",
+    "lossless, REDIS, 1, 0",
+    "guarded, OURS, 1, 0"
+  })
+  void aCrashFailsTheBenchmarkIfALosslessGroupLosesAWrite(
+      String level, Contender contender, long lost, int status) {
+    FailoverBench bench = parse(new FailoverBench(), "--data", "bundled", "--write-safety", level);
+    var round = new FailoverBench.Round(1, 1, 1, 1, lost, 1);
+
+    assertThat(bench.exitStatus(Map.of(contender, List.of(round)))).isEqualTo(status);
   }
 
   @Test

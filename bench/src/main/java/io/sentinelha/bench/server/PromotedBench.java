@@ -1,0 +1,162 @@
+package io.sentinelha.bench.server;
+
+import io.sentinelha.bench.support.LoadGenerator;
+import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.SummaryStatistics;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Benchmarks the first seconds of a promoted replica, which has never served a client. */
+@Command(
+    name = "promoted",
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    description = {
+      "Starts a master and a replica for each round, fills them, leaves them idle and promotes"
+          + " the replica. Then clients connect and send INFO, SET, GET and a short script, in"
+          + " that order. Prints median rates for each pass over these steps, and the ratio of ours"
+          + " to each server. The first pass is the cold one."
+    })
+public final class PromotedBench implements Callable<Integer> {
+
+  private static final int KEYS = 100_000;
+  private static final int VALUE_BYTES = 64;
+  private static final int CLIENTS = 50;
+  private static final int PIPELINE = 16;
+  private static final int TIMEOUT_MILLIS = 60_000;
+
+  /** A rate limiter. */
+  private static final String SCRIPT =
+      """
+      local count = redis.call('incr', KEYS[1])
+      if count == 1 then redis.call('expire', KEYS[1], 600) end
+      return count
+      """;
+
+  @Option(
+      names = "--rounds",
+      converter = PositiveIntConverter.class,
+      description = "Promotions of each server.")
+  private int rounds = 3;
+
+  @Option(
+      names = "--passes",
+      converter = PositiveIntConverter.class,
+      description = "Passes after each promotion.")
+  private int passes = 3;
+
+  @Option(
+      names = "--idle",
+      converter = PositiveIntConverter.class,
+      description = "Seconds without load before the promotion.")
+  private int idleSeconds = 10;
+
+  @Option(
+      names = "--connections",
+      converter = PositiveIntConverter.class,
+      description = "New connections in a pass.")
+  private int connections = 1_000;
+
+  @Option(
+      names = "--requests",
+      converter = PositiveIntConverter.class,
+      description = "Requests in each other step, from 50 clients with a pipeline of 16.")
+  private int requests = 100_000;
+
+  @Mixin private ServerKind.Bundled ours = new ServerKind.Bundled();
+
+  @Mixin private ServerKind.Peers peers = new ServerKind.Peers();
+
+  /** One promotion: the server's label, and its rate per second in each step of each pass. */
+  private record Round(String server, Map<String, Double> rates) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Path directory = RunDirectories.create("promoted-bench");
+    Map<ServerKind, List<Round>> all = new LinkedHashMap<>();
+    for (int i = 1; i <= rounds; i++) {
+      for (ServerKind kind : peers.after(ours.kind())) {
+        Round round = promote(kind, directory.resolve("round" + i));
+        all.computeIfAbsent(kind, key -> new ArrayList<>()).add(round);
+      }
+    }
+    print(List.copyOf(all.values()));
+    return 0;
+  }
+
+  private Round promote(ServerKind kind, Path directory) throws IOException, InterruptedException {
+    LoadGenerator load = new LoadGenerator(CLIENTS, VALUE_BYTES, KEYS);
+    try (ReplicatedServer pair = ReplicatedServer.start(kind, 1, directory);
+        ControlConnection replica = new ControlConnection(pair.replicaPort())) {
+      load.run(pair.port(), "set", PIPELINE, KEYS);
+      pair.awaitReplicas();
+      Thread.sleep(idleSeconds * 1_000L);
+      replica.call("REPLICAOF", "NO", "ONE");
+      int port = pair.replicaPort();
+      Map<String, Double> rates = new LinkedHashMap<>();
+      for (int pass = 1; pass <= passes; pass++) {
+        rates.put(pass + " connect", connectRate(port));
+        rates.put(pass + " set", load.run(port, "set", PIPELINE, requests).rate());
+        rates.put(pass + " get", load.run(port, "get", PIPELINE, requests).rate());
+        List<String> script =
+            List.of("EVALSHA", replica.call("SCRIPT", "LOAD", SCRIPT), "1", "limit:__rand_int__");
+        rates.put(pass + " script", load.run(port, script, PIPELINE, requests).rate());
+      }
+      return new Round(ServerKind.label(port), rates);
+    }
+  }
+
+  /** Clients arrive in waves that fit the listen backlog, so that no SYN is sent twice. */
+  private double connectRate(int port) throws IOException {
+    List<RespClient> clients = new ArrayList<>();
+    long start = System.nanoTime();
+    try {
+      for (int first = 0; first < connections; first += CLIENTS) {
+        for (int i = first; i < Math.min(connections, first + CLIENTS); i++) {
+          clients.add(new RespClient(port, TIMEOUT_MILLIS));
+          clients.get(i).send("INFO");
+        }
+        for (RespClient client : clients.subList(first, clients.size())) {
+          if (!RespClient.text(client.receive(TIMEOUT_MILLIS)).contains("role:master")) {
+            throw new IOException("server " + port + " does not answer INFO as a master");
+          }
+        }
+      }
+      return connections * 1e9 / (System.nanoTime() - start);
+    } finally {
+      clients.forEach(RespClient::close);
+    }
+  }
+
+  /** The first series is that of the bundled server. */
+  private static void print(List<List<Round>> all) {
+    System.out.println("pass, step server         | per second  ratio");
+    for (String step : all.get(0).get(0).rates.keySet()) {
+      for (List<Round> series : all) {
+        double rate = median(series, step);
+        System.out.printf(
+            Locale.ROOT,
+            "%-10s %-14s | %10.0f %6.2f%n",
+            step,
+            series.get(0).server,
+            rate,
+            median(all.get(0), step) / rate);
+      }
+    }
+  }
+
+  private static double median(List<Round> series, String step) {
+    return SummaryStatistics.median(series, round -> round.rates.getOrDefault(step, Double.NaN));
+  }
+}
