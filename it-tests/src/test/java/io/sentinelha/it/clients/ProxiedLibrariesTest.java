@@ -1,7 +1,5 @@
 package io.sentinelha.it.clients;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -10,6 +8,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.proxy.TimelySwitchover;
+import io.sentinelha.it.proxy.TimelySwitchover.ClientsDisturbedException;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,17 +61,22 @@ final class ProxiedLibrariesTest {
                 directory, "ip", "netns", "exec", machine.namespace(), "sh", "-ec", drop));
     for (int i = 0; i < SWITCHOVERS; i++) {
       TimelySwitchover.verify(
-          List.of(supervisor),
-          () -> {
+          switchover -> {
             awaitMaster(supervisor);
-            measure("switchover", () -> TimelySwitchover.perform(supervisor, 1));
-            assertThat(writers).allMatch(writer -> writer.errors() == 0);
+            measure("switchover", () -> switchover.perform(supervisor, 1));
+            if (writers.stream().anyMatch(writer -> writer.errors() > 0)) {
+              throw new ClientsDisturbedException(writers.toString());
+            }
           });
     }
     measure("kill -9", awaitMaster(supervisor)::kill);
   }
 
-  private void measure(String name, TimelySwitchover.Check fault) throws Exception {
+  private interface Fault {
+    void run() throws Exception;
+  }
+
+  private void measure(String name, Fault fault) throws Exception {
     writers.forEach(ContinuousWriter::awaitWrite);
     writers.forEach(ContinuousWriter::resetMeasurements);
     fault.run();

@@ -1,11 +1,11 @@
 package io.sentinelha.it.proxy;
 
 import static io.sentinelha.it.proxy.RunningProxy.TIMEOUT_MILLIS;
-import static io.sentinelha.it.proxy.RunningProxy.call;
 import static io.sentinelha.resp.client.RespClient.elements;
 import static io.sentinelha.resp.client.RespClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.it.proxy.TimelySwitchover.ClientsDisturbedException;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class ProxyWorkload implements AutoCloseable {
         n -> {
           popper.send("BLPOP", prefix + "queue", "0");
           call(pusher, "RPUSH", prefix + "queue", Long.toString(n));
-          expect(elements(popper.receive(TIMEOUT_MILLIS)).get(1), n);
+          expect(elements(receive(popper)).get(1), n);
         });
 
     RespClient adder = connect(otherPort);
@@ -68,7 +68,7 @@ final class ProxyWorkload implements AutoCloseable {
           assertThat(
                   text(call(adder, "XADD", prefix + "stream", "MAXLEN", "10", n + "-1", "f", "v")))
               .isEqualTo(n + "-1");
-          RespValue entries = elements(elements(reader.receive(TIMEOUT_MILLIS)).get(0)).get(1);
+          RespValue entries = elements(elements(receive(reader)).get(0)).get(1);
           assertThat(elements(entries))
               .extracting(e -> text(elements(e).get(0)))
               .containsExactly(n + "-1");
@@ -80,7 +80,7 @@ final class ProxyWorkload implements AutoCloseable {
     repeat(
         n -> {
           call(publisher, "PUBLISH", prefix + "news", Long.toString(n));
-          expect(elements(subscriber.receive(TIMEOUT_MILLIS)).get(2), n);
+          expect(elements(receive(subscriber)).get(2), n);
         });
   }
 
@@ -90,7 +90,7 @@ final class ProxyWorkload implements AutoCloseable {
       client.send("GET", prefix + "pipelined");
     }
     for (int i = 0; i < 2 * PIPELINE; i++) {
-      expect(client.receive(TIMEOUT_MILLIS), (round - 1) * PIPELINE + i / 2 + 1);
+      expect(receive(client), (round - 1) * PIPELINE + i / 2 + 1);
     }
   }
 
@@ -100,6 +100,20 @@ final class ProxyWorkload implements AutoCloseable {
     assertThat(text(call(client, "INCR", prefix + "right"))).isEqualTo("QUEUED");
     RespValue count = new RespValue.Int(round);
     assertThat(call(client, "EXEC")).isEqualTo(new RespValue.Array(List.of(count, count)));
+  }
+
+  private static RespValue call(RespClient client, String... command) throws IOException {
+    client.send(command);
+    return receive(client);
+  }
+
+  /** An error reply is an IOException, so that a failed assertion always means wrong data. */
+  private static RespValue receive(RespClient client) throws IOException {
+    RespValue reply = client.receive(TIMEOUT_MILLIS);
+    if (reply instanceof RespValue.ErrorReply error) {
+      throw new IOException(error.message());
+    }
+    return reply;
   }
 
   private static void expect(RespValue reply, long number) {
@@ -134,12 +148,16 @@ final class ProxyWorkload implements AutoCloseable {
   }
 
   /** Waits until every client has made progress, and returns the longest round since last time. */
-  long awaitProgressMillis() {
+  long awaitProgressMillis() throws ClientsDisturbedException {
     for (AtomicLong done : rounds) {
       long target = done.get() + 3;
       RunningProxy.until(() -> done.get() >= target || !failures.isEmpty());
     }
-    assertThat(failures).isEmpty();
+    List<Throwable> seen = List.copyOf(failures);
+    assertThat(seen).as("wrong data").allMatch(IOException.class::isInstance);
+    if (!seen.isEmpty()) {
+      throw new ClientsDisturbedException(seen.toString());
+    }
     return longestNanos.getAndSet(0) / 1_000_000;
   }
 

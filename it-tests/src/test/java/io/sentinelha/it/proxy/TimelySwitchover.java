@@ -1,67 +1,93 @@
 package io.sentinelha.it.proxy;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.LocalGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.LateVotes;
 import java.io.IOException;
-import java.util.List;
+import java.io.Serial;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A switchover is hidden only from the clients of a proxy that drains in time. On an overloaded
- * machine, a check that fails is therefore repeated if the supervisors logged that they gave up
- * waiting.
+ * Switchovers that clients of a proxy must not notice. That is promised only for a hold of less
+ * than a second: then the leader stops waiting for the proxy, and clients begin to time out.
+ *
+ * <p>A check is repeated only if clients saw errors and its latest switchover had such a long hold.
+ * Wrong data is never excused. Nor is anything in a long run, which must find a proxy that only
+ * sometimes fails to drain.
  */
 public final class TimelySwitchover {
 
-  private static final int ATTEMPTS = 4;
-  private static final Pattern GAVE_UP =
-      Pattern.compile(
-          "-proxy-timeout |-proxy |-proxy-hold .* ms \\d{4}|-failover-abort-|\\+odown |\\+tilt ");
+  private static final int ATTEMPTS = Integer.getInteger("proxy.switchovers") == null ? 3 : 1;
+  private static final long LONG_HOLD_MILLIS = 1_000;
+  private static final Pattern HOLD_ENDED = Pattern.compile("-proxy-hold .* ms (\\d+)\\R");
+
+  /** With these errors no switchover has begun: the group has yet to settle. */
+  private static final Set<String> NOT_READY = Set.of("INPROG", "NOGOODSLAVE", "TILT");
 
   /** Performs switchovers, and asserts that clients did not notice them. */
   public interface Check {
-    void run() throws Exception;
+    void run(TimelySwitchover switchover) throws Exception;
   }
+
+  /** Clients got error replies or no replies, but no wrong data. */
+  public static final class ClientsDisturbedException extends Exception {
+    @Serial private static final long serialVersionUID = 1L;
+
+    public ClientsDisturbedException(String errors) {
+      super(errors);
+    }
+  }
+
+  private long latestHoldMillis;
 
   private TimelySwitchover() {}
 
-  public static void verify(List<ServerProcess> supervisors, Check check) throws Exception {
+  public static void verify(Check check) throws Exception {
     for (int attempt = 1; ; attempt++) {
-      long before = timeouts(supervisors);
+      TimelySwitchover switchover = new TimelySwitchover();
       try {
-        check.run();
+        check.run(switchover);
         return;
-      } catch (AssertionError e) {
-        if (attempt == ATTEMPTS || timeouts(supervisors) == before) {
-          throw e;
+      } catch (ClientsDisturbedException e) {
+        String failure =
+            "after a hold of " + switchover.latestHoldMillis + " ms: " + e.getMessage();
+        if (attempt == ATTEMPTS || switchover.latestHoldMillis < LONG_HOLD_MILLIS) {
+          throw new AssertionError(failure, e);
         }
-        System.out.println("repeating after a supervisor's timeout: " + e.getMessage());
+        System.out.println("repeating " + failure);
       }
     }
   }
 
-  private static long timeouts(List<ServerProcess> supervisors) throws IOException {
-    long count = 0;
-    for (ServerProcess supervisor : supervisors) {
-      count += GAVE_UP.matcher(supervisor.output()).results().count();
+  /** Performs a switchover once so many proxies are registered, and waits for their release. */
+  public void perform(ServerProcess leader, int proxies) throws IOException {
+    int logged = leader.output().length();
+    try (RespClient client = new RespClient(leader.port, RunningProxy.TIMEOUT_MILLIS)) {
+      RunningProxy.until(() -> LateVotes.retry(() -> switchIfReady(client, proxies)));
     }
-    return count;
+    RunningProxy.until(() -> HOLD_ENDED.matcher(leader.output()).find(logged));
+    String millis =
+        HOLD_ENDED
+            .matcher(leader.output().substring(logged))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    latestHoldMillis = Long.parseLong(millis);
   }
 
-  /** Performs a switchover. A refusal is repeated, because the last one may not have ended yet. */
-  public static void perform(ServerProcess supervisor, int proxies) throws IOException {
-    try (RespClient client = new RespClient(supervisor.port, RunningProxy.TIMEOUT_MILLIS)) {
-      Await.until(
-          "a switchover succeeds",
-          2 * RunningProxy.TIMEOUT_MILLIS,
-          () ->
-              RespClient.elements(client.call("SENTINEL", "PROXY", "LIST", LocalGroup.NAME)).size()
-                      == proxies
-                  && !(client.call("SENTINEL", "SWITCHOVER", LocalGroup.NAME)
-                      instanceof RespValue.ErrorReply));
+  private static boolean switchIfReady(RespClient leader, int proxies) throws IOException {
+    RespValue registered = leader.call("SENTINEL", "PROXY", "LIST", LocalGroup.NAME);
+    if (RespClient.elements(registered).size() != proxies) {
+      return false;
     }
+    RespValue reply = leader.call("SENTINEL", "SWITCHOVER", LocalGroup.NAME);
+    if (reply instanceof RespValue.ErrorReply error && !NOT_READY.contains(error.code())) {
+      throw new IOException(error.message());
+    }
+    return !(reply instanceof RespValue.ErrorReply);
   }
 }
