@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The proxy with TLS on both sides and the manual's ACL rules, under both supervisors. */
 final class SecuredProxyTest {
 
-  @TempDir private Path directory;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
 
   private final List<ServerProcess> processes = new ArrayList<>();
 
@@ -131,7 +133,7 @@ final class SecuredProxyTest {
   }
 
   private void awaitReply(ServerProcess to, String arguments, String part) {
-    await()
+    await(arguments)
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofMillis(250))
         .ignoreException(IOException.class)
