@@ -277,12 +277,18 @@ public final class ReplyBuffer {
 
   /** A verbatim string in the format {@code txt} or {@code mkd}. */
   public ReplyBuffer verbatim(String format, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return verbatim(format, bytes, bytes.length);
+  }
+
+  /** As {@link #verbatim(String, String)}, for the first bytes of an array. */
+  public ReplyBuffer verbatim(String format, byte[] text, int length) {
     if (!resp3) {
-      return bulk(text);
+      return bulk(text, 0, length);
     }
-    byte[] content = (format + ":" + text).getBytes(UTF_8);
-    header('=', content.length);
-    return raw(content).raw(new byte[] {'\r', '\n'});
+    byte[] prefix = ascii(format + ":");
+    header('=', (long) prefix.length + length);
+    return raw(prefix).raw(text, 0, length).raw(new byte[] {'\r', '\n'});
   }
 
   /** Bytes that are encoded already. */

@@ -75,7 +75,9 @@ public final class TrackingInvalidations implements CommandObserver {
     line.accept("tracking_total_items", items);
     line.accept(
         "tracking_total_prefixes",
-        prefixes.values().stream().flatMap(List::stream).map(Bytes::of).distinct().count());
+        prefixes.isEmpty()
+            ? 0
+            : prefixes.values().stream().flatMap(List::stream).map(Bytes::of).distinct().count());
   }
 
   /** Call when a client turns tracking on or off, or disconnects. */

@@ -1,5 +1,6 @@
 package io.sentinelha.server.observe;
 
+import io.sentinelha.resp.ReplyBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,9 +31,9 @@ public final class InfoReplyBuilder {
           "Keyspace");
   private static final List<String> DEFAULT =
       ALL.stream().filter(name -> !NOT_BY_DEFAULT.contains(name)).toList();
-  private static final int SECTION_CHARS = 512;
 
   private final Map<String, List<InfoFieldProvider>> sections = new LinkedHashMap<>();
+  private final InfoText text = new InfoText();
 
   public InfoReplyBuilder() {
     ALL.forEach(name -> sections.put(name, new ArrayList<>()));
@@ -47,13 +48,20 @@ public final class InfoReplyBuilder {
   }
 
   /**
-   * Returns the INFO text.
+   * Writes the reply.
    *
    * @param names section names in any case, or {@code default}, {@code all} or {@code everything};
    *     an empty list means {@code default}
    */
-  public String text(List<String> names) {
-    return render(names.isEmpty() ? DEFAULT : select(names));
+  public void write(List<String> names, ReplyBuffer reply) {
+    text.clear();
+    for (String section : names.isEmpty() ? DEFAULT : select(names)) {
+      text.beginSection(section);
+      for (InfoFieldProvider lines : sections.getOrDefault(section, List.of())) {
+        lines.write(text);
+      }
+    }
+    text.writeTo(reply);
   }
 
   private static List<String> select(List<String> names) {
@@ -67,21 +75,5 @@ public final class InfoReplyBuilder {
       }
     }
     return ALL.stream().filter(wanted::contains).toList();
-  }
-
-  private String render(List<String> wanted) {
-    StringBuilder text = new StringBuilder(SECTION_CHARS * wanted.size());
-    wanted.forEach(section -> write(section, text));
-    return text.toString();
-  }
-
-  private void write(String section, StringBuilder text) {
-    if (text.length() > 0) {
-      text.append("\r\n");
-    }
-    text.append("# ").append(section).append("\r\n");
-    for (InfoFieldProvider lines : sections.getOrDefault(section, List.of())) {
-      lines.write((field, value) -> text.append(field).append(':').append(value).append("\r\n"));
-    }
   }
 }

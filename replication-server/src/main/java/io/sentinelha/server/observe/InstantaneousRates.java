@@ -1,6 +1,5 @@
 package io.sentinelha.server.observe;
 
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -44,6 +43,13 @@ public final class InstantaneousRates {
 
   public double perSecond(Counter counter) {
     Rate rate = rates.get(counter);
-    return rate == null ? 0 : Arrays.stream(rate.perSecond).sum() / SAMPLES;
+    if (rate == null) {
+      return 0;
+    }
+    double sum = 0;
+    for (double sample : rate.perSecond) {
+      sum += sample;
+    }
+    return sum / SAMPLES;
   }
 }

@@ -46,6 +46,13 @@ final class InfoSections {
 
   private static InfoFieldProvider server(DataEngine engine, TextSetting zone) {
     String executable = ProcessHandle.current().info().command().orElse("");
+    long pid = ProcessHandle.current().pid();
+    String os =
+        String.join(
+            " ",
+            System.getProperty("os.name"),
+            System.getProperty("os.version"),
+            System.getProperty("os.arch"));
     String javaVersion = Runtime.version().toString();
     return line -> {
       long uptime = (engine.now() - engine.startedMillis()) / 1000;
@@ -54,19 +61,13 @@ final class InfoSections {
       line.accept("redis_git_dirty", 0);
       line.accept("redis_build_id", "0");
       line.accept("redis_mode", "standalone");
-      line.accept(
-          "os",
-          String.join(
-              " ",
-              System.getProperty("os.name"),
-              System.getProperty("os.version"),
-              System.getProperty("os.arch")));
+      line.accept("os", os);
       line.accept("arch_bits", 64);
       line.accept("monotonic_clock", "System.nanoTime");
       line.accept("multiplexing_api", "epoll");
       line.accept("atomicvar_api", "java");
       line.accept("gcc_version", "0.0.0");
-      line.accept("process_id", ProcessHandle.current().pid());
+      line.accept("process_id", pid);
       line.accept("process_supervised", "no");
       line.accept("run_id", engine.runId());
       line.accept("tcp_port", engine.port());

@@ -46,7 +46,7 @@ public final class ServerCommands implements CommandFamily {
   }
 
   private static void info(DataCall call) {
-    call.reply().verbatim("txt", call.engine().info().text(CommandArguments.texts(call.args(), 1)));
+    call.engine().info().write(CommandArguments.texts(call.args(), 1), call.reply());
   }
 
   private static void time(DataCall call) {
