@@ -47,6 +47,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   private @Nullable ServerSide server;
   private boolean wantsServer;
   private long connectAt;
+  private boolean ticking;
   private boolean flushPending;
   private boolean clientUnflushed;
   private boolean serverUnflushed;
@@ -140,10 +141,6 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     return !group.route(replicaPort).held() || session.isQuiet();
   }
 
-  boolean needsTick() {
-    return wantsServer || session.needsTick();
-  }
-
   void tick() {
     session.onTick();
     settle();
@@ -159,15 +156,26 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     if (wantsServer && nowMillis() >= connectAt) {
       openServer();
     }
+    if (ticking != (wantsServer || session.needsTick())) {
+      ticking = !ticking;
+      group.setTicking(this, ticking);
+    }
     boolean reading = client.isWritable();
-    client.config().setAutoRead(closing || session.wantsClientData(reading));
+    setAutoRead(client, closing || session.wantsClientData(reading));
     reserveForDrain(!reading && (drainReserved || group.route(replicaPort).held()));
     if (server != null && server.channel != null) {
       boolean hasRoom = reading || (drainReserved && client.bytesBeforeWritable() < DRAIN_BYTES);
-      server.channel.config().setAutoRead(hasRoom && session.wantsServerData());
+      setAutoRead(server.channel, hasRoom && session.wantsServerData());
     }
     if (group.isAwaitingQuiet() && isQuiet()) {
       group.onQuiet(this);
+    }
+  }
+
+  /** Netty's setter is an atomic exchange, even if nothing changes. */
+  private static void setAutoRead(Channel channel, boolean wanted) {
+    if (channel.config().isAutoRead() != wanted) {
+      channel.config().setAutoRead(wanted);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.sentinelha.proxy;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -8,6 +9,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.proxy.session.BufferBudget;
@@ -23,6 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** The threads, limits and identity that all masters of one proxy share. */
 final class ProxyResources implements AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;
+
+  /**
+   * Reads begin small, because a request keeps its buffer until it is answered, and in a switch
+   * every client can be waiting at once.
+   */
+  static final RecvByteBufAllocator READ_SIZES =
+      new AdaptiveRecvByteBufAllocator(256, 256, 64 << 10).maxMessagesPerRead(16);
 
   final String id = UUID.randomUUID().toString().replace("-", "");
   final ProxyConfig config;
@@ -67,23 +76,23 @@ final class ProxyResources implements AutoCloseable {
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(ChannelOption.RECVBUF_ALLOCATOR, READ_SIZES)
         // After a failed write, the replies that have already arrived are still read.
         .option(ChannelOption.AUTO_CLOSE, false)
-        .handler(
-            new ChannelInitializer<>() {
-              @Override
-              protected void initChannel(Channel channel) {
-                if (tls != null) {
-                  channel
-                      .pipeline()
-                      .addLast(
-                          tls.newHandler(
-                              channel.alloc(), address.getHostString(), address.getPort()));
-                }
-                channel.pipeline().addLast(handler);
-              }
-            })
+        .handler(tls == null ? handler : behindTls(tls, address, handler))
         .connect(address);
+  }
+
+  private static ChannelHandler behindTls(
+      SslContext tls, InetSocketAddress address, ChannelHandler handler) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel channel) {
+        var encryption =
+            tls.newHandler(channel.alloc(), address.getHostString(), address.getPort());
+        channel.pipeline().addLast(encryption, handler);
+      }
+    };
   }
 
   @Override

@@ -110,6 +110,7 @@ public final class ProxyServer implements AutoCloseable {
               .childOption(ChannelOption.TCP_NODELAY, true)
               .childOption(ChannelOption.SO_KEEPALIVE, true)
               .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+              .childOption(ChannelOption.RECVBUF_ALLOCATOR, ProxyResources.READ_SIZES)
               .childHandler(
                   new ChannelInitializer<>() {
                     @Override

@@ -31,6 +31,9 @@ final class SessionGroup {
   private final Map<Backend, ReplicationBarrier> barriers = new HashMap<>();
   private final RepeatedWarning barrierRefused = new RepeatedWarning();
 
+  /** The clients with a deadline or a retry to come. The others cost nothing at a tick. */
+  private final Set<ProxiedClient> ticking = new LinkedHashSet<>();
+
   /** The clients that a switchover is waiting for. */
   private final Set<ProxiedClient> busy = new HashSet<>();
 
@@ -67,6 +70,7 @@ final class SessionGroup {
 
   void remove(ProxiedClient client) {
     clients.remove(client);
+    ticking.remove(client);
     onQuiet(client);
   }
 
@@ -171,7 +175,15 @@ final class SessionGroup {
     long now = resources.nowMillis();
     barriers.values().removeIf(ReplicationBarrier::isClosed);
     barriers.values().forEach(barrier -> barrier.tick(now));
-    clients.stream().filter(ProxiedClient::needsTick).toList().forEach(ProxiedClient::tick);
+    List.copyOf(ticking).forEach(ProxiedClient::tick);
+  }
+
+  void setTicking(ProxiedClient client, boolean wanted) {
+    if (wanted && clients.contains(client)) {
+      ticking.add(client);
+    } else {
+      ticking.remove(client);
+    }
   }
 
   void flushLater(ProxiedClient client) {
