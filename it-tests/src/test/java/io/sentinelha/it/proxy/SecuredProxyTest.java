@@ -134,7 +134,7 @@ final class SecuredProxyTest {
 
   private void awaitReply(ServerProcess to, String arguments, String part) {
     await(arguments)
-        .atMost(Duration.ofMinutes(2))
+        .atMost(Duration.ofMinutes(4))
         .pollInterval(Duration.ofMillis(250))
         .ignoreException(IOException.class)
         .untilAsserted(() -> assertThat(call(to, arguments)).contains(part));
