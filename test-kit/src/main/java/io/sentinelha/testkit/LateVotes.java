@@ -8,7 +8,7 @@ import java.io.IOException;
  */
 public final class LateVotes {
 
-  private static final int ATTEMPTS = 3;
+  private static final int ATTEMPTS = 6;
   private static final String REPLY = "ABORTED too few votes arrived";
 
   /** Requests a switchover, and throws the supervisor's error reply as the exception's message. */
