@@ -235,7 +235,7 @@ public final class DataNode {
   /** Applies an INFO reply, except for the role in it. */
   public void applyInfo(NodeInfo reply, long now) {
     LastInfo before = info;
-    info = before.updatedBy(reply, master, now);
+    info = before.updatedBy(reply, address, master, now);
     infoText = reply.text();
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {

@@ -21,7 +21,6 @@ import java.util.OptionalLong;
  * @param refusesEmptyMaster the replica keeps its data because its master restarted empty
  * @param masterLostWrites the replica keeps its data because its master restarted with less
  * @param isIncomplete the replica had to skip a command of its master
- * @param inFullSync the replica began a full sync, and still has the data from before it
  * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
  * @param keys in all databases
  * @param isFailingOver the node has a pending FAILOVER command and rejects REPLICAOF
@@ -46,7 +45,7 @@ public record LastInfo(
     boolean isIncomplete,
     boolean isLoading,
     long lastLoadingAt,
-    boolean inFullSync,
+    FullSync fullSync,
     boolean isSettled,
     boolean isInCluster,
     OptionalLong keys,
@@ -75,13 +74,13 @@ public record LastInfo(
           false,
           false,
           EngineTime.NEVER,
-          false,
+          FullSync.NONE,
           false,
           false,
           OptionalLong.empty(),
           false);
 
-  LastInfo updatedBy(NodeInfo reply, MonitoredMaster group, long now) {
+  LastInfo updatedBy(NodeInfo reply, Endpoint address, MonitoredMaster group, long now) {
     Optional<Endpoint> master =
         reply.primary().map(group::canonicalAddress).or(() -> replicatesFrom);
     boolean isMaster = reply.role().equals(Optional.of(Role.PRIMARY));
@@ -92,10 +91,6 @@ public record LastInfo(
             && isMaster
             && master.equals(Optional.of(group.node().address))
             && reply.keys().orElse(0) > 0;
-    // When its master dies, a replica no longer reports the sync that it could not finish. A sync
-    // that finished between two INFO replies has changed its replication ID or its offset.
-    boolean syncBrokeOff =
-        inFullSync && !isMaster && !reply.linkUp().orElse(false) && reply.history().equals(history);
     return new LastInfo(
         now,
         reply.runId().orElse(runId),
@@ -116,11 +111,16 @@ public record LastInfo(
         reply.isIncomplete(),
         reply.isLoading(),
         reply.isLoading() ? now : lastLoadingAt,
-        reply.isSyncing() || syncBrokeOff,
+        FullSync.after(this, reply, address, group.node().info()),
         reply.isLongUp(),
         reply.isInCluster(),
         reply.keys().isPresent() ? reply.keys() : keys,
         reply.isFailingOver());
+  }
+
+  /** Whether the replica began a full sync, and still has the data from before it. */
+  public boolean inFullSync() {
+    return fullSync != FullSync.NONE;
   }
 
   /** Whether the replica has not been linked to a master since it started. */
@@ -150,7 +150,7 @@ public record LastInfo(
         isIncomplete,
         isLoading,
         lastLoadingAt,
-        inFullSync,
+        fullSync,
         isSettled,
         isInCluster,
         keys,

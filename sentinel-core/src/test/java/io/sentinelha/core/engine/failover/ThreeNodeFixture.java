@@ -21,7 +21,7 @@ final class ThreeNodeFixture {
   static final String LINKED = "master_link_status:up";
   static final String UNLINKED = "master_link_status:down\r\nmaster_link_down_since_seconds:1";
 
-  private static final String STREAM =
+  static final String STREAM =
       "\r\nmaster_replid:" + "b".repeat(40) + "\r\nmaster_repl_offset:1000";
 
   final EngineFixture subject = EngineFixture.fresh();
