@@ -396,7 +396,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
           Optional.of(
               NodeInfo.parse(
                   "sentinelha_version:1\nsentinelha_votes:"
-                      + (engine.view().canVote() ? 1 : 0)
+                      + (engine.canVote() ? 1 : 0)
                       + "\navailability_zone:"
                       + disk.identity().zone()));
       from.toClient(new Event.InfoAnswered(from.link(), attempt, info));

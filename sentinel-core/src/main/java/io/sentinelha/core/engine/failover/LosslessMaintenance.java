@@ -151,8 +151,11 @@ public final class LosslessMaintenance {
                 .filter(v -> v.term().equals(led.term()))
                 .isPresent()
             && (node == master || node.info().replicationUp());
+    if (!hasCaughtUp || !isDue(ctx, master) || isInPlace(node)) {
+      return;
+    }
     Member member = ServerViews.asMember(node, members);
-    if (hasCaughtUp && !members.contains(member) && isDue(ctx, master)) {
+    if (!members.contains(member)) {
       send(ctx, master, new LinkRequest.AddMember(member));
     }
   }

@@ -15,8 +15,11 @@ import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewChange;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +38,9 @@ public final class ServerViews {
     FENCES,
     PROMISES
   }
+
+  private static final Comparator<View> NEWEST_FIRST =
+      Comparator.comparing(View::term).thenComparing(View::version).reversed();
 
   private ServerViews() {}
 
@@ -100,16 +106,21 @@ public final class ServerViews {
   public static List<DataNode> servers(MonitoredMaster master) {
     List<DataNode> nodes = master.nodes();
     long era = view(master.node()).map(View::era).orElseGet(() -> commonestEra(nodes));
-    return nodes.stream()
-        .filter(node -> view(node).filter(own -> own.era() != era).isEmpty())
-        .filter(node -> master.canOutbid(promised(node).epoch()))
-        .filter(node -> nodes.subList(0, nodes.indexOf(node)).stream().noneMatch(node::isAliasOf))
-        .filter(
-            node ->
-                node == master.node()
-                    || view(node).isPresent()
-                    || !master.isAddressReassigned(node))
-        .toList();
+    List<DataNode> servers = new ArrayList<>(nodes.size());
+    Set<String> runIds = new HashSet<>();
+    for (DataNode node : nodes) {
+      String runId = node.connectedRunId();
+      boolean isAlias = !runId.isEmpty() && !runIds.add(runId);
+      Optional<View> view = view(node);
+      boolean isInGroup =
+          view.isPresent()
+              ? view.get().era() == era
+              : node == master.node() || !master.isAddressReassigned(node);
+      if (isInGroup && !isAlias && master.canOutbid(promised(node).epoch())) {
+        servers.add(node);
+      }
+    }
+    return servers;
   }
 
   private static long commonestEra(List<DataNode> nodes) {
@@ -125,7 +136,9 @@ public final class ServerViews {
 
   /** The servers that reply, even if marked as down like a master that restarted empty. */
   static List<DataNode> reachable(MonitoredMaster master) {
-    return servers(master).stream().filter(ServerViews::isReachable).toList();
+    List<DataNode> servers = servers(master);
+    servers.removeIf(node -> !isReachable(node));
+    return servers;
   }
 
   static boolean isReachable(DataNode node) {
@@ -134,13 +147,12 @@ public final class ServerViews {
 
   /** The members of the views that the servers have reported. */
   public static List<Member> members(MonitoredMaster master) {
-    return servers(master).stream()
-        .flatMap(node -> view(node).stream())
-        .sorted(Comparator.comparing(View::term).thenComparing(View::version).reversed())
-        .flatMap(view -> view.sets().stream())
-        .flatMap(set -> set.members().stream())
-        .distinct()
-        .toList();
+    List<View> views = new ArrayList<>();
+    servers(master).forEach(node -> view(node).ifPresent(views::add));
+    views.sort(NEWEST_FIRST);
+    Set<Member> members = new LinkedHashSet<>();
+    views.forEach(view -> view.sets().forEach(set -> members.addAll(set.members())));
+    return List.copyOf(members);
   }
 
   /** The members' ids. Empty if no replica that answers has one: an operator may then force any. */

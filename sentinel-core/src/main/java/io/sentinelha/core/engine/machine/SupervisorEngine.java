@@ -137,6 +137,11 @@ public final class SupervisorEngine {
     return ctx.currentEpoch;
   }
 
+  /** The same as {@link SupervisorView#canVote}, without building a snapshot. */
+  public boolean canVote() {
+    return !ctx.tilt.isActive() && !ctx.durability.isFailing();
+  }
+
   /** A snapshot of the state. Cheap if little has changed since the last call. */
   public SupervisorView view() {
     return views.build();

@@ -116,10 +116,13 @@ public final class DataNode {
   /** Whether another address leads to the same process. */
   public boolean isAliasOf(DataNode other) {
     return other != this
-        && !info.runId().isEmpty()
-        && info.runId().equals(other.info.runId())
-        && link.isOpen()
-        && other.link.isOpen();
+        && !connectedRunId().isEmpty()
+        && connectedRunId().equals(other.connectedRunId());
+  }
+
+  /** The run ID of the process at this address; empty while that is unknown. */
+  public String connectedRunId() {
+    return link.isOpen() ? info.runId() : "";
   }
 
   public void wentDown(long now) {
