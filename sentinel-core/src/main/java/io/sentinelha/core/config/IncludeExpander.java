@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns the lines of all sources into statements, expanding {@code include} in place. As in Redis,
- * a {@code dir} line changes the base of the relative paths that follow it.
+ * Turns the configuration file and any extra lines into statements, expanding {@code include} in
+ * place. As in Redis, a {@code dir} line changes the base of the relative paths that follow it.
  *
  * <p>Included files are cached, so a running supervisor keeps the content that it started with.
  * Errors in a file that was included after the start are attributed to its {@code include} line,

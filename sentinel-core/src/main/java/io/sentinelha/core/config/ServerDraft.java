@@ -32,7 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Applies the server directives and builds {@link ServerSettings}. Fields start at the defaults.
+ * Applies the supervisor's process-wide directives, such as ports, TLS and logging, and builds
+ * {@link ServerSettings}. Fields start at the defaults.
  */
 final class ServerDraft extends ConfigDraft {
 

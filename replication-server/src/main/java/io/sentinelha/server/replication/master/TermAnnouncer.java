@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Announces this master's view or term in the replication stream. A replica's acknowledgements
- * count only after that. An unmanaged master starts a term only once it could confirm writes, so
- * that a master that never could does not outrank its replicas.
+ * For synchronous writes, announces in the replication stream under which leadership this master
+ * writes: the view of its lossless group, or its own term if no supervisor manages it. A replica's
+ * acknowledgements count only after that. An unmanaged master starts a term only once it could
+ * confirm writes, so that a master that never could does not outrank its replicas.
  */
 public final class TermAnnouncer {
 

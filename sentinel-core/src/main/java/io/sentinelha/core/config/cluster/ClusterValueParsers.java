@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Parsers for the values of cluster directives. */
+/** Parses the values of the directives that configure the supervisors' own cluster. */
 final class ClusterValueParsers {
 
   static final int HIGHEST_PORT = 65_535;

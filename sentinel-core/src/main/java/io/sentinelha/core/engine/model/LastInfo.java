@@ -21,6 +21,7 @@ import java.util.OptionalLong;
  * @param refusesEmptyMaster the replica keeps its data because its master restarted empty
  * @param masterLostWrites the replica keeps its data because its master restarted with less
  * @param isIncomplete the replica had to skip a command of its master
+ * @param isSettled see {@link NodeInfo#SETTLED_MILLIS}
  * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
  * @param keys in all databases
  * @param isFailingOver the node has a pending FAILOVER command and rejects REPLICAOF
