@@ -199,6 +199,30 @@ final class GrayFailureTest {
   }
 
   @Test
+  void aVoterWaitsForItsLeaderAlthoughTheMasterWasBrieflyUp() {
+    SimulationRun world = group(2, PLAIN);
+    world.data(1).pause();
+    world
+        .supervisors()
+        .forEach(
+            s ->
+                s.onNotice(
+                    (who, notice) -> {
+                      if (notice.event().equals("+elected-leader")) {
+                        who.delayDisk(8_000); // It cannot announce the promotion until then.
+                      }
+                    }));
+    awaitPromotion(world, USUAL_FAILOVER_MILLIS);
+
+    world.data(1).resume();
+    world.run(1_000);
+    world.data(1).pause();
+    world.run(4_000);
+
+    assertThat(events(world)).contains("-odown").containsOnlyOnce("+try-failover");
+  }
+
+  @Test
   void theRoleMovesOnlyOnceIfNoServerReachesAnother() {
     SimulationRun world = group(3, GUARDED);
     world.servers().forEach(a -> world.servers().forEach(b -> world.network.cut(a, b)));

@@ -137,15 +137,20 @@ public final class CandidacySchedule {
     notBefore = ctx.now + delay + ctx.random.nextLong(delay / 2 + 1);
   }
 
-  /** Resets everything: the master is up again or was replaced, or an operator reset it. */
+  /** Resets everything: the attempt has a known result, or an operator reset the master. */
   public void reset() {
+    masterIsUp();
+    votedFor = Optional.empty();
+  }
+
+  /** Ends the backoff. The wait for a leader stays, since that leader may still be promoting. */
+  public void masterIsUp() {
     plannedAt = EngineTime.NEVER;
     notBefore = EngineTime.NEVER;
     splits = 0;
     failures = 0;
     timeouts = 0;
     lackedReplicaAt = EngineTime.NEVER;
-    votedFor = Optional.empty();
   }
 
   void checkpoint(StateCodec archive) {

@@ -64,7 +64,7 @@ public final class DownDetection {
     } else if (!down && node.isDown()) {
       node.cameUp(ctx.now);
       if (node == master.node()) {
-        master.candidacy.reset();
+        master.candidacy.masterIsUp();
         master.observer.up();
       }
       ctx.announce(NoticeFactory.node(Level.WARNING, "-sdown", master, node));
