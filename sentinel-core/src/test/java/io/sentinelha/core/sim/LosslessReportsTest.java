@@ -62,6 +62,26 @@ final class LosslessReportsTest {
   }
 
   @Test
+  void noReplicaIsRecordedAsChosenIfTheMasterIsKept() {
+    assertThat(leadersLastRecord().verdicts())
+        .extracting(Account.Verdict::judgement)
+        .containsOnly(Account.Verdict.Judgement.PASSED_OVER);
+  }
+
+  @Test
+  void aMasterThatLostItsDiskIsNotRecordedAsALossOfTheGroup() {
+    world.servers().forEach(SimulatedHost::kill);
+    world.run(3_000);
+    group.server(1).restart(SimulatedDataServer.StartupData.EMPTY);
+    world.run(10_000);
+    group.assertRecovers();
+
+    assertThat(world.supervisor(1).failoverRecords)
+        .extracting(Account::cause)
+        .doesNotContain(Account.Cause.WENT_BACK);
+  }
+
+  @Test
   void aFailoverWithAQuorumIsRecordedAsWithoutLoss() {
     group.server(2).setPriority(1);
     group.server(1).kill();

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
@@ -107,7 +108,8 @@ final class RestartDataLoss {
   }
 
   private void recordIfLost(MasterProgress had) {
-    if (!lacks(had)) {
+    // In a lossless group, the record of the next view change says whether writes were lost.
+    if (!lacks(had) || ServerViews.isManaged(master)) {
       return;
     }
     DataNode node = master.node();

@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Account.Verdict;
+import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
@@ -189,12 +191,9 @@ public final class PromiseRound {
     SelectionContext context = SelectionContextFactory.of(ctx, master);
     boolean onlyMaster = keepsMaster() && FailoverInhibitors.of(ctx, master).isPresent();
     boolean isPlanned = stage.wanted().filter(node -> node != master.node()).isPresent();
-    List<DataNode> promised = servers.stream().filter(this::hasPromised).toList();
-    master.observer.replicasRanked(
-        ReplicaSelection.verdicts(
-            promised.stream().filter(n -> n != master.node()).map(NodeSnapshot::of).toList(),
-            context));
-    return promised.stream()
+    master.observer.replicasRanked(verdicts(context));
+    return servers.stream()
+        .filter(this::hasPromised)
         .filter(this::isEligible)
         .filter(
             node ->
@@ -208,6 +207,31 @@ public final class PromiseRound {
                 .thenComparing(node -> node.role().reported() != Role.PRIMARY)
                 .thenComparing(NodeSnapshot::of, ReplicaSelection.order(context)))
         .toList();
+  }
+
+  private List<Verdict> verdicts(SelectionContext context) {
+    return ReplicaSelection.verdicts(
+        servers.stream()
+            .filter(node -> hasPromised(node) && node != master.node())
+            .map(NodeSnapshot::of)
+            .toList(),
+        context);
+  }
+
+  /** Corrects a verdict by preference, which the view change or the operator may have overruled. */
+  private Verdict finalVerdict(Verdict preferred, DataNode chosen) {
+    Endpoint replica = preferred.replica();
+    boolean isChosen = replica.equals(chosen.address);
+    if (isChosen == (preferred.judgement() == Judgement.CHOSEN)) {
+      return preferred;
+    }
+    String reason = isWanted(chosen) ? "is the target of the switchover" : "may lead the new view";
+    return isChosen
+        ? new Verdict(replica, Judgement.CHOSEN, reason)
+        : new Verdict(
+            replica,
+            Judgement.PASSED_OVER,
+            chosen == master.node() ? "the master is kept" : chosen.address + " " + reason);
   }
 
   private boolean isUsableMaster() {
@@ -283,6 +307,10 @@ public final class PromiseRound {
   }
 
   private void lead(DataNode chosen, Optional<Witnesses> lacking) {
+    master.observer.replicasRanked(
+        verdicts(SelectionContextFactory.of(ctx, master)).stream()
+            .map(verdict -> finalVerdict(verdict, chosen))
+            .toList());
     View view = change.nextView();
     Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
