@@ -62,7 +62,9 @@ final class LosslessFindings {
                     "without the master, too few of the "
                         + set.members().size()
                         + " servers could prove that they have every acknowledged write",
-                    "start the replicas that are down, or add one"));
+                    master.replicas().stream().anyMatch(NodeView::isDown)
+                        ? "start the replicas that are down, or add one"
+                        : "add a replica, and wait until it has caught up"));
   }
 
   private static Stream<NodeView> nodes(PrimaryView master) {

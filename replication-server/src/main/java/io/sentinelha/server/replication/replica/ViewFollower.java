@@ -51,7 +51,8 @@ public final class ViewFollower {
             CloseReason.UNAVAILABLE,
             "it does not lead term " + participant.state().promised() + " or later")
         : new ReplicationHandshake.Rejection(
-            CloseReason.OUTDATED, "it is not a master of this lossless group");
+            CloseReason.OUTDATED,
+            "it is not a master of this lossless group; to join it and discard this server's data, stop this server and delete its replication.view");
   }
 
   /** Checks the reply of a FAILOVER target, which leads no term yet but must be managed. */
