@@ -142,14 +142,6 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     supervisors.set(index, launch(command, files.supervisor(index)));
   }
 
-  /** Restarts every supervisor on its configuration file, and waits until the group is healthy. */
-  public void restartSupervisors() throws IOException, InterruptedException {
-    for (int i = 0; i < supervisors.size(); i++) {
-      replaceSupervisor(i, setup.supervisors.get(i));
-    }
-    awaitHealthy(TIMEOUT_MILLIS);
-  }
-
   /** Waits until the group is healthy with {@link #primary} as its master. */
   public void awaitHealthy(int millis) {
     awaitHealth(millis, () -> true);
