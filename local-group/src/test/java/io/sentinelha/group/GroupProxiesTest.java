@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.testkit.LateVotes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ final class GroupProxiesTest {
       assertThatThrownBy(() -> group.startProxy("--no-such", "1")).hasMessageContaining("no-such");
       proxy = group.startProxy("--hold-timeout", "60000");
       try (RespClient client = group.connect(proxy)) {
-        String port = Integer.toString(LateVotes.retry(group::switchover).port());
+        String port = Integer.toString(group.switchover().port());
 
         Await.until(
             "the same connection leads to the new master",

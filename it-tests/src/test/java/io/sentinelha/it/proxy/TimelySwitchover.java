@@ -4,7 +4,6 @@ import io.sentinelha.group.LocalGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.testkit.LateVotes;
 import java.io.IOException;
 import java.io.Serial;
 import java.util.Set;
@@ -66,7 +65,7 @@ public final class TimelySwitchover {
   public void perform(ServerProcess leader, int proxies) throws IOException {
     int logged = leader.output().length();
     try (RespClient client = new RespClient(leader.port, RunningProxy.TIMEOUT_MILLIS)) {
-      RunningProxy.until(() -> LateVotes.retry(() -> switchIfReady(client, proxies)));
+      RunningProxy.until(() -> switchIfReady(client, proxies));
     }
     RunningProxy.until(() -> HOLD_ENDED.matcher(leader.output()).find(logged));
     String millis =

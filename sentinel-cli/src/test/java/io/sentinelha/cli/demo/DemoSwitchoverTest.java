@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.JvmGroup;
-import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.testkit.LateVotes;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,19 +21,12 @@ final class DemoSwitchoverTest {
       int port = (isProxied ? group.startProxy() : group.master()).port();
       StringWriter text = new StringWriter();
 
-      boolean worked = LateVotes.retry(() -> attempt(group, port, text));
+      group.awaitHealthy(group.master());
+      boolean worked = DemoSwitchover.run(group, port, new PrintWriter(text));
 
       assertThat(worked).as("%s", text).isEqualTo(isProxied);
       assertThat(text.toString())
           .containsPattern(isProxied ? "client errors: 0;" : "client errors: [1-9]");
     }
-  }
-
-  private static boolean attempt(JvmGroup group, int port, StringWriter text) throws IOException {
-    group.awaitHealthy(group.master());
-    try (RespClient master = group.connect(group.master())) {
-      master.call("DEL", DemoCounter.KEY);
-    }
-    return DemoSwitchover.run(group, port, new PrintWriter(text));
   }
 }

@@ -2,7 +2,10 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.PrimarySettings;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,5 +26,13 @@ final class SlowDisksTest {
     assertThat(world.servers())
         .filteredOn(SimulatedDataServer::isAlive)
         .anyMatch(world::allAgreeOn);
+  }
+
+  @Test
+  void aSwitchoverWaitsForVotesThatAreSlowToSave() {
+    LosslessGroup group = LosslessGroup.of(3).start();
+    group.world.supervisors().stream().skip(1).forEach(voter -> voter.delayDisk(1_200));
+
+    assertThat(group.switchOver(Optional.empty())).isEqualTo(EngineReply.OK);
   }
 }

@@ -219,13 +219,19 @@ public final class LeaderElection {
       EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
     int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
     long voteTimeout = ctx.throttle.stretchTimeout(VOTE_TIMEOUT_MILLIS << doublings);
-    if (deadline.due(ctx.now, electing.asking() + voteTimeout)) {
-      return 0;
-    }
+    boolean isOverdue = deadline.due(ctx.now, electing.asking() + voteTimeout);
+    // A switchover is not retried, and has a timeout of its own.
+    boolean isSwitchover =
+        electing.switchover().isPresent()
+            && !MasterReelection.isReelection(master, electing.switchover());
     int expected = 0;
     for (PeerState peerState : master.peerStates()) {
       boolean voted = electing.ballot().votes().containsKey(peerState.peer.runId);
-      if (!voted && ctx.isVoter(peerState.peer.runId) && peerState.peer.link.isOpen()) {
+      boolean isAwaited = !isOverdue || (isSwitchover && !peerState.isDown());
+      if (!voted
+          && isAwaited
+          && ctx.isVoter(peerState.peer.runId)
+          && peerState.peer.link.isOpen()) {
         expected++;
       }
     }
