@@ -13,7 +13,7 @@ import java.util.Arrays;
 public final class ReplyBuffer {
 
   /** When the buffer reaches this size, it is drained even in the middle of a command. */
-  static final int CHUNK = 64 << 10;
+  public static final int CHUNK = 64 << 10;
 
   private static final byte[] EMPTY = new byte[0];
   private static final int SMALL = 1 << 10;
@@ -32,6 +32,16 @@ public final class ReplyBuffer {
   private byte[] lastError = EMPTY;
   private long drainedBytes;
   private Runnable onError = () -> {};
+  private Limit limit = (reply, bytes) -> {};
+
+  /** Limits the size of replies. */
+  @FunctionalInterface
+  public interface Limit {
+    /**
+     * Runs before a reply that overflows the buffer drains bytes. It may throw or mute the reply.
+     */
+    void beforeDrain(ReplyBuffer reply, long bytes);
+  }
 
   /** Receives the encoded bytes when the buffer is drained. */
   @FunctionalInterface
@@ -87,6 +97,25 @@ public final class ReplyBuffer {
   /** The total number of bytes written, drained or not. */
   public long written() {
     return drainedBytes + at;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Only saves a write barrier.
+  public void limit(Limit other) {
+    if (limit != other) {
+      limit = other;
+    }
+  }
+
+  /**
+   * Discards the output after a value of {@link #written}.
+   *
+   * @return how many of those bytes have been drained already
+   */
+  public long rewind(long position) {
+    long drained = Math.max(0, drainedBytes - position);
+    drainedBytes -= drained;
+    at = (int) (position - drainedBytes);
+    return drained;
   }
 
   /** Passes the buffered bytes to the {@link Drain}. */
@@ -329,10 +358,15 @@ public final class ReplyBuffer {
     if (out.length - at >= more) {
       return true;
     }
-    if (more > CHUNK) {
-      return false;
-    }
-    if (at + more > CHUNK) {
+    return grow(more);
+  }
+
+  private boolean grow(int more) {
+    if (more > CHUNK - at) {
+      limit.beforeDrain(this, (long) at + more);
+      if (muted || more > CHUNK) {
+        return false;
+      }
       drain();
     }
     if (out.length < at + more) {

@@ -18,6 +18,14 @@ public final class RequestEncoder {
     }
   }
 
+  /** Discards everything after this many bytes. */
+  public void truncate(int length) {
+    if (length == 0) {
+      clear();
+    }
+    at = length;
+  }
+
   public int length() {
     return at;
   }

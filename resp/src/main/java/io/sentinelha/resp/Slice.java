@@ -15,7 +15,7 @@ public record Slice(byte[] array, int start, int length) {
 
   /** A copy of the range. */
   public byte[] toArray() {
-    return Arrays.copyOfRange(array, start, start + length);
+    return Allocations.copyOfRange(array, start, start + length);
   }
 
   /** Whether both hold the same bytes. */

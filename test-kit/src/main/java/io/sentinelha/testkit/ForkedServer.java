@@ -48,15 +48,16 @@ public class ForkedServer implements AutoCloseable {
   /** Starts a main class of the test's class path, logging to server.log in {@code directory}. */
   public static ForkedServer java(Class<?> main, Path directory, String... arguments)
       throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
+    return java(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), main, directory, arguments);
+  }
+
+  /** As {@link #java(Class, Path, String...)}, with these JVM options. */
+  public static ForkedServer java(
+      List<String> options, Class<?> main, Path directory, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(List.of(arguments));
     return new ForkedServer(command, directory.resolve("server.log"));
   }

@@ -158,9 +158,11 @@ final class FullHeapTest {
     }
 
     assertThat(ask(some)).startsWith("OOM");
-    assertThat(ask("XREADGROUP GROUP g c STREAMS s 0".split(" "))).startsWith("OOM");
+    String history = "XREADGROUP GROUP g c STREAMS" + " s".repeat(10) + " 0".repeat(10);
+    assertThat(ask(history.split(" "))).startsWith("OOM");
     assertThat(delivers("XREADGROUP GROUP g c COUNT 1000 STREAMS s 0".split(" "))).isTrue();
-    assertThat(ask("XAUTOCLAIM s g d 0 0 COUNT 1000000".split(" "))).startsWith("OOM");
+    String newConsumer = "d".repeat(700_000); // More than is left of the reserve.
+    assertThat(ask("XAUTOCLAIM", "s", "g", newConsumer, "0", "0", "COUNT", "10")).startsWith("OOM");
     assertThat(ask("XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
     assertThat(delivers(some)).isTrue();
   }

@@ -8,13 +8,16 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.Database;
+import io.sentinelha.server.keyspace.Eviction;
 import io.sentinelha.server.keyspace.KeyLifecycle;
 import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.keyspace.PropagationSink;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.LongString;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import java.util.ArrayList;
@@ -28,11 +31,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write looks up the key, modifies it and calls {@link #changed}. The original request is then
  * propagated to the AOF and the replicas, unless the handler calls {@link #propagate}.
+ *
+ * <p>A handler does not check memory; {@link MemoryBudget} does. It should build a large result or
+ * effect before it stores or removes a key, because it cannot be refused afterwards.
  */
 public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   private record Sized(HeapEntry entry, long before) {}
 
+  final CommandAttempt attempt = new CommandAttempt(this);
+  private final CheckpointPolicy checkpoints = new CheckpointPolicy();
   private final DataEngine engine;
   private final List<Sized> sized = new ArrayList<>();
   private Database db;
@@ -70,6 +78,7 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
     rewritten = false;
     blocked = false;
     borrows = false;
+    checkpoints.reset();
   }
 
   public DataEngine engine() {
@@ -100,7 +109,11 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Like {@link #read(int)}, but fails with WRONGTYPE if the value has another type. */
   public <V extends Value> @Nullable V read(int key, Class<V> type) {
-    return cast(read(key), type);
+    V value = cast(read(key), type);
+    if (value != null && command().has(CommandFlag.WRITE)) {
+      checkpoints.read(value);
+    }
+    return value;
   }
 
   /** Like {@link #read(int)}, but fails with WRONGTYPE if the value is not a string. */
@@ -149,6 +162,11 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
     return caller == null || !caller.isNoTouch() || command().name().equals("touch");
   }
 
+  /** Like {@link #find(int)}, but fails with WRONGTYPE if the value has another type. */
+  public <V extends Value> @Nullable V find(int key, Class<V> type) {
+    return cast(find(key), type);
+  }
+
   /** Like {@link #find}, but fails with WRONGTYPE if the value is not a string. */
   public @Nullable Object findString(int key) {
     Object item = find(key);
@@ -166,20 +184,55 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
     Object item = find(key);
     V value = cast(item, type);
     if (item instanceof HeapEntry entry) {
-      db.keys().touch();
-      measure(entry);
+      if (needsCheckpoint(entry.value())) {
+        attempt.uninterrupted(db.keys()::touch);
+        if (measure(entry)) {
+          attempt.checkpoint(entry);
+        }
+      } else {
+        attempt.commit();
+        db.keys().touch();
+        measure(entry);
+      }
     }
     return value;
   }
 
-  /** Records a value's size before modification, for memory accounting. */
-  private void measure(HeapEntry entry) {
+  private boolean needsCheckpoint(Value value) {
+    Eviction limits = engine.eviction();
+    return attempt.hasCheckpoints()
+        || (sized.isEmpty()
+            && checkpoints.isNeeded(
+                command(), args(), value, limits.unusedHeap(), limits.wasReserveUsed())
+            && attempt.isRefusable()
+            && !engine.executor().budget.isReplaying());
+  }
+
+  /** Writes into the long string that was just looked up, filling any gap with zeros. */
+  public void writeString(HeapEntry entry, int at, Slice text) {
+    LongString string = (LongString) entry.value();
+    engine.executor().budget.beforeGrowth(attempt, (long) at + text.length() - string.memory());
+    db.keys().touch();
+    measure(entry);
+    string.write(at, text); // It allocates before it changes anything.
+    attempt.commit();
+  }
+
+  /** Changes the encoding of the value that was just looked up, but not its content. */
+  public void reencode(HeapEntry entry, Runnable conversion) {
+    attempt.uninterrupted(db.keys()::touch);
+    measure(entry);
+    attempt.uninterrupted(conversion);
+  }
+
+  /** Records a value's size before modification, and returns whether that is its first one. */
+  private boolean measure(HeapEntry entry) {
     for (int i = 0; i < sized.size(); i++) {
       if (sized.get(i).entry() == entry) {
-        return;
+        return false;
       }
     }
-    sized.add(new Sized(entry, Items.memory(entry)));
+    return sized.add(new Sized(entry, Items.memory(entry)));
   }
 
   private static <V extends Value> @Nullable V cast(@Nullable Object item, Class<V> type) {
@@ -252,9 +305,9 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Records a change to a key: notifies watchers and subscribers, and enables propagation. */
   public void changed(int key, NotificationClass kind, String event) {
-    dirty++;
+    changed();
     if (engine.keys().isWatched(db)) {
-      engine.keys().changed(db, args().bytes(key));
+      touched(key);
     }
     notify(key, kind, event);
   }
@@ -262,6 +315,13 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   /** Records a change that concerns no key, or whose watchers have already been notified. */
   public void changed() {
     dirty++;
+    if (!attempt.hasCheckpoints()) {
+      attempt.commit();
+    }
+  }
+
+  void forgetChanges() {
+    dirty = 0;
   }
 
   /** Like {@link #changed()}, but counts and propagates now, because the command saves next. */
@@ -279,13 +339,13 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Notifies the watchers of a key as if it had changed. */
   public void touched(int key) {
-    engine.keys().changed(db, args().bytes(key));
+    attempt.announce(() -> engine.keys().changed(db, args().bytes(key)));
   }
 
   /** Publishes a keyspace event if its class is enabled. */
   public void notify(int key, NotificationClass kind, String event) {
     if (engine.notifications().isEnabled(kind)) {
-      engine.notifications().send(kind, event, args().bytes(key), db);
+      attempt.announce(() -> engine.notifications().send(kind, event, args().bytes(key), db));
     }
   }
 
@@ -293,6 +353,7 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Propagates this command instead of the original request. May be called repeatedly. */
   public void propagate(byte[]... instead) {
+    engine.executor().budget.beforeEffect(attempt, instead);
     rewritten = true;
     engine.propagator().append(db.index(), instead);
   }

@@ -30,9 +30,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
   private static final Set<String> CONTROLS =
       Set.of("exec", "discard", "multi", "watch", "quit", "reset");
 
-  /** The approximate RESP framing overhead of one propagated argument. */
-  private static final long FRAME_BYTES = 12;
-
+  final MemoryBudget budget;
   private final DataEngine engine;
   private @Nullable DataCall call;
   private @Nullable ServerClient current;
@@ -44,6 +42,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
   DataCommandExecutor(DataEngine engine) {
     super(engine);
     this.engine = engine;
+    this.budget = new MemoryBudget(engine);
   }
 
   /** Installs the gate that may delay replies; null removes it. */
@@ -84,12 +83,16 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
       reject(client, command, CommandError.HEAP_EXHAUSTED); // The heap has filled up since MULTI.
       return;
     }
+    if (!budget.admits(args)) {
+      reject(client, command, CommandError.HEAP_EXHAUSTED);
+      return;
+    }
     if (queue == null || isControl(command)) {
       runTopLevel(client, command, args);
       return;
     }
     if (!session.hasQueueError && !session.watchedChanged) { // Otherwise EXEC will run nothing.
-      session.queuedBytes += args.size() + FRAME_BYTES * args.count();
+      session.queuedBytes += MemoryBudget.cost(args);
       if (!HeapHeadroom.OF_PROCESS.fitsWrite(session.queuedBytes)) {
         queue.clear();
         session.queuedBytes = 0;
@@ -289,6 +292,32 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
       currentGate.runs(command, args);
     }
     super.run(running, client, command, args);
+  }
+
+  @Override
+  protected void handle(io.sentinelha.resp.server.CommandCall running) {
+    budget.run((DataCall) running);
+  }
+
+  void runHandler(DataCall running) {
+    super.handle(running);
+  }
+
+  @Override
+  public void commit(long growth) {
+    CommandAttempt attempt = budget.running();
+    if (attempt != null) {
+      budget.beforeGrowth(attempt, growth);
+      attempt.commit();
+    }
+  }
+
+  @Override
+  public void beforeExpiry() {
+    CommandAttempt attempt = budget.running();
+    if (attempt != null) {
+      attempt.beforeExpiry();
+    }
   }
 
   @Override

@@ -13,6 +13,16 @@ public interface CommandExecution {
 
   boolean isInScript();
 
+  /**
+   * Call before a change that cannot be undone. The running command is refused now or never.
+   *
+   * @param growth the bytes that the change adds to the dataset
+   */
+  void commit(long growth);
+
+  /** Call before a lookup removes an expired key. */
+  void beforeExpiry();
+
   /** Runs a blocked client's command again; returns whether it replied. */
   boolean rerun(ServerClient client, Command command, Args args, byte @Nullable [] readyKey);
 

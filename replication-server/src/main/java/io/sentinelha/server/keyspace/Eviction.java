@@ -28,7 +28,7 @@ public final class Eviction {
 
   private static final CommandError OOM =
       CommandError.of("OOM command not allowed when used memory > 'maxmemory'.");
-  private static final CommandError HEAP_FULL =
+  public static final CommandError HEAP_FULL =
       CommandError.of(
           "OOM the dataset has reached the JVM's memory limit: delete keys or restart with a larger -Xmx");
 
@@ -54,6 +54,12 @@ public final class Eviction {
   /** The OOM error for the running command; null if memory is sufficient. */
   private @Nullable CommandError oomError;
 
+  /** The memory in use at the last {@link #measure}. */
+  private long measured;
+
+  private boolean isHeapNearlyFull;
+
+  private final CommandGuard.Switch guard;
   private final MemoryAccounting memory;
   private final SplittableRandom random;
   private final EvictionPool pool = new EvictionPool();
@@ -107,14 +113,11 @@ public final class Eviction {
     registry.setting(replicaIgnoresMaxmemory);
     frequencies = new LfuClock(random, factor, decay);
     policyName.onChange(this::policyChanged);
-    CommandGuard.Switch limit = registry.guard(CommandGuard.GuardStage.MEMORY, this::check);
-    // Enable the guard early, so that a burst of writes cannot fill the heap before the next run.
-    registry.cron(
-        () ->
-            limit.set(maxmemory.value() > 0 || memory.used() > heapBytes / 2 || oomError != null));
+    guard = registry.guard(CommandGuard.GuardStage.MEMORY, this::check);
+    registry.cron(this::measure);
     maxmemory.onChange(
         () -> {
-          limit.set(true);
+          guard.set(true);
           scheduleEviction();
         });
   }
@@ -142,6 +145,12 @@ public final class Eviction {
     if (!executor.isInScript()) {
       oomError = !evictToLimit() ? OOM : memory.used() > heapBytes ? HEAP_FULL : null;
     }
+    if (oomError == null
+        && isHeapNearlyFull
+        && growsMemory(client, command)
+        && HeapHeadroom.OF_PROCESS.isExhausted()) {
+      return HEAP_FULL;
+    }
     return oomError != null && growsMemory(client, command) ? oomError : null;
   }
 
@@ -152,21 +161,35 @@ public final class Eviction {
     }
   }
 
-  /** Throws an OOM error unless the JVM can allocate this many bytes at once. */
-  public void requireHeap(long bytes) {
-    if (memory.used() + bytes > heapBytes || !HeapHeadroom.OF_PROCESS.fits(bytes)) {
-      throw HEAP_FULL;
-    }
+  /** Enables the guard early, so that writes cannot fill the heap before the next measurement. */
+  public void measure() {
+    measured = memory.used();
+    isHeapNearlyFull = HeapHeadroom.OF_PROCESS.isNearlyFull();
+    guard.set(
+        maxmemory.value() > 0 || isHeapNearlyFull || measured > heapBytes / 2 || oomError != null);
+  }
+
+  /** The bytes that the dataset may still grow by; negative if writes are refused. */
+  public long free() {
+    return heapBytes - memory.used();
   }
 
   /**
-   * Throws an OOM error if this many more bytes would exceed the dataset's share of the heap by
-   * over a sixteenth. Stops a script in progress, or a consumer that reads and never acknowledges.
+   * As {@link #free}, with a reserve for what goes on when writes are refused: a script in
+   * progress, expiry times, and consumers that drain a stream.
    */
-  public void requireReserve(long bytes) {
-    if (memory.used() + bytes > heapBytes + heapBytes / 16) {
-      throw HEAP_FULL;
-    }
+  public long freeReserve() {
+    return free() + heapBytes / 16;
+  }
+
+  /** Whether the reserve was used up at the last measurement. */
+  public boolean wasReserveUsed() {
+    return measured > heapBytes + heapBytes / 16;
+  }
+
+  /** The part of -Xmx that the dataset did not use at the last measurement. */
+  public long unusedHeap() {
+    return heapBytes / 3 * 4 - measured;
   }
 
   private static boolean growsMemory(ServerClient client, Command command) {

@@ -147,6 +147,7 @@ public final class KeyLifecycle {
 
   /** Removes the expired item that {@link Database#find} just returned. */
   private void expire(Database db, byte[] key) {
+    executor.beforeExpiry();
     db.keys().remove();
     stats.expired++;
     propagator.appendUnmuted(db.index(), lazyExpiry ? UNLINK : DEL, key);
@@ -180,6 +181,7 @@ public final class KeyLifecycle {
 
   /** Removes an item that {@link #find} just found. */
   public void remove(Database db, byte[] key) {
+    executor.commit(0);
     db.keys().remove();
     noteChange(db, key, true);
     ready(db, key);
@@ -200,6 +202,8 @@ public final class KeyLifecycle {
    * object, modified in place.
    */
   public void put(Database db, @Nullable Object old, Object item) {
+    boolean mayBeLarge = old != item && item instanceof HeapEntry;
+    executor.commit(mayBeLarge ? Items.memory(item) - (old == null ? 0 : Items.memory(old)) : 0);
     if (old != item) {
       db.keys().put(item);
     }
@@ -351,6 +355,7 @@ public final class KeyLifecycle {
 
   /** Removes all keys of some databases; returns how many there were. */
   public long clear(List<Database> which) {
+    executor.commit(0);
     long count = 0;
     for (Database db : which) {
       invalidations.allChanged();
@@ -367,6 +372,7 @@ public final class KeyLifecycle {
   }
 
   public void swap(Database one, Database other) {
+    executor.commit(0);
     touchWatched(one, other);
     touchWatched(other, one);
     one.swap(other);

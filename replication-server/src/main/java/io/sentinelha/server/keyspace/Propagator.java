@@ -57,6 +57,21 @@ public final class Propagator {
     return pending.length();
   }
 
+  /** A position among the collected effects. */
+  public record Mark(int bytes, int effects, int firstDb, int lastDb) {}
+
+  public Mark mark() {
+    return new Mark(pending.length(), effects, firstDb, lastDb);
+  }
+
+  /** Discards the effects after a mark. */
+  public void rewind(Mark mark) {
+    pending.truncate(mark.bytes());
+    effects = mark.effects();
+    firstDb = mark.firstDb();
+    lastDb = mark.lastDb();
+  }
+
   /** Adds an effect of the command that is running. */
   public void append(int db, byte[]... command) {
     if (!isMuted && isActive()) {

@@ -7,7 +7,6 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.Setting;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.NotificationClass;
@@ -145,12 +144,7 @@ public final class MigrateCommand {
   private void send(MigrateTarget target, Object item) throws IOException {
     long expireAt = Items.expireAt(item);
     long ttl = expireAt == Items.NEVER ? 0 : Math.max(1, expireAt - call.now());
-    byte[] payload =
-        DumpPayload.of(
-            item,
-            RdbVersion.dialect(call.engine().settings()),
-            true,
-            new ResultSizeGuard(call)::growTo);
+    byte[] payload = DumpPayload.of(item, RdbVersion.dialect(call.engine().settings()), true);
     List<byte[]> arguments =
         new ArrayList<>(List.of(ascii("RESTORE"), Items.key(item), Numbers.text(ttl), payload));
     if (replaces) {

@@ -159,7 +159,7 @@ final class AofWriter implements PropagationSink {
     if (to == null) {
       return;
     }
-    if (to.pending() > 0 && !isAlways() && mayDelay()) {
+    if (to.pending() > 0 && to.pending() < MAX_UNWRITTEN_BYTES / 2 && !isAlways() && mayDelay()) {
       return;
     }
     delayed = false;

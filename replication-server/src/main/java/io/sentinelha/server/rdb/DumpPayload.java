@@ -1,5 +1,7 @@
 package io.sentinelha.server.rdb;
 
+import io.sentinelha.resp.Allocations;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
@@ -7,9 +9,9 @@ import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,32 +22,49 @@ public final class DumpPayload {
 
   private static final int FOOTER = 10;
 
+  /** A payload and its RESP framing must fit in one array. */
+  private static final int MAX_BYTES = Integer.MAX_VALUE - 1024;
+
   private DumpPayload() {}
 
   /**
    * Serializes an item's value.
    *
    * @param dialect the version for a hash with expiring fields; that of Redis 7.0 omits their times
-   * @param heapCheck receives the heap size that the next step needs, and may throw to abort
    */
-  public static byte[] of(
-      Object item, RdbVersion dialect, boolean compresses, LongConsumer heapCheck) {
+  public static byte[] of(Object item, RdbVersion dialect, boolean compresses) {
+    List<byte[]> parts = new ArrayList<>();
+    write(
+        item,
+        dialect,
+        compresses,
+        (more, from, length) -> parts.add(Allocations.copyOfRange(more, from, from + length)));
+    long length = parts.stream().mapToLong(part -> part.length).sum();
+    if (length > MAX_BYTES) {
+      throw CommandError.HEAP_EXHAUSTED;
+    }
+    ByteBuffer all = ByteBuffer.wrap(Allocations.bytes((int) length));
+    parts.forEach(all::put);
+    return all.array();
+  }
+
+  /** The length of the compressed payload, computed in constant memory. */
+  public static long length(Object item, RdbVersion dialect) {
+    long[] total = {0};
+    write(item, dialect, true, (more, from, length) -> total[0] += length);
+    return total[0];
+  }
+
+  private static void write(
+      Object item, RdbVersion dialect, boolean compresses, RdbOutput.Sink sink) {
     RdbVersion version =
         item instanceof HeapEntry entry && entry.value().hasExpiringFields()
             ? dialect
             : RdbVersion.REDIS_7_0;
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbOutput.Sink sink =
-        (more, from, length) -> {
-          // The buffer doubles, and is copied at the end.
-          heapCheck.accept(2 * ((long) bytes.size() + length));
-          bytes.write(more, from, length);
-        };
     RdbOutput out = RdbOutput.small(sink, compresses);
     try {
       if (Items.isString(item)) {
         Slice text = Items.text(item);
-        heapCheck.accept(text.length());
         out.u8(RdbTypes.STRING);
         out.string(text.array(), text.start(), text.length());
       } else {
@@ -58,7 +77,6 @@ public final class DumpPayload {
     } catch (IOException e) {
       throw new IllegalStateException("writing to a byte array failed", e);
     }
-    return bytes.toByteArray();
   }
 
   /** Serializes function libraries for FUNCTION DUMP. */
@@ -131,25 +149,17 @@ public final class DumpPayload {
   /**
    * Deserializes a payload into an item with the given key.
    *
-   * @param decompressionCheck receives the length of each string before it is decompressed, and may
-   *     throw
    * @return null if the value is an empty collection
    * @throws RdbException if the payload is corrupt
    */
   public static @Nullable Object item(
-      Slice payload,
-      Slice key,
-      long expireAt,
-      EncodingLimits limits,
-      LongConsumer decompressionCheck)
-      throws IOException {
+      Slice payload, Slice key, long expireAt, EncodingLimits limits) throws IOException {
     RdbInput in =
         RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, RdbLimits.DEFAULT);
-    in.beforeDecompression(decompressionCheck);
     int type = in.u8();
     Object item;
     if (type == RdbTypes.STRING) {
-      item = Items.string(key, Slice.of(in.string()), expireAt, false);
+      item = Items.adoptString(key, in.string(), expireAt, false);
     } else {
       Value value = new RdbValueReader(limits).read(type, version(payload), in);
       item = value == null ? null : new HeapEntry(key.toArray(), value, expireAt);

@@ -16,6 +16,8 @@ final class Lzf {
   private static final int MAX_DISTANCE = 1 << 13;
   private static final int MAX_RUN = 264;
 
+  static final int MAX_TOKEN_BYTES = 1 + MAX_LITERALS;
+
   /** The highest compression ratio: a run of {@link #MAX_RUN} bytes takes three. */
   static final int MAX_RATIO = MAX_RUN / 3;
 
@@ -140,6 +142,20 @@ final class Lzf {
     return run;
   }
 
+  /** The length of the longest prefix that does not end inside literals or a back reference. */
+  static int wholeTokens(byte[] in, int from, int length) {
+    int whole = 0;
+    while (whole < length) {
+      int control = in[from + whole] & 0xff;
+      int token = control < MAX_LITERALS ? control + 2 : control >>> 5 == 7 ? 3 : 2;
+      if (token > length - whole) {
+        break;
+      }
+      whole += token;
+    }
+    return whole;
+  }
+
   /** Decompresses into {@code to}. Returns whether the input was valid and filled it exactly. */
   static boolean decompress(byte[] in, int from, int length, byte[] to) {
     return decompress(in, from, length, to, to.length);
@@ -147,15 +163,20 @@ final class Lzf {
 
   /** Like {@link #decompress(byte[], int, int, byte[])}, but fills only {@code size} bytes. */
   static boolean decompress(byte[] in, int from, int length, byte[] to, int size) {
+    return decompress(in, from, length, to, 0, size) == size;
+  }
+
+  /** Continues after {@code filled} bytes of output. Returns their new number, or -1 if invalid. */
+  static int decompress(byte[] in, int from, int length, byte[] to, int filled, int size) {
     int at = from;
     int end = from + length;
-    int out = 0;
+    int out = filled;
     while (at < end) {
       int control = in[at++] & 0xff;
       if (control < MAX_LITERALS) {
         int count = control + 1;
         if (count > end - at || count > size - out) {
-          return false;
+          return -1;
         }
         System.arraycopy(in, at, to, out, count);
         at += count;
@@ -165,22 +186,22 @@ final class Lzf {
       int run = control >>> 5;
       if (run == 7) {
         if (at == end) {
-          return false;
+          return -1;
         }
         run += in[at++] & 0xff;
       }
       run += 2;
       if (at == end) {
-        return false;
+        return -1;
       }
       int earlier = out - (((control & 0x1f) << 8) | (in[at++] & 0xff)) - 1;
       if (earlier < 0 || run > size - out) {
-        return false;
+        return -1;
       }
       for (int i = 0; i < run; i++) { // Byte by byte, because source and destination may overlap.
         to[out++] = to[earlier++];
       }
     }
-    return out == size;
+    return out;
   }
 }

@@ -1,13 +1,12 @@
 package io.sentinelha.server.rdb;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Numbers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
-import java.util.function.LongConsumer;
 
 /**
  * Reads the primitives of the RDB format (lengths, numbers, strings) and computes the checksum. If
@@ -45,8 +44,6 @@ public final class RdbInput {
   /** The buffer index up to which the checksum is computed. */
   private int summed;
 
-  private LongConsumer decompressionCheck = length -> {};
-
   private RdbInput(InputStream in, byte[] buffer, int at, int end, long size, RdbLimits limits) {
     this.in = in;
     this.buffer = buffer;
@@ -65,11 +62,6 @@ public final class RdbInput {
 
   public static RdbInput of(byte[] bytes, int from, int length, RdbLimits limits) {
     return new RdbInput(InputStream.nullInputStream(), bytes, from, from + length, length, limits);
-  }
-
-  /** Sets a callback that receives each uncompressed length before that memory is allocated. */
-  void beforeDecompression(LongConsumer callback) {
-    decompressionCheck = callback;
   }
 
   /** The number of bytes consumed. */
@@ -161,18 +153,19 @@ public final class RdbInput {
     int length = (int) count;
     if (length <= end - at) {
       at += length;
-      return Arrays.copyOfRange(buffer, at - length, at);
+      return Allocations.copyOfRange(buffer, at - length, at);
     }
-    byte[] all = new byte[size == Long.MAX_VALUE ? Math.min(length, STEP) : length];
+    byte[] all = Allocations.bytes(capacity(BUFFER, length));
     int got = end - at;
     System.arraycopy(buffer, at, all, 0, got);
     at = end;
     refill();
     while (got < length) {
       if (got == all.length) {
-        all = Arrays.copyOf(all, (int) Math.min(length, 2L * all.length));
+        all = Allocations.copyOf(all, capacity(got + 1L, length));
       }
-      int more = in.read(all, got, all.length - got);
+      // A file channel copies through a direct buffer of the requested size.
+      int more = in.read(all, got, Math.min(STEP, all.length - got));
       if (more < 0) {
         throw new RdbException("unexpected end of the dump", offset + got);
       }
@@ -181,6 +174,18 @@ public final class RdbInput {
       got += more;
     }
     return all;
+  }
+
+  /**
+   * The size of the array for the first bytes of a string. A length that cannot be checked is
+   * believed in steps of eight, so that the last copy needs only an eighth more memory.
+   */
+  private int capacity(long needed, int length) {
+    int capacity = length;
+    while (size == Long.MAX_VALUE && capacity > STEP && capacity / 8 >= needed) {
+      capacity /= 8;
+    }
+    return capacity;
   }
 
   /** Reads a length encoded in 1, 2, 5 or 9 bytes. The result may use all 64 bits. */
@@ -295,15 +300,29 @@ public final class RdbInput {
     if (plain > (long) Lzf.MAX_RATIO * packed + MAX_SLACK) {
       throw corrupt(plain + " bytes cannot be LZF-compressed to " + packed);
     }
-    decompressionCheck.accept(plain);
     return plain;
   }
 
+  /** Decompresses buffer by buffer, so that the compressed string is never held whole. */
   private byte[] decompress(long packed, long plain) throws IOException {
+    if (packed > remaining()) {
+      throw corrupt("a string of " + packed + " bytes, but only " + remaining() + " remain");
+    }
     long start = offset();
-    byte[] compressed = bytes(packed);
-    byte[] out = new byte[(int) plain];
-    if (!Lzf.decompress(compressed, 0, compressed.length, out)) {
+    byte[] out = Allocations.bytes(capacity(1, (int) plain));
+    int filled = 0;
+    for (long left = packed; left > 0 && filled >= 0; ) {
+      ensureBuffered((int) Math.min(left, Lzf.MAX_TOKEN_BYTES));
+      int part = left <= end - at ? (int) left : Lzf.wholeTokens(buffer, at, end - at);
+      long needed = Math.min(plain, filled + (long) Lzf.MAX_RATIO * part);
+      if (needed > out.length) {
+        out = Allocations.copyOf(out, capacity(needed, (int) plain));
+      }
+      filled = Lzf.decompress(buffer, at, part, out, filled, out.length);
+      at += part;
+      left -= part;
+    }
+    if (filled != plain) {
       throw new RdbException("damaged LZF data", start);
     }
     return out;

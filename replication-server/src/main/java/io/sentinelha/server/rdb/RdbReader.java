@@ -77,11 +77,7 @@ public final class RdbReader {
       in.string(keyText);
       in.string(text);
       visitor.item(
-          Items.string(
-              new Slice(keyText.array(), 0, keyText.length()),
-              new Slice(text.array(), 0, text.length()),
-              expireAt,
-              false),
+          text.toItem(new Slice(keyText.array(), 0, keyText.length()), expireAt),
           idleSeconds,
           frequency);
     } else {

@@ -1,5 +1,8 @@
 package io.sentinelha.server.rdb;
 
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.Items;
+
 /** A reusable buffer for a string read from an RDB file; valid until the next read into it. */
 final class RdbStringBuffer {
 
@@ -23,6 +26,13 @@ final class RdbStringBuffer {
     array = size <= REUSED_SIZE ? reused : new byte[size];
     length = size;
     return array;
+  }
+
+  /** Makes a string item of the content. A long string is not copied. */
+  Object toItem(Slice key, long expireAt) {
+    return array == reused
+        ? Items.string(key, new Slice(array, 0, length), expireAt, false)
+        : Items.adoptString(key, array, expireAt, false);
   }
 
   /** Adopts the array as the content, without copying. */

@@ -8,7 +8,6 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandGuard;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
-import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
@@ -40,16 +39,12 @@ final class ScriptRun {
   private final ScriptTransport replies = new ScriptTransport();
   private final long beganNanos;
 
-  /** Bytes that an enclosing transaction had already queued for propagation. */
-  private final long pendingBefore;
-
   private boolean hasWritten;
 
   ScriptRun(CompiledScript script, DataCall call) {
     this.script = script;
     this.call = call;
     this.engine = call.engine();
-    this.pendingBefore = engine.propagator().pendingBytes();
     this.beganNanos = engine.clock().nanos();
     this.client = engine.clients().createInternal(replies, call.client().user());
     DataSession.of(client).select(call.db());
@@ -127,21 +122,6 @@ final class ScriptRun {
       throw denial;
     }
     checkWrite(command, args);
-    if (!LinkRole.isReplaying(call.client())) {
-      checkHeap(command);
-    }
-  }
-
-  /** Failing in the middle of a script is better than running out of heap. */
-  private void checkHeap(Command command) {
-    if (command.has(CommandFlag.DENYOOM)) {
-      engine.eviction().requireReserve(0);
-    }
-    boolean adds = command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
-    if (adds
-        && !HeapHeadroom.OF_PROCESS.fitsWrite(engine.propagator().pendingBytes() - pendingBefore)) {
-      throw CommandError.HEAP_EXHAUSTED;
-    }
   }
 
   /** After its first write, a script is not interrupted by maxmemory or a lack of replicas. */

@@ -34,6 +34,13 @@ final class ScriptTransport extends NullTransport {
     }
   }
 
+  /** It holds one reply at a time, so all of it is taken back. */
+  @Override
+  public void retract(long bytes) {
+    parts.clear();
+    overflow = null;
+  }
+
   /** As MONITOR shows it. */
   @Override
   public String remote() {

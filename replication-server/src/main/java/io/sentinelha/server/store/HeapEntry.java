@@ -7,7 +7,7 @@ package io.sentinelha.server.store;
 public final class HeapEntry {
 
   final byte[] key;
-  private final Value value;
+  private Value value;
   private final long expireAt;
   int access;
 
@@ -25,6 +25,11 @@ public final class HeapEntry {
 
   public Value value() {
     return value;
+  }
+
+  /** Undoes changes in place, given the {@link Value#frozen} value from before them. */
+  public void restore(Value earlier) {
+    value = earlier;
   }
 
   public long expireAt() {

@@ -1,8 +1,8 @@
 package io.sentinelha.server.store;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.arena.Arena;
-import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
@@ -50,8 +50,8 @@ public final class Items {
     long length = RecordFormat.length(keyLength, expireAt, textLength);
     if (length > LARGEST_RECORD) {
       return new HeapEntry(
-          Arrays.copyOfRange(key, keyStart, keyStart + keyLength),
-          new LongString(Arrays.copyOfRange(text, textStart, textStart + textLength)),
+          Allocations.copyOfRange(key, keyStart, keyStart + keyLength),
+          new LongString(Allocations.copyOfRange(text, textStart, textStart + textLength)),
           expireAt);
     }
     byte[] record = arrays.apply((int) length);
@@ -59,6 +59,13 @@ public final class Items {
         RecordFormat.begin(record, raw ? RecordFormat.RAW : 0, key, keyStart, keyLength, expireAt);
     System.arraycopy(text, textStart, record, at, textLength);
     return record;
+  }
+
+  /** Creates a string item that may keep the array, which the caller must not use again. */
+  public static Object adoptString(Slice key, byte[] text, long expireAt, boolean raw) {
+    return text.length > LARGEST_RECORD
+        ? new HeapEntry(key.toArray(), new LongString(text), expireAt)
+        : string(key, Slice.of(text), expireAt, raw);
   }
 
   /** Overwrites a long string in place if the size is similar and no snapshot shares it. */
@@ -118,9 +125,9 @@ public final class Items {
   public static byte[] key(Object item) {
     if (item instanceof byte[] record) {
       int start = RecordFormat.keyStart(record);
-      return Arrays.copyOfRange(record, start, start + RecordFormat.keyLength(record));
+      return Allocations.copyOfRange(record, start, start + RecordFormat.keyLength(record));
     }
-    return ((HeapEntry) item).key().clone();
+    return keySlice(item).toArray();
   }
 
   /** The key, without copying. */

@@ -1,5 +1,6 @@
 package io.sentinelha.server.store;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import java.util.Arrays;
 
@@ -33,7 +34,7 @@ public final class LongString implements Value {
     int end = Math.max(length, at + text.length());
     if (shared || end > content.length) {
       int capacity = end > content.length ? (int) Math.min(end + (long) (end >> 1), 1 << 30) : end;
-      content = Arrays.copyOf(content, Math.max(capacity, end));
+      content = Allocations.copyOf(content, Math.max(capacity, end));
       shared = false;
     }
     if (at > length) {
@@ -75,7 +76,7 @@ public final class LongString implements Value {
 
   @Override
   public Value copy() {
-    return new LongString(Arrays.copyOf(content, length));
+    return new LongString(Allocations.copyOf(content, length));
   }
 
   @Override

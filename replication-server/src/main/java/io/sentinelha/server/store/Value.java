@@ -22,10 +22,18 @@ public interface Value {
   /** The number of elements, or the length of a string. */
   long size();
 
+  /** Roughly the most bytes that one element takes. It need not shrink with the value. */
+  default long largestElement() {
+    return memory();
+  }
+
   /** An equal value that can be modified independently. */
   Value copy();
 
-  /** A point-in-time view for another thread. Takes constant time, using copy-on-write. */
+  /**
+   * A point-in-time view, for another thread or to undo changes. Takes constant time, using
+   * copy-on-write.
+   */
   Value frozen();
 
   /** The earliest expiry time of a hash field, or {@link #NO_FIELD_EXPIRY}. */

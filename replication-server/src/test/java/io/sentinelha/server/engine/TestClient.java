@@ -50,6 +50,11 @@ public final class TestClient implements Transport {
   }
 
   @Override
+  public void retract(long bytes) {
+    out.setLength(out.length() - (int) bytes);
+  }
+
+  @Override
   public void scheduleFlush() {}
 
   @Override

@@ -2,6 +2,9 @@ package io.sentinelha.server.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,24 @@ final class LzfTest {
         assertThat(size).isLessThan(text.length);
         assertThat(Lzf.decompress(packed, 0, size, plain)).isTrue();
         assertThat(plain).isEqualTo(text);
+      }
+    }
+  }
+
+  @Test
+  void longStringIsReadInPiecesWhetherOrNotTheInputSizeIsKnown() throws IOException {
+    byte[] text = text(9_000_000);
+    for (boolean compresses : new boolean[] {true, false}) {
+      ByteArrayOutputStream file = new ByteArrayOutputStream();
+      RdbOutput out = new RdbOutput(file::write, compresses, true);
+      out.string(text);
+      long checksum = out.checksum();
+      assertThat(file.size() < text.length).isEqualTo(compresses);
+      for (long size : new long[] {file.size(), Long.MAX_VALUE}) {
+        RdbInput in =
+            RdbInput.of(new ByteArrayInputStream(file.toByteArray()), size, RdbLimits.FILE);
+        assertThat(Arrays.mismatch(in.string(), text)).isEqualTo(-1);
+        assertThat(in.checksum()).isEqualTo(checksum);
       }
     }
   }

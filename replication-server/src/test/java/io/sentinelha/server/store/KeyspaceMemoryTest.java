@@ -124,8 +124,8 @@ final class KeyspaceMemoryTest {
       keys.packAll();
       HeapEntry after = (HeapEntry) Objects.requireNonNull(find(1));
       assertThat(after.value()).isNotSameAs(value);
-      assertThat(DumpPayload.of(after, RdbVersion.REDIS_7_4, false, bytes -> {}))
-          .isEqualTo(DumpPayload.of(before, RdbVersion.REDIS_7_4, false, bytes -> {}));
+      assertThat(DumpPayload.of(after, RdbVersion.REDIS_7_4, false))
+          .isEqualTo(DumpPayload.of(before, RdbVersion.REDIS_7_4, false));
       assertThat(after.expireAt()).isEqualTo(77);
       assertThat(Items.access(after)).isEqualTo(0xabcdef);
       assertThat(keys.bytes()).isEqualTo(Items.memory(before));

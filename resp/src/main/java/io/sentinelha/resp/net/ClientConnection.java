@@ -3,6 +3,8 @@ package io.sentinelha.resp.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -42,6 +44,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   /** Producers that can wait, such as replication, pause while this much output is pending. */
   private static final int HIGH_WATER_BYTES = 1 << 20;
+
+  /** Further output bypasses Netty's pool, which would keep memory that the data needs later. */
+  private static final long MAX_POOLED_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
   /** A larger reply buffer is returned to the pool after each flush. */
   private static final int MAX_RETAINED_REPLY_BYTES = 4 << 10;
@@ -319,10 +324,38 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (!channel.isOpen() || overLimit) {
       return; // A single reply may exceed the limit; do not buffer the rest.
     }
-    pending.add(channel.alloc().directBuffer(length).writeBytes(bytes, from, length));
+    try {
+      ByteBufAllocator allocator =
+          pendingBytes + length > MAX_POOLED_BYTES
+              ? UnpooledByteBufAllocator.DEFAULT
+              : channel.alloc();
+      pending.add(allocator.directBuffer(length).writeBytes(bytes, from, length));
+    } catch (OutOfMemoryError noDirectMemory) {
+      // Messages cannot be refused as replies can, and the command that sends one must finish.
+      log.warn("closing client {}: its unread output does not fit in memory; raise -Xmx", remote());
+      closeOverLimit();
+      return;
+    }
     pendingBytes += length;
     scheduleFlush();
     checkLimit();
+  }
+
+  @Override
+  public void retract(long bytes) {
+    if (bytes > pendingBytes) {
+      closeOverLimit();
+      return;
+    }
+    pendingBytes -= bytes;
+    for (long left = bytes; left > 0; ) {
+      ByteBuf last = pending.getLast();
+      int part = (int) Math.min(left, last.readableBytes());
+      left -= part;
+      if (!last.writerIndex(last.writerIndex() - part).isReadable()) {
+        pending.removeLast().release();
+      }
+    }
   }
 
   @Override
@@ -441,11 +474,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (tooLong || (limit.hard() > 0 && bytes > limit.hard())) {
       log.warn(
           "closing client {}: {} unread bytes exceed client-output-buffer-limit", remote(), bytes);
-      overLimit = true;
-      to.closeAfterReply(); // Tells the running command to stop.
-      dropPending();
-      server.closeLater(this);
+      closeOverLimit();
     }
+  }
+
+  private void closeOverLimit() {
+    overLimit = true;
+    if (client != null) {
+      client.closeAfterReply(); // Tells the running command to stop.
+    }
+    dropPending();
+    server.closeLater(this);
   }
 
   @Override

@@ -93,6 +93,15 @@ public final class ClientRegistry {
     return bytes;
   }
 
+  /** The size of all output buffers. */
+  public long outputBytes() {
+    long bytes = 0;
+    for (ServerClient client : all.values()) {
+      bytes += client.transport().outputBytes();
+    }
+    return bytes;
+  }
+
   /** The bytes not yet sent to replicas. */
   public long replicaBytes() {
     long bytes = 0;

@@ -35,6 +35,7 @@ public final class Command {
   private final Set<CommandFlag> flags;
   private final List<Integer> legacyKeys;
   private final List<KeySpec> keys;
+  private final boolean accessesValues;
   private final Set<AclCategory> categories;
   private final List<String> tips;
   private final CommandDocs docs;
@@ -64,6 +65,7 @@ public final class Command {
         columns[4].isEmpty()
             ? List.of()
             : Arrays.stream(columns[4].split("; ")).map(KeySpec::parse).toList();
+    accessesValues = keys.stream().anyMatch(key -> key.flags().contains("access"));
     Set<AclCategory> all =
         words(
             columns[5],
@@ -167,6 +169,11 @@ public final class Command {
 
   public List<KeySpec> keys() {
     return keys;
+  }
+
+  /** Whether it returns or copies stored data, according to its key specifications. */
+  public boolean accessesValues() {
+    return accessesValues;
   }
 
   public Set<AclCategory> categories() {

@@ -168,7 +168,7 @@ public class Dispatcher {
       observer.begins(client, command, args);
     }
     try {
-      command.handler().run(running);
+      handle(running);
     } catch (CommandError error) {
       reply.error(error.bytes());
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -196,6 +196,10 @@ public class Dispatcher {
         observer.answered(command, nanos, failed);
       }
     }
+  }
+
+  protected void handle(CommandCall call) {
+    call.command().handler().run(call);
   }
 
   private void count(CommandCall call, long nanos, boolean failed) {

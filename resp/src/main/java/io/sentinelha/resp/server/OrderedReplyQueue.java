@@ -90,6 +90,11 @@ final class OrderedReplyQueue implements OutputGate {
     bytes += length;
   }
 
+  @Override
+  public long retract(long length) {
+    throw new UnsupportedOperationException("a server with pipelined replies cannot limit them");
+  }
+
   /** Counts at least one byte for each incomplete reply, which keeps the connection open. */
   @Override
   public long held() {

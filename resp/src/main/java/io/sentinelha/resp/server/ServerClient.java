@@ -193,6 +193,15 @@ public final class ServerClient {
     }
   }
 
+  /** Takes back what the running command has replied since a {@link ReplyBuffer#written} value. */
+  public void retractReply(long position) {
+    long drained = reply.rewind(position);
+    long passed = outputGate == null || drained == 0 ? drained : outputGate.retract(drained);
+    if (passed > 0) {
+      transport.retract(passed);
+    }
+  }
+
   /** The gate that holds back this client's replies, or null. */
   public @Nullable OutputGate outputGate() {
     return outputGate;

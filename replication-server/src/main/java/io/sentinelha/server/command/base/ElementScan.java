@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class ElementScan {
 
   private final List<byte[]> results = new ArrayList<>();
-  private final ResultSizeGuard growth;
   private final ScanOptions options;
 
   /** Performs one scan step on a collection. */
@@ -24,7 +23,6 @@ public final class ElementScan {
   }
 
   private ElementScan(DataCall call) {
-    this.growth = new ResultSizeGuard(call);
     this.options = ScanOptions.parse(call.args(), 3, false);
   }
 
@@ -52,7 +50,6 @@ public final class ElementScan {
   }
 
   public void add(byte[] element) {
-    growth.retain(element.length);
     results.add(element);
   }
 }

@@ -8,7 +8,6 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.FloatParser;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
@@ -257,7 +256,6 @@ final class GeoSearch {
 
   private List<Found> search(ZsetValue places) {
     List<Found> found = new ArrayList<>();
-    ResultSizeGuard growth = new ResultSizeGuard(call);
     if (centre == null) {
       return found;
     }
@@ -270,7 +268,6 @@ final class GeoSearch {
         double[] place = GeoGrid.place(cursor.score());
         double distance = area.distance(place[0], place[1]);
         if (!Double.isNaN(distance)) {
-          growth.retain(cursor.member().length());
           found.add(new Found(Slice.of(cursor.member().toArray()), cursor.score(), distance));
         }
       }

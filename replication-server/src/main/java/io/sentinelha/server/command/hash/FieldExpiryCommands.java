@@ -4,7 +4,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.HASH;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.FieldEffects;
 import io.sentinelha.server.command.hash.FieldOptions.Option;
@@ -25,9 +24,6 @@ final class FieldExpiryCommands {
   private static final int CONDITION_NOT_MET = 0;
   private static final int CHANGED = 1;
   private static final int DELETED = 2;
-
-  /** Approximate bytes of one expiry time, without the field's name. */
-  private static final long EXPIRY_BYTES = 80;
 
   private FieldExpiryCommands() {}
 
@@ -56,21 +52,9 @@ final class FieldExpiryCommands {
     }
   }
 
-  /**
-   * Expiry times can be set on a full server, to free memory later, but only within its reserve.
-   */
-  private static void requireMemory(DataCall call, FieldOptions options) {
-    if (options.expireAt() > call.now() && !LinkRole.isReplaying(call.client())) {
-      call.engine()
-          .eviction()
-          .requireReserve(call.args().size() + EXPIRY_BYTES * options.fields().count());
-    }
-  }
-
   private static void expire(DataCall call, Option unit) {
     checkType(call);
     FieldOptions options = FieldOptions.ofExpire(call, unit);
-    requireMemory(call, options);
     FieldArguments fields = options.fields();
     HashValue hash = HashAccess.write(call, fields);
     FieldChange change = FieldChange.expiry(call, hash, options.expireAt());
@@ -146,7 +130,6 @@ final class FieldExpiryCommands {
   private static void getAndExpire(DataCall call) {
     checkType(call);
     FieldOptions options = FieldOptions.ofGet(call);
-    requireMemory(call, options);
     FieldArguments fields = options.fields();
     HashValue hash = HashAccess.write(call, fields);
     FieldChange change = FieldChange.expiry(call, hash, options.expireAt());

@@ -6,7 +6,6 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.RandomSample;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
@@ -79,11 +78,9 @@ final class RandomFieldCommand {
     if (live * MAX_PICKS_PER_FIELD >= hash.size()) {
       return hash;
     }
-    ResultSizeGuard growth = new ResultSizeGuard(call);
     HashValue copy = new HashValue(call.engine().encodingLimits());
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
       if (!hash.isExpired(cursor.name(), now)) {
-        growth.retain((long) cursor.name().length() + cursor.value().length());
         copy.put(cursor.name().slice(), cursor.value().slice());
       }
     }

@@ -8,7 +8,6 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.command.base.ExpiryTimes;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -49,12 +48,7 @@ public final class DumpCommands implements CommandFamily {
     Setting compression = call.engine().settings().find("rdbcompression");
     boolean compresses = !(compression instanceof BoolSetting yes) || yes.value();
     call.reply()
-        .bulk(
-            DumpPayload.of(
-                item,
-                RdbVersion.dialect(call.engine().settings()),
-                compresses,
-                new ResultSizeGuard(call)::growTo));
+        .bulk(DumpPayload.of(item, RdbVersion.dialect(call.engine().settings()), compresses));
   }
 
   private static void restore(DataCall call) {
@@ -72,12 +66,15 @@ public final class DumpCommands implements CommandFamily {
     }
     long expireAt = expireAt(call, time, options.absolute());
     Object item = item(call, expireAt);
-    RestoreEffects effects = new RestoreEffects(call, item);
+    boolean hasExpired = expireAt != Items.NEVER && ExpiryTimes.deletesImmediately(call, expireAt);
+    if (!hasExpired) {
+      new RestoreEffects(call, item).propagate(expireAt, time > 0 && !options.absolute());
+    }
     if (old != null) {
       call.find(1);
       call.remove(1);
     }
-    if (expireAt != Items.NEVER && ExpiryTimes.deletesImmediately(call, expireAt)) {
+    if (hasExpired) {
       expired(call, old != null);
       return;
     }
@@ -89,7 +86,6 @@ public final class DumpCommands implements CommandFamily {
             item,
             call.engine().accessClock().loaded(options.idle(), options.frequency(), call.now()));
     call.changed(1, GENERIC, "restore");
-    effects.propagate(expireAt, time > 0 && !options.absolute());
     call.reply().ok();
   }
 
@@ -105,12 +101,7 @@ public final class DumpCommands implements CommandFamily {
     Object item = null;
     try {
       item =
-          DumpPayload.item(
-              args.slice(3),
-              args.slice(1),
-              expireAt,
-              call.engine().encodingLimits(),
-              new ResultSizeGuard(call)::retain);
+          DumpPayload.item(args.slice(3), args.slice(1), expireAt, call.engine().encodingLimits());
     } catch (IOException e) {
       log.debug("RESTORE: {}", e.getMessage());
     }

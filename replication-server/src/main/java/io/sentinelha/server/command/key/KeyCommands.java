@@ -5,7 +5,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -131,7 +130,6 @@ public final class KeyCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
-    ResultSizeGuard.require(call, Items.memory(item));
     Object copy = Items.withKey(item, args.slice(2), Items.expireAt(item));
     if (copy instanceof HeapEntry entry) {
       copy = new HeapEntry(name, entry.value().copy(), entry.expireAt());

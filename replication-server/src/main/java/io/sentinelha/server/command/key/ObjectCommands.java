@@ -3,7 +3,6 @@ package io.sentinelha.server.command.key;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.command.SubcommandHelp;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.rdb.DumpPayload;
@@ -125,13 +124,7 @@ final class ObjectCommands {
                 "Value at:0x0 refcount:%d encoding:%s serializedlength:%d lru:%d lru_seconds_idle:%d",
                 isShared(item) ? SHARED : 1,
                 encoding(item),
-                DumpPayload.of(
-                            item,
-                            RdbVersion.dialect(call.engine().settings()),
-                            true,
-                            new ResultSizeGuard(call)::growTo)
-                        .length
-                    - DUMP_FRAME,
+                DumpPayload.length(item, RdbVersion.dialect(call.engine().settings())) - DUMP_FRAME,
                 access,
                 Math.max(0, call.engine().accessClock().idleSeconds(access, call.now()))));
   }

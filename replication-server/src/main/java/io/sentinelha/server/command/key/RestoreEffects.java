@@ -4,7 +4,6 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.FieldEffects;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.rdb.RdbVersion;
@@ -23,39 +22,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestoreEffects {
 
-  /** The size of an HPEXPIREAT without its key and field. */
-  private static final long COMMAND_BYTES = 80;
-
-  /**
-   * An effect is collected, wrapped in a transaction, and buffered for the AOF and the replicas.
-   */
-  private static final int COPIES = 4;
-
   private final DataCall call;
   private final Map<Long, List<byte[]>> fieldsByExpiry = new TreeMap<>();
 
   /** Null if the request's own payload is propagated. */
   private final byte @Nullable [] payload;
 
-  /** Can fail with OOM, so call it before the data changes. */
   RestoreEffects(DataCall call, Object item) {
     this.call = call;
     if (DumpPayload.isPortable(call.args().slice(3)) || !call.engine().propagator().isActive()) {
       payload = null;
       return;
     }
-    ResultSizeGuard growth = new ResultSizeGuard(call);
-    payload = DumpPayload.of(item, RdbVersion.REDIS_7_0, true, growth::growTo);
+    payload = DumpPayload.of(item, RdbVersion.REDIS_7_0, true);
     if (item instanceof HeapEntry entry && entry.value() instanceof HashValue hash) {
-      collectExpiries(hash, growth);
+      collectExpiries(hash);
     }
   }
 
-  private void collectExpiries(HashValue hash, ResultSizeGuard growth) {
+  private void collectExpiries(HashValue hash) {
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
       long at = hash.expiryOf(cursor.name().slice());
       if (at != Items.NEVER) {
-        growth.retain(COPIES * (COMMAND_BYTES + call.args().length(1) + cursor.name().length()));
         fieldsByExpiry.computeIfAbsent(at, any -> new ArrayList<>()).add(cursor.name().toArray());
       }
     }

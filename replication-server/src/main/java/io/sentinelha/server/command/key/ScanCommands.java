@@ -3,7 +3,6 @@ package io.sentinelha.server.command.key;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.command.base.ScanOptions;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -22,14 +21,12 @@ final class ScanCommands {
     Bytes pattern = call.args().value(1);
     Glob glob = pattern.equals(Bytes.utf8("*")) ? null : Glob.of(pattern);
     List<byte[]> found = new ArrayList<>();
-    ResultSizeGuard growth = new ResultSizeGuard(call);
     call.db()
         .keys()
         .forEach(
             item -> {
               byte[] key = Items.key(item);
               if (matches(item, key, glob, null) && !call.engine().keys().isExpired(item)) {
-                growth.retain(key.length);
                 found.add(key);
               }
             });
@@ -45,7 +42,6 @@ final class ScanCommands {
     List<Object> found = new ArrayList<>();
     long visits = options.count() > Long.MAX_VALUE / 10 ? Long.MAX_VALUE : 10 * options.count();
     List<byte[]> results = new ArrayList<>();
-    ResultSizeGuard growth = new ResultSizeGuard(call);
     long seen = 0;
     do {
       found.clear();
@@ -59,7 +55,6 @@ final class ScanCommands {
         if (call.engine().keys().isExpired(item)) {
           call.engine().keys().find(call.db(), key); // The lookup removes the expired key.
         } else {
-          growth.retain(key.length);
           results.add(key);
         }
       }

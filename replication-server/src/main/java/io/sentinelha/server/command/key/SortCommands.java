@@ -2,12 +2,12 @@ package io.sentinelha.server.command.key;
 
 import static io.sentinelha.server.keyspace.NotificationClass.LIST;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.FloatParser;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -31,7 +31,11 @@ public final class SortCommands implements CommandFamily {
 
   /** An element with its sort key. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared with equals.
-  private record Sorted(byte[] element, double weight, byte @Nullable [] text) {}
+  private record Sorted(byte[] element, double weight, byte @Nullable [] text) {
+    Sorted {
+      Allocations.count(0);
+    }
+  }
 
   @Override
   public void register(DataCommandRegistry registry) {
@@ -45,8 +49,7 @@ public final class SortCommands implements CommandFamily {
     SortOptions options = SortOptions.parse(call.args(), mayStore);
     Object item = call.read(1);
     Value value = item instanceof HeapEntry entry ? entry.value() : null;
-    ResultSizeGuard growth = new ResultSizeGuard(call);
-    List<byte[]> elements = elements(call, item, value, growth);
+    List<byte[]> elements = elements(call, item, value);
     boolean sorts = options.sorts();
     if (!sorts
         && value instanceof SetValue
@@ -59,32 +62,30 @@ public final class SortCommands implements CommandFamily {
       Collections.reverse(elements);
     }
     if (sorts) {
-      elements = sorted(call, elements, options, growth);
+      elements = sorted(call, elements, options);
     }
-    answer(call, options.slice(elements), options, growth);
+    answer(call, options.slice(elements), options);
   }
 
   private static List<byte[]> elements(
-      DataCall call, @Nullable Object item, @Nullable Value value, ResultSizeGuard growth) {
+      DataCall call, @Nullable Object item, @Nullable Value value) {
     List<byte[]> elements = new ArrayList<>();
     if (item == null) {
       return elements;
     }
     if (value instanceof ListValue list) {
       for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); ) {
-        elements.add(kept(cursor.element().toArray(), growth));
+        elements.add(cursor.element().toArray());
       }
     } else if (value instanceof SetValue set) {
       for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
-        elements.add(kept(cursor.member().toArray(), growth));
+        elements.add(cursor.member().toArray());
       }
-    } else if (value instanceof ZsetValue) {
-      ZsetValue zset = call.write(1, ZsetValue.class);
-      if (zset != null) {
-        zset.convertToLarge(); // Redis converts it too, as OBJECT ENCODING shows.
-        for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
-          elements.add(kept(cursor.member().toArray(), growth));
-        }
+    } else if (value instanceof ZsetValue zset) {
+      // Redis converts it too, as OBJECT ENCODING shows.
+      call.reencode((HeapEntry) item, zset::convertToLarge);
+      for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
+        elements.add(cursor.member().toArray());
       }
     } else {
       throw CommandError.WRONG_TYPE;
@@ -92,13 +93,7 @@ public final class SortCommands implements CommandFamily {
     return elements;
   }
 
-  private static byte[] kept(byte[] element, ResultSizeGuard growth) {
-    growth.retain(element.length);
-    return element;
-  }
-
-  private static List<byte[]> sorted(
-      DataCall call, List<byte[]> elements, SortOptions options, ResultSizeGuard growth) {
+  private static List<byte[]> sorted(DataCall call, List<byte[]> elements, SortOptions options) {
     List<Sorted> all = new ArrayList<>();
     for (byte[] element : elements) {
       Slice by = options.by();
@@ -110,7 +105,6 @@ public final class SortCommands implements CommandFamily {
           throw NOT_A_NUMBER;
         }
       }
-      growth.retain(by == null || text == null ? 0 : text.length);
       all.add(new Sorted(element, weight, text));
     }
     Comparator<Sorted> order = options.alpha() ? texts(options) : SortCommands::compareWeights;
@@ -145,17 +139,14 @@ public final class SortCommands implements CommandFamily {
     return text.length;
   }
 
-  private static void answer(
-      DataCall call, List<byte[]> elements, SortOptions options, ResultSizeGuard growth) {
+  private static void answer(DataCall call, List<byte[]> elements, SortOptions options) {
     List<byte @Nullable []> result = new ArrayList<>();
     for (byte[] element : elements) {
       if (options.gets().isEmpty()) {
         result.add(element);
       }
       for (Slice pattern : options.gets()) {
-        byte[] found = SortPattern.lookUp(call, pattern, element);
-        growth.retain(found == null ? 0 : found.length);
-        result.add(found);
+        result.add(SortPattern.lookUp(call, pattern, element));
       }
     }
     if (options.store() > 0) {

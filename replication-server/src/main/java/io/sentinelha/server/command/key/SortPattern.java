@@ -1,12 +1,12 @@
 package io.sentinelha.server.command.key;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ final class SortPattern {
     int arrow = characters.indexOf("->", star + 1);
     boolean field = arrow >= 0 && arrow + 2 < text.length;
     int end = field ? arrow : text.length;
-    byte[] key = Arrays.copyOf(text, end - 1 + element.length);
+    byte[] key = Allocations.copyOf(text, end - 1 + element.length);
     System.arraycopy(element, 0, key, star, element.length);
     System.arraycopy(text, star + 1, key, star + element.length, end - star - 1);
     Object item = call.engine().keys().find(call.db(), key);

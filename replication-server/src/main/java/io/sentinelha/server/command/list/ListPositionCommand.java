@@ -3,7 +3,6 @@ package io.sentinelha.server.command.list;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.collection.ListValue;
 import java.util.ArrayList;
@@ -60,7 +59,6 @@ final class ListPositionCommand {
     long size = list.size();
     long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1; // Redis overflows there.
     Args args = call.args();
-    ResultSizeGuard growth = new ResultSizeGuard(call);
     List<Long> found = new ArrayList<>();
     ListValue.Cursor cursor = list.cursor(backwards ? size - 1 : 0, backwards);
     for (long i = 0; (maxLength == 0 || i < maxLength) && cursor.next(); i++) {
@@ -69,7 +67,6 @@ final class ListPositionCommand {
           skip--;
           continue;
         }
-        growth.retain(0);
         found.add(backwards ? size - 1 - i : i);
         if (found.size() == count) {
           break;

@@ -6,7 +6,6 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ElementView;
@@ -54,13 +53,7 @@ final class SetAlgebra {
 
   private static SetValue result(DataCall call, Operation operation, int from) {
     SetValue result = new SetValue(call.engine().encodingLimits());
-    ResultSizeGuard growth = new ResultSizeGuard(call);
-    operation.run(
-        sets(call, from, call.args().count()),
-        member -> {
-          result.add(member);
-          growth.growTo(result.memory());
-        });
+    operation.run(sets(call, from, call.args().count()), result::add);
     return result;
   }
 

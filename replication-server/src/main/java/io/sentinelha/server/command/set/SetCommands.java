@@ -12,7 +12,6 @@ import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
 import io.sentinelha.server.command.base.RandomSample;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -187,7 +186,6 @@ public final class SetCommands implements CommandFamily {
   /** Selects distinct random members. */
   private List<byte[]> choose(DataCall call, SetValue set, long count) {
     List<byte[]> chosen = new ArrayList<>();
-    ResultSizeGuard growth = new ResultSizeGuard(call);
     if (RandomSample.isSmallSample(set.size(), count)) {
       ElementView found = new ElementView();
       Set<Bytes> distinct = new HashSet<>();
@@ -195,7 +193,6 @@ public final class SetCommands implements CommandFamily {
         set.random(call.engine().random(), found);
         byte[] member = found.toArray();
         if (distinct.add(Bytes.of(member))) {
-          growth.retain(member.length);
           chosen.add(member);
         }
       }
@@ -204,7 +201,6 @@ public final class SetCommands implements CommandFamily {
     RandomSample picks = new RandomSample(call.engine().random(), set.size(), count);
     for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
       if (picks.takesNext()) {
-        growth.retain(cursor.member().length());
         chosen.add(cursor.member().toArray());
       }
     }

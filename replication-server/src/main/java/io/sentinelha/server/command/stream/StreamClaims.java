@@ -226,7 +226,6 @@ final class StreamClaims {
   }
 
   private void autoClaim(StreamId start, long idle, long count) {
-    StreamGroups.requireHeapForClaims(Math.min(count, group.pendingCount()), call.args().size());
     int scanLimit = (int) Math.min(count * SCAN_FACTOR, Integer.MAX_VALUE - 8);
     List<PendingEntry> candidates = group.pendingRange(start, scanLimit + 1);
     List<StreamId> gone = new ArrayList<>();

@@ -8,7 +8,6 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.SubcommandHelp;
-import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements XGROUP and XACK, and the helpers that all consumer group commands share. */
 final class StreamGroups {
-
-  /** Bytes of a propagated XCLAIM, excluding key, group and consumer names. */
-  private static final long CLAIM_BYTES = 160;
 
   private static final byte[] XCLAIM = ByteText.toBytes("XCLAIM");
   private static final byte[] XGROUP = ByteText.toBytes("XGROUP");
@@ -273,12 +269,5 @@ final class StreamGroups {
       call.changed();
     }
     call.reply().integer(count);
-  }
-
-  /** Rejects a command if the heap cannot hold the XCLAIM commands that it would propagate. */
-  static void requireHeapForClaims(long count, long bytesOfNames) {
-    if (!HeapHeadroom.OF_PROCESS.fitsWrite(count * (CLAIM_BYTES + bytesOfNames))) {
-      throw CommandError.HEAP_EXHAUSTED;
-    }
   }
 }

@@ -7,15 +7,12 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.stream.ConsumerGroup;
-import io.sentinelha.server.store.stream.StreamConsumer;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.ArrayList;
@@ -31,9 +28,6 @@ final class StreamRead {
 
   /** The default COUNT for a client that was blocked. */
   private static final long DEFAULT_COUNT_AFTER_BLOCK = 1_000;
-
-  /** For a COUNT up to this, the memory check does not count the available entries. */
-  private static final long FEW = 100;
 
   private static final byte[] STREAMS = "STREAMS".getBytes(ISO_8859_1);
 
@@ -246,39 +240,7 @@ final class StreamRead {
 
   // --- The reply ---
 
-  /** Checks memory before replying, because each delivery is recorded and propagated. */
-  private void requireMemory(List<Part> parts) {
-    long again = 0;
-    long fresh = 0;
-    for (Part part : parts) {
-      StreamValue stream = call.write(part.key(), StreamValue.class);
-      ConsumerGroup members = stream == null ? null : stream.group(groupName());
-      if (stream == null || members == null) {
-        continue;
-      }
-      if (part.history()) {
-        StreamConsumer known = members.consumer(consumer());
-        again += known == null ? 0 : Math.min(limit(), known.pendingCount());
-      } else if (!noAck) {
-        fresh +=
-            limit() <= FEW
-                ? limit()
-                : stream.count(part.after().next(), StreamId.MAX, false, limit());
-      }
-    }
-    ResultSizeGuard.require(call, again * ConsumerGroup.PENDING_BYTES);
-    if (fresh > 0) {
-      call.engine().eviction().requireReserve(fresh * ConsumerGroup.PENDING_BYTES);
-      long longestKey = parts.stream().mapToLong(part -> args.length(part.key())).max().orElse(0);
-      StreamGroups.requireHeapForClaims(
-          fresh, longestKey + args.length(group) + args.length(group + 1));
-    }
-  }
-
   private void answer(List<Part> parts) {
-    if (grouped && !LinkRole.isReplaying(call.client())) {
-      requireMemory(parts);
-    }
     ReplyBuffer reply = call.reply();
     if (reply.isResp3()) {
       reply.map(parts.size());
@@ -290,7 +252,10 @@ final class StreamRead {
         reply.array(2);
       }
       reply.bulk(args.slice(part.key()));
-      StreamValue stream = call.write(part.key(), StreamValue.class);
+      StreamValue stream =
+          grouped
+              ? call.write(part.key(), StreamValue.class)
+              : call.find(part.key(), StreamValue.class);
       if (stream == null) {
         throw new IllegalStateException("the stream disappeared during the read");
       }
@@ -347,7 +312,7 @@ final class StreamRead {
     if (grouped && (item == null || Items.type(item) != ValueType.STREAM)) {
       throw CommandError.of("UNBLOCKED the stream key no longer exists");
     }
-    StreamValue stream = call.write(key, StreamValue.class);
+    StreamValue stream = call.find(key, StreamValue.class);
     if (stream == null) {
       return false;
     }

@@ -9,7 +9,6 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -190,19 +189,15 @@ public final class BitCommands implements CommandFamily {
       sources[i] = string == null ? Slice.of(new byte[0]) : Items.text(string);
       length = Math.max(length, sources[i].length());
     }
-    StringEditCommands.requireHeap(call, length);
     boolean propagatesResult = !operation.isInRedis70() && call.engine().propagator().isActive();
-    if (propagatesResult) {
-      ResultSizeGuard.requirePropagation(call, length);
-    }
     byte[] result = Bits.combine(operation, sources, length);
     Object old = call.find(2);
     if (length > 0) {
-      call.putString(2, old, result, 0, length, Items.NEVER, true);
-      call.changed(2, STRING, "set");
       if (propagatesResult) {
         call.propagate(SET, args.bytes(2), result);
       }
+      call.put(old, Items.adoptString(args.slice(2), result, Items.NEVER, true));
+      call.changed(2, STRING, "set");
     } else if (old != null) {
       call.remove(2);
       call.changed(2, GENERIC, "del");

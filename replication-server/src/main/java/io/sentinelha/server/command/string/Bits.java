@@ -1,5 +1,6 @@
 package io.sentinelha.server.command.string;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -94,7 +95,7 @@ final class Bits {
     if (operation == Operation.ONE) {
       return inExactlyOne(sources, length);
     }
-    byte[] result = new byte[length];
+    byte[] result = Allocations.bytes(length);
     Slice first = sources[0];
     System.arraycopy(first.array(), first.start(), result, 0, first.length());
     if (operation == Operation.NOT) {
@@ -141,7 +142,7 @@ final class Bits {
   }
 
   private static byte[] inExactlyOne(Slice[] sources, int length) {
-    byte[] result = new byte[length];
+    byte[] result = Allocations.bytes(length);
     for (int i = 0; i < length; i++) {
       int seen = 0;
       int repeated = 0;

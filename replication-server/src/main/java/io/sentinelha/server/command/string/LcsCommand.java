@@ -1,16 +1,15 @@
 package io.sentinelha.server.command.string;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /** Implements LCS, the longest common subsequence of two strings, by dynamic programming. */
@@ -42,8 +41,7 @@ final class LcsCommand {
       throw CommandError.of(
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
     }
-    ResultSizeGuard.require(call, cells / Byte.SIZE + Integer.BYTES * (b.length() + 1L));
-    BitSet goesUp = new BitSet((int) cells);
+    byte[] goesUp = Allocations.bytes((int) (cells / Byte.SIZE + 1));
     int total = compare(a, b, goesUp);
     if (options.length) {
       call.reply().integer(total);
@@ -88,16 +86,17 @@ final class LcsCommand {
   }
 
   /** Returns the LCS length. Keeps one row of the table, and one bit per cell for backtracking. */
-  private static int compare(Slice a, Slice b, BitSet goesUp) {
+  private static int compare(Slice a, Slice b, byte[] goesUp) {
     int width = b.length() + 1;
-    int[] row = new int[width];
+    int[] row = Allocations.ints(width);
     for (int i = 1; i <= a.length(); i++) {
       byte c = a.array()[a.start() + i - 1];
       int diagonal = 0;
       for (int j = 1; j < width; j++) {
         int above = row[j];
         if (above > row[j - 1]) {
-          goesUp.set(i * width + j);
+          int cell = i * width + j;
+          goesUp[cell >> 3] |= (byte) (1 << (cell & 7));
         }
         row[j] = c == b.array()[b.start() + j - 1] ? diagonal + 1 : Math.max(above, row[j - 1]);
         diagonal = above;
@@ -106,8 +105,12 @@ final class LcsCommand {
     return row[b.length()];
   }
 
+  private static boolean isSet(byte[] bits, int index) {
+    return (bits[index >> 3] & (1 << (index & 7))) != 0;
+  }
+
   /** Backtracks from the end, so the matches are in reverse order. */
-  private static List<Match> walk(Slice a, Slice b, BitSet goesUp, byte[] common) {
+  private static List<Match> walk(Slice a, Slice b, byte[] goesUp, byte[] common) {
     List<Match> matches = new ArrayList<>();
     int width = b.length() + 1;
     int left = common.length;
@@ -127,7 +130,7 @@ final class LcsCommand {
         }
         i--;
         j--;
-      } else if (goesUp.get(i * width + j)) {
+      } else if (isSet(goesUp, i * width + j)) {
         i--;
       } else {
         j--;

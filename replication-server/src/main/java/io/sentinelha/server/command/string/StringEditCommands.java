@@ -3,18 +3,17 @@ package io.sentinelha.server.command.string;
 import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.LongDouble;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
-import io.sentinelha.server.store.LongString;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Implements INCR and its variants, APPEND, SETRANGE and GETRANGE. */
@@ -25,7 +24,7 @@ final class StringEditCommands {
   private static final byte[] SET = "SET".getBytes(ISO_8859_1);
   private static final byte[] KEEPTTL = "KEEPTTL".getBytes(ISO_8859_1);
 
-  private final byte[] digits = new byte[Numbers.MAX_LENGTH];
+  private final byte[] digits = Allocations.bytes(Numbers.MAX_LENGTH);
 
   void register(DataCommandRegistry registry) {
     registry
@@ -92,7 +91,6 @@ final class StringEditCommands {
     Object old = call.findString(1);
     int length = old == null ? 0 : Items.textLength(old);
     requireLength(call, length + (long) args.length(2));
-    requireHeap(call, length + (long) args.length(2));
     if (old == null) {
       call.putString(1, null, args.buffer(), args.start(2), args.length(2), Items.NEVER, false);
     } else {
@@ -123,13 +121,10 @@ final class StringEditCommands {
 
   /** Writes into the string of the first key, which was just looked up, padding with zeros. */
   static void write(DataCall call, @Nullable Object old, int at, Slice text) {
-    if (old == null || at + text.length() > Items.textLength(old)) {
-      requireHeap(call, at + text.length());
-    }
     if (old == null) {
-      byte[] padded = new byte[at + text.length()];
+      byte[] padded = Allocations.bytes(at + text.length());
       System.arraycopy(text.array(), text.start(), padded, at, text.length());
-      call.putString(1, null, padded, 0, padded.length, Items.NEVER, true);
+      call.put(null, Items.adoptString(call.args().slice(1), padded, Items.NEVER, true));
     } else {
       overwrite(call, old, at, text);
     }
@@ -139,27 +134,18 @@ final class StringEditCommands {
     if (old instanceof byte[]) {
       Slice before = Items.text(old);
       byte[] changed =
-          Arrays.copyOf(before.toArray(), Math.max(before.length(), at + text.length()));
+          Allocations.copyOf(before.toArray(), Math.max(before.length(), at + text.length()));
       System.arraycopy(text.array(), text.start(), changed, at, text.length());
-      call.putString(1, old, changed, 0, changed.length, Items.expireAt(old), true);
+      call.put(old, Items.adoptString(call.args().slice(1), changed, Items.expireAt(old), true));
       return;
     }
-    LongString string = call.write(1, LongString.class);
-    if (string == null) {
-      throw new IllegalStateException("the string disappeared during the write");
-    }
-    string.write(at, text);
+    call.writeString((HeapEntry) old, at, text);
   }
 
   private static void requireLength(DataCall call, long length) {
     if (length > CommandArguments.maxStringLength(call)) {
       throw CommandError.TOO_LONG;
     }
-  }
-
-  /** Throws an OOM error if the heap cannot hold a string of this length. */
-  static void requireHeap(DataCall call, long length) {
-    ResultSizeGuard.require(call, 2 * length); // It is copied as it grows.
   }
 
   private static void getRange(DataCall call) {

@@ -10,7 +10,6 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.FloatParser;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ElementView;
@@ -64,7 +63,6 @@ final class ZsetAlgebra {
     private final Kind kind;
     private final boolean storing;
     private final List<ScoredSource> sources = new ArrayList<>();
-    private final ResultSizeGuard growth;
     private Aggregate aggregate = Aggregate.SUM;
 
     /** Whether COUNT was named, even if a later AGGREGATE replaced it. */
@@ -75,7 +73,6 @@ final class ZsetAlgebra {
 
     Request(DataCall call, Kind kind, boolean storing) {
       this.args = call.args();
-      this.growth = new ResultSizeGuard(call);
       this.kind = kind;
       this.storing = storing;
       int number = storing ? 2 : 1;
@@ -142,7 +139,6 @@ final class ZsetAlgebra {
 
   /** Redis 7.0 lacks AGGREGATE COUNT, so the replicas and the AOF get the result instead. */
   private static void propagateResult(DataCall call, ZsetValue result) {
-    ResultSizeGuard.requirePropagation(call, result.memory());
     byte[] key = call.args().bytes(1);
     // The lookup also propagates the expiry of an old value, which must precede the ZADD.
     if (call.peek(1) != null) {
@@ -186,9 +182,8 @@ final class ZsetAlgebra {
     return result;
   }
 
-  private static void put(Request request, ZsetValue into, ElementView member, double score) {
+  private static void put(ZsetValue into, ElementView member, double score) {
     into.put(score, member.array(), member.start(), member.length());
-    request.growth.growTo(into.memory());
   }
 
   private static void unite(Request request, ZsetValue result) {
@@ -201,7 +196,6 @@ final class ZsetAlgebra {
               result.remove(member.array(), member.start(), member.length());
             }
             put(
-                request,
                 result,
                 member,
                 Double.isNaN(before) ? weighted : request.aggregate.of(before, weighted));
@@ -223,7 +217,7 @@ final class ZsetAlgebra {
             }
             all = request.aggregate.of(all, request.aggregate.weighted(sources.get(i), other));
           }
-          put(request, result, member, all);
+          put(result, member, all);
           return true;
         });
   }
@@ -237,7 +231,7 @@ final class ZsetAlgebra {
     first.forEach(
         (member, score) -> {
           if (removes || others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
-            put(request, result, member, score);
+            put(result, member, score);
           }
           return true;
         });

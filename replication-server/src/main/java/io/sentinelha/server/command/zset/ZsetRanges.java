@@ -6,7 +6,6 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
-import io.sentinelha.server.command.base.ResultSizeGuard;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ElementView;
@@ -158,11 +157,9 @@ final class ZsetRanges {
     if (zset != null) {
       RankRange range = request.range(zset, bounds);
       ZsetValue.Cursor cursor = cursor(zset, range, request.isDown());
-      ResultSizeGuard growth = new ResultSizeGuard(call);
       for (long left = range.count(); left > 0 && cursor.next(); left--) {
         ElementView member = cursor.member();
         result.put(cursor.score(), member.array(), member.start(), member.length());
-        growth.growTo(result.memory());
       }
     }
     CollectionCommandSupport.store(call, 1, result, ZSET, "zrangestore", 1);

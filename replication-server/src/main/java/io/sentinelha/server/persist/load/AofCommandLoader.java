@@ -158,7 +158,9 @@ public final class AofCommandLoader implements IncrementalFileLoader {
   }
 
   private boolean fill() throws IOException {
-    System.arraycopy(buffer, at, buffer, 0, end - at);
+    if (at > 0) {
+      System.arraycopy(buffer, at, buffer, 0, end - at);
+    }
     offset += at;
     end -= at;
     at = 0;
@@ -166,11 +168,13 @@ public final class AofCommandLoader implements IncrementalFileLoader {
     if (left <= 0) {
       return false;
     }
-    int wanted = (int) Math.min(Math.max(reader.expectedBytes(), 2L * end), end + left);
-    if (wanted > buffer.length) {
+    // The rest of a command after a large argument is usually short, so do not double for it.
+    long needed = Math.max(reader.expectedBytes(), end + 1L);
+    if (needed > buffer.length || (needed < CHUNK && buffer.length > 4 * CHUNK)) {
+      int wanted = (int) Math.min(Math.max(needed + CHUNK, end + end / 4L), end + left);
       buffer = Arrays.copyOf(buffer, wanted);
     }
-    int free = (int) Math.min(buffer.length - end, left);
+    int free = (int) Math.min(Math.min(buffer.length - end, CHUNK), left);
     int got = channel.read(ByteBuffer.wrap(buffer, end, free));
     if (got <= 0) {
       throw new IOException(path + ": the file shrank while it was being read");

@@ -2,6 +2,7 @@ package io.sentinelha.server.replication.master;
 
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -25,6 +26,7 @@ public final class ConnectedReplicas {
   private static final int MAX_BYTES_PER_WRITE = 512 << 10;
 
   private static final long PUMP_MILLIS = 1;
+  private static final long LARGE_LAG_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
   private final DataEngine engine;
   private final ReplicationSettings settings;
@@ -186,6 +188,7 @@ public final class ConnectedReplicas {
     if (history.offset() != pumpedTo) {
       pumpedTo = history.offset();
       pumpNow();
+      disconnectIfHeapIsFull();
     }
     for (int i = 0; i < all.size(); i++) {
       ServerClient client = all.get(i).client();
@@ -196,6 +199,23 @@ public final class ConnectedReplicas {
             client.last());
         all.get(i).close();
         return; // The list has changed. The next iteration checks the other replicas.
+      }
+    }
+  }
+
+  /** The default output buffer limit of a replica can be more than the whole heap. */
+  private void disconnectIfHeapIsFull() {
+    for (int i = 0; i < all.size(); i++) {
+      ConnectedReplica replica = all.get(i);
+      if (replica.pending() > Math.max(LARGE_LAG_BYTES, backlogSize())
+          && !replica.client().isClosing()
+          && !HeapHeadroom.OF_PROCESS.fits(replica.pending() / 4)) {
+        log.warn(
+            "Disconnecting replica {}: the {} bytes that it has not read fill the heap; raise -Xmx",
+            replica.name(),
+            replica.pending());
+        replica.close();
+        return;
       }
     }
   }

@@ -109,6 +109,20 @@ final class HeldReplies implements OutputGate {
   }
 
   @Override
+  public long retract(long length) {
+    int kept = (int) Math.min(length, held());
+    end -= kept;
+    first -= length - kept;
+    return length - kept;
+  }
+
+  @Override
+  public long allocationFor(long length) {
+    boolean grows = (undecided || !waiting.isEmpty()) && bytes.length - end < length;
+    return grows ? held() + Math.max(held(), length) : 0;
+  }
+
+  @Override
   public long held() {
     return (long) end - start;
   }

@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.server.store.SipHash;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ final class CollectionTable {
   private int epoch;
   private boolean sharesDirectory;
   private int size;
+  private int largestItem;
 
   /** Approximate bytes of all items and segments. */
   private long bytes;
@@ -52,6 +54,7 @@ final class CollectionTable {
     epoch = other.epoch;
     sharesDirectory = true;
     size = other.size;
+    largestItem = other.largestItem;
     bytes = other.bytes;
   }
 
@@ -64,6 +67,10 @@ final class CollectionTable {
 
   int size() {
     return size;
+  }
+
+  int largestItem() {
+    return largestItem;
   }
 
   long memory() {
@@ -141,6 +148,7 @@ final class CollectionTable {
       part = directory[index(hash)];
     }
     part.add(hash, item, true);
+    largestItem = Math.max(largestItem, item.length);
     bytes += memory(item);
     size++;
   }
@@ -148,6 +156,7 @@ final class CollectionTable {
   private byte @Nullable [] replace(TableSegment part, int slot, byte[] item) {
     byte[] old = part.items[slot];
     part.replace(slot, item);
+    largestItem = Math.max(largestItem, item.length);
     bytes += memory(item) - (old == null ? 0 : memory(old));
     return old;
   }
@@ -177,6 +186,7 @@ final class CollectionTable {
   private TableSegment writable(int hash) {
     TableSegment part = directory[index(hash)];
     if (part.epoch != epoch) {
+      Allocations.count(memory(part));
       TableSegment copy = part.copy(epoch);
       link(copy, hash);
       return copy;

@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Slice;
 import java.util.Arrays;
@@ -51,7 +52,7 @@ public final class ElementView {
   }
 
   public byte[] toArray() {
-    return Arrays.copyOfRange(array, start, start + length);
+    return Allocations.copyOfRange(array, start, start + length);
   }
 
   public boolean sameAs(byte[] other, int from, int size) {

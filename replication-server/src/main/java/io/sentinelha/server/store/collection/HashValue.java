@@ -376,6 +376,11 @@ public final class HashValue implements Value {
   }
 
   @Override
+  public long largestElement() {
+    return table == null ? memory() : table.largestItem();
+  }
+
+  @Override
   public long size() {
     return packed != null ? packed.count() / 2 : table().size();
   }

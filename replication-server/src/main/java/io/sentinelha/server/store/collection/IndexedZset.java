@@ -32,6 +32,10 @@ final class IndexedZset {
     return table.memory() + ranking.memory();
   }
 
+  int largestItem() {
+    return table.largestItem();
+  }
+
   double score(byte[] member, int from, int length) {
     byte[] item = table.find(member, from, length);
     return item == null ? Double.NaN : ItemLayout.score(item);

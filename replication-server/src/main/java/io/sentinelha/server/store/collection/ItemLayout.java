@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -50,7 +51,7 @@ enum ItemLayout {
   }
 
   static byte[] scored(double score, byte[] key, int from, int length) {
-    byte[] item = new byte[SCORE + length];
+    byte[] item = Allocations.bytes(SCORE + length);
     LONGS.set(item, 0, Double.doubleToRawLongBits(score));
     System.arraycopy(key, from, item, SCORE, length);
     return item;
@@ -63,7 +64,7 @@ enum ItemLayout {
   static byte[] pair(
       byte[] key, int keyFrom, int keyLength, byte[] value, int valueFrom, int valueLength) {
     int head = keyLength < LONG_KEY ? 1 : 5;
-    byte[] item = new byte[Math.addExact(head + keyLength, valueLength)];
+    byte[] item = Allocations.bytes(Math.addExact(head + keyLength, valueLength));
     if (head == 1) {
       item[0] = (byte) keyLength;
     } else {

@@ -16,6 +16,7 @@ final class ListChunks {
   private int epoch;
   private boolean sharesArray;
   private long bytes;
+  private int largestChunk;
 
   /** The accounted memory of the chunk that {@link #writable} returned last. */
   private long before;
@@ -31,6 +32,7 @@ final class ListChunks {
     epoch = other.epoch;
     sharesArray = true;
     bytes = other.bytes;
+    largestChunk = other.largestChunk;
   }
 
   /** A copy-on-write copy, made in constant time. */
@@ -42,6 +44,10 @@ final class ListChunks {
 
   int count() {
     return count;
+  }
+
+  int largestChunk() {
+    return largestChunk;
   }
 
   long memory() {
@@ -72,6 +78,7 @@ final class ListChunks {
   /** Updates the memory accounting for the chunk that {@link #writable} returned last. */
   void changed(MutableListpack chunk) {
     bytes += memory(chunk) - before;
+    largestChunk = Math.max(largestChunk, chunk.size());
     before = memory(chunk);
   }
 
@@ -96,6 +103,7 @@ final class ListChunks {
   void insert(int node, MutableListpack chunk) {
     chunk.epoch = epoch;
     bytes += memory(chunk);
+    largestChunk = Math.max(largestChunk, chunk.size());
     boolean left = node < count / 2 || (node == 0 && count == 1);
     if (left ? first == 0 : first + count == array.length) {
       int spare = Math.max(1, count / 2);

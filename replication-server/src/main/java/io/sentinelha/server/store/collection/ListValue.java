@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
@@ -278,20 +279,27 @@ public final class ListValue implements Value {
       MutableListpack chunk = nodes.get(node);
       if (backwards) {
         if (at == chunk.first()) {
-          chunk = nodes.get(--node);
+          chunk = enter(--node);
           at = chunk.end();
         }
         at = chunk.previous(at);
         chunk.read(at, element);
       } else {
         if (at == chunk.end()) {
-          chunk = nodes.get(++node);
+          chunk = enter(++node);
           at = chunk.first();
         }
         chunk.read(at, element);
         at = chunk.next(at);
       }
       return true;
+    }
+
+    /** An element can take two bytes, far less than any object that the caller keeps for it. */
+    private MutableListpack enter(int index) {
+      MutableListpack chunk = nodes.get(index);
+      Allocations.count(2L * Long.BYTES * chunk.count());
+      return chunk;
     }
 
     public ElementView element() {
@@ -317,6 +325,11 @@ public final class ListValue implements Value {
   @Override
   public long memory() {
     return OVERHEAD + nodes.memory();
+  }
+
+  @Override
+  public long largestElement() {
+    return nodes.largestChunk();
   }
 
   @Override

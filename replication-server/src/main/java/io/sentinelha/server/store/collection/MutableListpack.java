@@ -1,12 +1,12 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.packed.ListpackEntry;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -42,7 +42,7 @@ final class MutableListpack {
 
   /** An empty listpack with preallocated capacity, placed for inserts at the head or the tail. */
   MutableListpack(int spare, boolean atHead) {
-    this(new byte[spare], atHead ? spare : 0, atHead ? spare : 0, 0);
+    this(Allocations.bytes(spare), atHead ? spare : 0, atHead ? spare : 0, 0);
   }
 
   private MutableListpack(byte[] bytes, int start, int end, int count) {
@@ -62,7 +62,7 @@ final class MutableListpack {
   }
 
   MutableListpack copy() {
-    return new MutableListpack(Arrays.copyOfRange(bytes, start, end), 0, end - start, count);
+    return new MutableListpack(Allocations.copyOfRange(bytes, start, end), 0, end - start, count);
   }
 
   int count() {
@@ -213,8 +213,8 @@ final class MutableListpack {
       kept++;
     }
     MutableListpack tail =
-        new MutableListpack(Arrays.copyOfRange(bytes, at, end), 0, end - at, count - kept);
-    bytes = Arrays.copyOfRange(bytes, start, at);
+        new MutableListpack(Allocations.copyOfRange(bytes, at, end), 0, end - at, count - kept);
+    bytes = Allocations.copyOfRange(bytes, start, at);
     start = 0;
     end = bytes.length;
     count = kept;
@@ -224,7 +224,7 @@ final class MutableListpack {
   /** Releases spare capacity. */
   void trim() {
     if (bytes.length > end - start) {
-      bytes = Arrays.copyOfRange(bytes, start, end);
+      bytes = Allocations.copyOfRange(bytes, start, end);
       end -= start;
       start = 0;
     }
@@ -250,7 +250,7 @@ final class MutableListpack {
     }
     int size = end - start + more;
     int spare = Math.max(Math.min(size / 2, 1 << 12), MIN_SPARE_BYTES);
-    byte[] grown = new byte[size > 1 << 20 ? size : (size + spare + 7) & ~7];
+    byte[] grown = Allocations.bytes(size > 1 << 20 ? size : (size + spare + 7) & ~7);
     int newStart = head < tail ? grown.length - size : 0;
     System.arraycopy(bytes, start, grown, newStart, head);
     System.arraycopy(bytes, at + before, grown, newStart + head + after, tail);
@@ -263,7 +263,7 @@ final class MutableListpack {
   /** The RDB representation, with header and terminator. */
   byte[] encoded() {
     int size = end - start;
-    byte[] all = new byte[size + FRAME];
+    byte[] all = Allocations.bytes(size + FRAME);
     writeHeader(all);
     System.arraycopy(bytes, start, all, ListpackEntry.HEADER, size);
     all[all.length - 1] = ListpackEntry.END;
@@ -272,7 +272,7 @@ final class MutableListpack {
 
   /** Like {@link #encoded}, in parts that share the entries instead of copying them. */
   List<Slice> encodedParts() {
-    byte[] header = new byte[ListpackEntry.HEADER];
+    byte[] header = Allocations.bytes(ListpackEntry.HEADER);
     writeHeader(header);
     return List.of(
         Slice.of(header),

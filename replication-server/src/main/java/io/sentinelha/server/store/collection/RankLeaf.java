@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ final class RankLeaf extends RankNode {
     if (newEpoch == epoch) {
       return this;
     }
+    Allocations.count(2L * Long.BYTES * scores.length);
     RankLeaf copy = new RankLeaf(newEpoch, scores.clone(), items.clone(), slots.clone());
     copy.size = size;
     copy.count = count;

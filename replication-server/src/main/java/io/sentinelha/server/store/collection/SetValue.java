@@ -1,10 +1,10 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -117,7 +117,7 @@ public final class SetValue implements Value {
       }
       toTable();
     }
-    byte[] item = Arrays.copyOfRange(member, from, from + length);
+    byte[] item = Allocations.copyOfRange(member, from, from + length);
     return table().put(item) == null;
   }
 
@@ -298,6 +298,11 @@ public final class SetValue implements Value {
     }
     return OVERHEAD
         + (packed != null ? MutableListpack.OVERHEAD + packed.capacity() : table().memory());
+  }
+
+  @Override
+  public long largestElement() {
+    return table == null ? memory() : table.largestItem();
   }
 
   @Override

@@ -300,6 +300,11 @@ public final class ZsetValue implements Value {
   }
 
   @Override
+  public long largestElement() {
+    return indexed == null ? memory() : indexed.largestItem();
+  }
+
+  @Override
   public long size() {
     return packed != null ? packed.size() : indexed().size();
   }

@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.stream;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ public final class ConsumerGroup {
               b.start() + b.length());
 
   /** Approximate bytes per pending entry, including its slots in two maps. */
-  public static final int PENDING_BYTES = 112;
+  private static final int PENDING_BYTES = 112;
 
   private static final int CONSUMER_BYTES = 200;
 
@@ -66,12 +67,13 @@ public final class ConsumerGroup {
         tally,
         lastId,
         entriesRead);
+    tally.bytes += name.length();
   }
 
   /** A copy-on-write copy for a new owner. */
-  ConsumerGroup copyFor(Object forOwner) {
+  ConsumerGroup copyFor(Object forOwner, MemoryTally ownersTally) {
     return new ConsumerGroup(
-        name, pending.snapshot(), consumers.snapshot(), forOwner, tally, lastId, entriesRead);
+        name, pending.snapshot(), consumers.snapshot(), forOwner, ownersTally, lastId, entriesRead);
   }
 
   ConsumerGroup copy(Object forOwner, MemoryTally other) {
@@ -87,7 +89,11 @@ public final class ConsumerGroup {
   }
 
   long memory() {
-    return (long) PENDING_BYTES * pending.size() + (long) CONSUMER_BYTES * consumers.size();
+    long bytes = name.length() + (long) PENDING_BYTES * pending.size();
+    for (StreamConsumer consumer : consumers()) {
+      bytes += CONSUMER_BYTES + consumer.name.length();
+    }
+    return bytes;
   }
 
   public Slice name() {
@@ -135,7 +141,7 @@ public final class ConsumerGroup {
   public StreamConsumer addConsumer(Slice consumerName, long seenAt) {
     StreamConsumer consumer = new StreamConsumer(Slice.of(consumerName.toArray()), seenAt, owner);
     consumers.put(consumer.name, consumer);
-    tally.bytes += CONSUMER_BYTES;
+    tally.bytes += CONSUMER_BYTES + consumerName.length();
     return consumer;
   }
 
@@ -170,7 +176,7 @@ public final class ConsumerGroup {
       pending.remove(at.key());
     }
     int count = consumer.pending.size();
-    tally.bytes -= CONSUMER_BYTES + (long) PENDING_BYTES * count;
+    tally.bytes -= CONSUMER_BYTES + consumerName.length() + (long) PENDING_BYTES * count;
     return count;
   }
 
@@ -228,6 +234,7 @@ public final class ConsumerGroup {
       CopyOnWriteSortedMap<StreamId, PendingEntry> table, StreamId from, long limit) {
     List<PendingEntry> found = new ArrayList<>();
     for (var at = table.ceiling(from); !at.isEnd() && found.size() < limit; at.next()) {
+      Allocations.count(0);
       found.add(at.value());
     }
     return found;
@@ -239,6 +246,7 @@ public final class ConsumerGroup {
     if (consumer == null) {
       throw new IllegalArgumentException("no consumer " + entry.consumer());
     }
+    Allocations.count(PENDING_BYTES);
     PendingEntry owned =
         new PendingEntry(entry.id(), consumer.name, entry.deliveredAt(), entry.count());
     PendingEntry before = pending.put(owned.id(), owned);

@@ -1,12 +1,12 @@
 package io.sentinelha.server.store.stream;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.packed.ListpackEntry;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * The listpack of a stream node, kept in RDB format: total size (4 bytes), element count (2 bytes,
@@ -30,7 +30,7 @@ final class StreamListpack {
   private int length;
 
   StreamListpack(int capacity) {
-    bytes = new byte[Math.max(capacity, HEADER + 1)];
+    bytes = Allocations.bytes(Math.max(capacity, HEADER + 1));
     bytes[HEADER] = ListpackEntry.END;
     length = HEADER + 1;
     INT.set(bytes, 0, length);
@@ -51,7 +51,7 @@ final class StreamListpack {
   }
 
   byte[] toArray() {
-    return Arrays.copyOf(bytes, length);
+    return Allocations.copyOf(bytes, length);
   }
 
   int capacity() {
@@ -137,7 +137,8 @@ final class StreamListpack {
   private void reserve(int more) {
     if (length + more > bytes.length) {
       bytes =
-          Arrays.copyOf(bytes, Math.max(length + more + TAIL, bytes.length + (bytes.length >> 1)));
+          Allocations.copyOf(
+              bytes, Math.max(length + more + TAIL, bytes.length + (bytes.length >> 1)));
     }
   }
 }

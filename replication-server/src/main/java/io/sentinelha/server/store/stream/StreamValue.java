@@ -364,7 +364,7 @@ public final class StreamValue implements Value {
     if (group == null || group.owner == ownerToken) {
       return group;
     }
-    ConsumerGroup owned = group.copyFor(ownerToken);
+    ConsumerGroup owned = group.copyFor(ownerToken, tally);
     groups.put(owned.name(), owned);
     return owned;
   }

@@ -45,6 +45,8 @@ public final class HeapHeadroom {
   private volatile long gcBackoffUntilNanos;
 
   private volatile long rejectedBytes;
+  private volatile boolean wasExhausted;
+  private volatile long exhaustedUntilNanos;
 
   HeapHeadroom(Heap heap) {
     this.heap = heap;
@@ -74,6 +76,47 @@ public final class HeapHeadroom {
       gcBackoffUntilNanos = ended + GC_BACKOFF_FACTOR * (ended - began);
     }
     return isAvailable;
+  }
+
+  /** Whether the heap, including garbage, is so full that {@link #isExhausted} must be asked. */
+  public boolean isNearlyFull() {
+    return heap.maxBytes() - heap.usedBytes() < (wasExhausted ? 3 : 2) * lastReserve();
+  }
+
+  /**
+   * Whether even small writes must stop, because the heap is full of something that no limit
+   * counts, such as the old values that a snapshot holds. May run a GC.
+   */
+  public boolean isExhausted() {
+    if (!isNearlyFull()) {
+      wasExhausted = false;
+      return false;
+    }
+    long began = heap.nanoTime();
+    if (!wasExhausted || began - exhaustedUntilNanos >= 0) {
+      heap.collect();
+      long ended = heap.nanoTime();
+      exhaustedUntilNanos = ended + GC_BACKOFF_FACTOR * (ended - began);
+      wasExhausted = heap.maxBytes() - heap.usedBytes() < 3 * lastReserve();
+    }
+    return wasExhausted;
+  }
+
+  /** A smaller share of a large heap, which a concurrent collector fills further in normal use. */
+  private long lastReserve() {
+    return Math.min(heap.maxBytes() / 20, (32 << 20) + heap.maxBytes() / 200);
+  }
+
+  /** Notes that this many bytes have become garbage, so that another GC may now succeed. */
+  public void released(long bytes) {
+    if (bytes >= LARGE_BYTES) {
+      gcBackoffUntilNanos = heap.nanoTime();
+    }
+  }
+
+  /** The bytes in use, including garbage. */
+  public long usedBytes() {
+    return heap.usedBytes();
   }
 
   private double usageWith(long bytes) {

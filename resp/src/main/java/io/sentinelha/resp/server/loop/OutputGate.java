@@ -6,6 +6,14 @@ public interface OutputGate {
   /** Accepts reply bytes, which are valid only during the call. */
   void write(byte[] bytes, int from, int length);
 
+  /** Takes back the last bytes written. Returns how many of them the transport has already. */
+  long retract(long bytes);
+
+  /** The size of the array that the gate would allocate to accept this many bytes, or 0. */
+  default long allocationFor(long bytes) {
+    return 0;
+  }
+
   /** Bytes that are held back. */
   long held();
 

@@ -6,6 +6,11 @@ public interface Transport {
   /** Queues reply bytes, which are sent at the end of the event loop iteration. */
   void write(byte[] bytes, int from, int length);
 
+  /** Takes back the last bytes written. A transport that no longer has them closes instead. */
+  default void retract(long bytes) {
+    close();
+  }
+
   /** Schedules a flush for the end of this iteration. */
   void scheduleFlush();
 

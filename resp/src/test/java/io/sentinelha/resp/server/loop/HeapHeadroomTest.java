@@ -44,6 +44,16 @@ final class HeapHeadroomTest {
   }
 
   @Test
+  void memoryOfARefusedCommandIsAvailableAtOnce() {
+    heap.live = 800 * MIB;
+    assertThat(room.fits(200 * MIB)).isFalse();
+    heap.garbage = heap.live;
+    heap.live = 0;
+    room.released(heap.garbage);
+    assertThat(room.fits(200 * MIB)).isTrue();
+  }
+
+  @Test
   void rejectionDoesNotApplyToSmallerAllocations() {
     heap.live = 800 * MIB;
     assertThat(room.fits(200 * MIB)).isFalse();
@@ -56,6 +66,20 @@ final class HeapHeadroomTest {
   void writeNeedsMemoryForItsCopies() {
     assertThat(room.fitsWrite(150 * MIB)).isTrue();
     assertThat(room.fitsWrite(200 * MIB)).isFalse();
+  }
+
+  @Test
+  void onlyLiveDataExhaustsTheHeap() {
+    heap.garbage = 950 * MIB;
+    assertThat(room.isExhausted()).isFalse();
+    heap.live = 950 * MIB;
+    assertThat(room.isExhausted()).isTrue();
+    heap.garbage = heap.live;
+    heap.live = 0;
+    assertThat(room.isExhausted()).as("before the next GC is due").isTrue();
+    heap.now += 400;
+    assertThat(room.isExhausted()).isFalse();
+    assertThat(heap.collections).isEqualTo(3);
   }
 
   private static final class ModelHeap implements HeapHeadroom.Heap {

@@ -1,0 +1,131 @@
+package io.sentinelha.server.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.Slow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What clients, subscribers and the AOF see when a 64 MB server refuses a command. */
+@Slow
+final class RefusalTest {
+
+  private static final String MEGABYTE = "x".repeat(1_000_000);
+  private static final String TOO_MUCH = "MGET" + " text".repeat(100);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @TempDir Path directory;
+  private ForkedServer server;
+  private SummaryClient client;
+
+  @BeforeEach
+  void start() throws IOException {
+    server =
+        SmallServer.start(
+            64, directory, "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0");
+    client = new SummaryClient(server.port());
+    client.call("SET text " + MEGABYTE);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    client.close();
+    server.close();
+  }
+
+  @Test
+  void replyIsRefusedBeforeItsFirstByte() throws IOException {
+    assertOnlyTheLargeReplyIsRefused();
+    String script =
+        "redis.call('incr', 'n') local t = {} for i = 1, 100 do t[i] = ARGV[1] end return t";
+    assertThat(client.call(List.of("EVAL", script, "0", MEGABYTE)))
+        .startsWith("-ERR the command was executed");
+    assertThat(client.call("GET n")).isEqualTo("1");
+
+    client.call("MULTI");
+    for (int i = 0; i < 4000; i++) {
+      client.call("GETRANGE text 0 30000");
+    }
+    assertThat(client.call("EXEC")).startsWith("*4000\n$30001").contains("-OOM the reply");
+
+    assertThat(client.call("CONFIG SET sync-replicas 1")).isEqualTo("+OK"); // Replies are held now.
+    assertOnlyTheLargeReplyIsRefused();
+  }
+
+  private void assertOnlyTheLargeReplyIsRefused() throws IOException {
+    await().atMost(PATIENCE).until(() -> Long.parseLong(client.info("used_memory")) < 8 << 20);
+    for (String line :
+        List.of("ECHO a", TOO_MUCH, "MULTI", "GET text", TOO_MUCH, "ECHO b", "EXEC")) {
+      client.send(List.of(line.split(" ")));
+    }
+    assertThat(client.receive()).isEqualTo("a");
+    assertThat(client.receive()).startsWith("-OOM the reply");
+    for (int i = 0; i < 4; i++) {
+      assertThat(client.receive()).isIn("+OK", "+QUEUED");
+    }
+    assertThat(client.receive()).matches("\\*3\n\\$1000000\n-OOM the reply.*\nb");
+  }
+
+  @Test
+  void changesInPlaceAreUndoneAndNeverAnnounced() throws IOException {
+    client.call("HSET hash field " + MEGABYTE);
+    client.call("XGROUP CREATE stream g 0 MKSTREAM");
+    for (int i = 1; i <= 300; i++) {
+      client.call("XADD stream " + i + " f v");
+    }
+    client.call("CONFIG SET notify-keyspace-events EA");
+    List<String> before = state();
+    try (SummaryClient subscriber = new SummaryClient(server.port())) {
+      subscriber.call("PSUBSCRIBE *");
+      client.call("WATCH hash stream");
+
+      assertThat(client.call("HGETEX hash EX 999 FIELDS 100" + " field".repeat(100)))
+          .startsWith("-OOM");
+      // The consumer's name is propagated with every entry.
+      assertThat(client.call("XREADGROUP GROUP g " + "c".repeat(200_000) + " STREAMS stream >"))
+          .startsWith("-OOM");
+
+      assertThat(state()).isEqualTo(before);
+      client.call("MULTI");
+      client.call("PUBLISH first message");
+      assertThat(client.call("EXEC")).isEqualTo("*1\n:1");
+      assertThat(subscriber.receive()).endsWith("first\nmessage");
+    }
+    assertThat(client.call("XREADGROUP GROUP g c STREAMS stream >")).contains("*300");
+    assertThat(client.call("MEMORY USAGE stream")).isNotIn(before);
+    String pending = client.call("XPENDING stream g");
+    assertThat(client.call("DEBUG LOADAOF")).isEqualTo("+OK");
+    assertThat(client.call("XPENDING stream g")).isEqualTo(pending);
+  }
+
+  private List<String> state() throws IOException {
+    return List.of(
+        client.call("DEBUG DIGEST"),
+        client.call("XINFO STREAM stream FULL"),
+        client.call("MEMORY USAGE stream"),
+        client.info("aof_current_size"),
+        client.info("rdb_changes_since_last_save"));
+  }
+
+  @Test
+  void replicaThatReadsNothingIsDisconnectedBeforeTheHeapIsFull() throws IOException {
+    try (SummaryClient replica = new SummaryClient(server.port())) {
+      replica.call("PSYNC ? -1");
+      await().atMost(PATIENCE).until(() -> client.info("connected_slaves").equals("1"));
+      List<String> write = List.of("SET", "key", "x".repeat(30_000));
+      for (int i = 0; i < 4000; i++) {
+        client.call(write);
+      }
+      await().atMost(PATIENCE).until(() -> client.call(write).equals("+OK"));
+      assertThat(client.info("connected_slaves")).isEqualTo("0");
+    }
+  }
+}
