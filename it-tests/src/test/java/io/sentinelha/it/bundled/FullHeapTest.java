@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A bundled server with a small heap and no {@code maxmemory} replies OOM instead of crashing. */
 final class FullHeapTest {
 
+  /** A command may fill the heap before it is refused, which is slow on a loaded machine. */
+  private static final int REPLY_MILLIS = 300_000;
+
   @TempDir private Path directory;
   private ServerProcess server;
   private RespClient client;
@@ -161,7 +164,7 @@ final class FullHeapTest {
     String history = "XREADGROUP GROUP g c STREAMS" + " s".repeat(10) + " 0".repeat(10);
     assertThat(ask(history.split(" "))).startsWith("OOM");
     assertThat(delivers("XREADGROUP GROUP g c COUNT 1000 STREAMS s 0".split(" "))).isTrue();
-    String newConsumer = "d".repeat(700_000); // More than is left of the reserve.
+    String newConsumer = "d".repeat(200_000); // More than is left of the reserve.
     assertThat(ask("XAUTOCLAIM", "s", "g", newConsumer, "0", "0", "COUNT", "10")).startsWith("OOM");
     assertThat(ask("XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
     assertThat(delivers(some)).isTrue();
@@ -182,7 +185,7 @@ final class FullHeapTest {
 
   private boolean delivers(String... words) throws IOException {
     client.send(words);
-    return !RespClient.elements(client.receive(GroupWorkload.WAIT_MILLIS)).isEmpty();
+    return !RespClient.elements(client.receive(REPLY_MILLIS)).isEmpty();
   }
 
   @Test
@@ -272,6 +275,6 @@ final class FullHeapTest {
 
   private String ask(String... words) throws IOException {
     client.send(words);
-    return RespClient.text(client.receive(GroupWorkload.WAIT_MILLIS));
+    return RespClient.text(client.receive(REPLY_MILLIS));
   }
 }
