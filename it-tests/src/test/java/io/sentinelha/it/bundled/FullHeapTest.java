@@ -198,7 +198,7 @@ final class FullHeapTest {
             "return cmsgpack.unpack(string.char(221, 255, 255, 255, 255):rep(20000))",
             "local s, t = ('x'):rep(1e6), {}"
                 + " for i = 1, 4000 do t[i] = select(2, pcall(function() error(s) end)) end"
-                + " return t[4000]:sub(1, 17)");
+                + " for i = 1, 4000 do if #t[i] < 100 then return t[i] end end");
 
     assertThat(replies.get(0)).isEqualTo("8000000");
     assertThat(replies.get(1)).contains("excessive nesting");

@@ -39,7 +39,10 @@ public final class LuaError extends RuntimeException {
       origin = chunk + ":" + line;
     }
     if (--level == 0 && LuaValues.text(value) != null) {
-      value = chunk + ":" + line + ": " + abbreviate(value);
+      String text = abbreviate(value);
+      ScriptHeapGuard.reserve(
+          2L * text.length()); // A script can keep every message that it catches.
+      value = chunk + ":" + line + ": " + text;
     }
   }
 
