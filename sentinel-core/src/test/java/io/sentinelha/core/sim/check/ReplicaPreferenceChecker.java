@@ -27,7 +27,11 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
   private static final long MAX_LINK_DOWN_PERIODS = 10;
 
   /** The criteria that rank above priority. Only replicas that are equal in them are compared. */
-  private record Data(Optional<Kinship> kinship, Optional<String> stream, boolean neverSynced) {}
+  private record Data(
+      Optional<Kinship> kinship,
+      Optional<String> stream,
+      boolean neverSynced,
+      boolean hasDiverged) {}
 
   private record Report(Data data, int priority, long offset) {}
 
@@ -117,9 +121,27 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
                     new Data(
                         kinship(leader, master, info),
                         info.history().map(History::id),
-                        info.linkDownSeconds() < 0),
+                        info.linkDownSeconds() < 0,
+                        info.history().filter(own -> hasDiverged(leader, master, own)).isPresent()),
                     info.priority().orElseThrow(),
                     info.replicaOffset().orElseThrow()));
+  }
+
+  /**
+   * Whether it has writes that the master's promotion gave up. If the leader's last INFO of the
+   * master is older than that promotion, only the master's replicas show this.
+   */
+  private boolean hasDiverged(SimulatedSupervisor leader, PrimaryView master, History own) {
+    return world.servers().stream()
+        .flatMap(node -> leader.lastInfoOf(node).stream())
+        .filter(
+            info ->
+                info.primary().equals(Optional.of(master.node().address()))
+                    && info.linkDownSeconds() >= 0)
+        .flatMap(info -> info.history().stream())
+        .anyMatch(
+            later ->
+                later.previousId().equals(own.id()) && later.kinshipOf(own) == Kinship.FOREIGN);
   }
 
   private Optional<Kinship> kinship(SimulatedSupervisor leader, PrimaryView master, NodeInfo info) {
