@@ -22,7 +22,8 @@ final class PauseTest {
   @Test
   void aPausedMasterIsReplacedOnlyAfterResume(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(1_000), directory)) {
+    // The supervisors must restart within ten times down-after, or the replicas count as stale.
+    try (ProcessGroup group = ProcessGroup.start(Product.group(6_000), directory)) {
       Await.until(
           "all supervisors accept the pause",
           WAIT_MILLIS,

@@ -294,6 +294,16 @@ enum GroupFault {
       group.detectQuickly();
       group.send(stalled, "SENTINEL DEBUG tilt-trigger 500 tilt-period 300000");
       group.onRepair(() -> group.tune(stalled));
+      // A stall in the first seconds of a process does not count.
+      eventually(
+          () -> {
+            stall(group, stalled);
+            assertThat(RespClient.text(group.attempt(stalled, "INFO sentinel")))
+                .contains("sentinel_tilt:1");
+          });
+    }
+
+    private void stall(BreakableGroup group, ServerProcess stalled) throws Exception {
       stalled.pause();
       eventually(
           () ->
