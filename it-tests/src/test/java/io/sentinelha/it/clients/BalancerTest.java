@@ -20,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -33,7 +34,9 @@ final class BalancerTest {
   private static final int WAIT_MILLIS = 120_000;
 
   @RegisterExtension final Resources resources = new Resources();
-  @TempDir private Path directory;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
 
   private final List<Integer> serverPorts = Ports.free(3);
   private final List<Integer> supervisorPorts = Ports.free(3);

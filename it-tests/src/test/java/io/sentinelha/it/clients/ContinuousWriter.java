@@ -52,7 +52,11 @@ final class ContinuousWriter implements AutoCloseable {
   /** Waits for the success of a write that starts after this call. */
   void awaitWrite() {
     long before = writes();
-    Await.until(name + " writes", WAIT_MILLIS, () -> writes() > before + 1);
+    try {
+      Await.until(name + " writes", WAIT_MILLIS, () -> writes() > before + 1);
+    } catch (IllegalStateException timeout) {
+      throw new AssertionError(errors() + " errors; " + this, timeout);
+    }
   }
 
   private synchronized long writes() {

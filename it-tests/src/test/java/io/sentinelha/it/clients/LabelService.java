@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -114,9 +115,13 @@ final class LabelService implements AutoCloseable {
     }
     metadata.setAll((ObjectNode) patch);
     metadata.put(VERSION, Integer.toString(version + 1));
-    if (patch.path("labels").hasNonNull(LABEL)) {
-      propagation.schedule(() -> target = index, PROPAGATION_MILLIS, TimeUnit.MILLISECONDS);
-    }
+    IntStream.range(0, pods.size())
+        .filter(pod -> podList.at("/items/" + pod + "/metadata/labels").hasNonNull(LABEL))
+        .findFirst()
+        .ifPresent(
+            pod ->
+                propagation.schedule(
+                    () -> target = pod, PROPAGATION_MILLIS, TimeUnit.MILLISECONDS));
     return true;
   }
 
