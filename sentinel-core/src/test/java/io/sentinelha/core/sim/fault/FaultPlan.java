@@ -120,6 +120,11 @@ public record FaultPlan(
     return n % (Long.MAX_VALUE / SEEDS_PER_LOSSLESS_RUN) * SEEDS_PER_LOSSLESS_RUN + 2;
   }
 
+  /** The n-th seed of a run that loses a disk. */
+  public static long lostDiskSeed(long n) {
+    return n % (Long.MAX_VALUE / SEEDS_PER_LOST_DISK) * SEEDS_PER_LOST_DISK + 2;
+  }
+
   private static boolean losesADisk(long seed) {
     return seed % SEEDS_PER_LOST_DISK == 2;
   }

@@ -75,10 +75,7 @@ public final class Simulation {
       return one(transcriptRunner.apply(request.only().get()), out);
     }
     Simulation simulation =
-        new Simulation(
-            request.threads(),
-            request.lossless() ? n -> worlds.apply(FaultPlan.losslessSeed(n)) : worlds,
-            err);
+        new Simulation(request.threads(), n -> worlds.apply(request.nthSeed().applyAsLong(n)), err);
     simulation.runConsecutive(request.from(), request.seeds());
     simulation.runRandom(request.randomSeconds());
     return simulation.report(request.json(), out);

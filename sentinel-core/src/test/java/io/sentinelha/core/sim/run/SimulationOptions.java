@@ -1,10 +1,12 @@
 package io.sentinelha.core.sim.run;
 
+import io.sentinelha.core.sim.fault.FaultPlan;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The command-line options of {@code bin/sim}.
@@ -13,7 +15,7 @@ import java.util.Queue;
  */
 record SimulationOptions(
     boolean help,
-    boolean lossless,
+    LongUnaryOperator nthSeed,
     long from,
     long seeds,
     long randomSeconds,
@@ -32,6 +34,7 @@ record SimulationOptions(
         --seed S              run one seed and print its transcript
         --json FILE           also write the summary to FILE
         --lossless            only runs with write-safety lossless; a third of them lose a disk
+        --lost-disk           only those that lose a disk
         --threads N           default: one for each core
         --mutations           list the deliberate bugs and the seeds that detect them
         --help                print this help
@@ -49,7 +52,7 @@ record SimulationOptions(
    */
   static SimulationOptions read(List<String> args) {
     boolean help = false;
-    boolean lossless = false;
+    LongUnaryOperator nthSeed = n -> n;
     long from = 1;
     Optional<Long> seeds = Optional.empty();
     long randomSeconds = 0;
@@ -62,7 +65,8 @@ record SimulationOptions(
       switch (option) {
         case "-h", "--help" -> help = true;
         case "--seeds" -> seeds = Optional.of(positive(option, left, Long.MAX_VALUE));
-        case "--lossless" -> lossless = true;
+        case "--lossless" -> nthSeed = FaultPlan::losslessSeed;
+        case "--lost-disk" -> nthSeed = FaultPlan::lostDiskSeed;
         case "--from" -> from = number(option, value(option, left));
         case "--random-for" -> randomSeconds = positive(option, left, Integer.MAX_VALUE);
         case "--seed" -> only = Optional.of(number(option, value(option, left)));
@@ -74,7 +78,7 @@ record SimulationOptions(
       }
     }
     long count = seeds.orElse(randomSeconds > 0 ? 0L : DEFAULT_SEEDS);
-    return new SimulationOptions(help, lossless, from, count, randomSeconds, only, json, threads);
+    return new SimulationOptions(help, nthSeed, from, count, randomSeconds, only, json, threads);
   }
 
   private static String value(String option, Queue<String> left) {
