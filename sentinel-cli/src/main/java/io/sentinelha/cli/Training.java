@@ -5,7 +5,6 @@ import io.sentinelha.group.JvmGroup;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.server.warmup.ServerWarmUp;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a typical workload while the JVM records a class-data archive for faster startup. Each kind
@@ -25,9 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Training {
 
   private static final int TIMEOUT_SECONDS = 180;
-  private static final int TIMEOUT_MILLIS = 1_000 * TIMEOUT_SECONDS;
-
-  private static final int PEER_SWITCHOVER_MILLIS = 15_000;
+  static final int TIMEOUT_MILLIS = 1_000 * TIMEOUT_SECONDS;
 
   private final List<String> java;
   private final Path directory;
@@ -51,46 +47,18 @@ final class Training {
 
   private void supervisor() throws IOException, InterruptedException {
     int port = Ports.free(1).get(0);
-    try (JvmGroup group = JvmGroup.start()) {
-      Files.write(
-          directory.resolve("s.conf"),
-          List.of(
-              "bind 127.0.0.1",
-              "port " + port,
-              "sentinel monitor " + JvmGroup.NAME + " 127.0.0.1 " + group.master().port() + " 2"));
+    try (JvmGroup group = JvmGroup.start(TrainingFailovers.SETTINGS)) {
+      Files.write(directory.resolve("s.conf"), TrainingFailovers.configuration(group, port));
       try (ServerProcess trainee = start(Main.class, "s.conf")) {
         Await.until(
             "the supervisor discovers its peers",
             TIMEOUT_MILLIS,
             () -> !trainee.isAlive() || trainee.output().contains("+sentinel"));
-        try (RespClient client = new RespClient(port, TIMEOUT_MILLIS)) {
-          for (String command :
-              List.of("PING", "INFO", "SENTINEL MASTERS", "SENTINEL SWITCHOVER " + JvmGroup.NAME)) {
-            client.send(command.split(" "));
-            client.receive(TIMEOUT_MILLIS);
-          }
+        if (trainee.isAlive()) {
+          new TrainingFailovers(group, port).run();
         }
-        observePeerSwitchover(group, trainee);
         requireSuccess(trainee, trainee.terminate(TIMEOUT_SECONDS));
       }
-    }
-  }
-
-  /** Also trains the path of a supervisor that only learns of a switchover: clients wait for it. */
-  private static void observePeerSwitchover(JvmGroup group, ServerProcess trainee)
-      throws IOException {
-    try (RespClient other = new RespClient(group.supervisors().get(0).port(), TIMEOUT_MILLIS)) {
-      Await.until(
-          "another supervisor leads a switchover",
-          PEER_SWITCHOVER_MILLIS,
-          () -> RespClient.text(other.call("SENTINEL", "SWITCHOVER", JvmGroup.NAME)).equals("OK"));
-      Await.until(
-          "the supervisor learns of the switchover",
-          PEER_SWITCHOVER_MILLIS,
-          () -> trainee.output().contains("+config-update-from"));
-    } catch (IllegalStateException e) {
-      LoggerFactory.getLogger("sentinel")
-          .info("Skipping a training step for the archive: {}", e.getMessage());
     }
   }
 
