@@ -1,5 +1,6 @@
 package io.sentinelha.bench.supervisor;
 
+import io.sentinelha.bench.support.LoadGenerator;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "footprint",
     mixinStandardHelpOptions = true,
-    description = "Time to the first answer, time of a query, and idle memory, with one master.")
+    description =
+        "Start time, query time, idle memory and rate of master lookups, with one master.")
 public final class FootprintBench implements Callable<Integer> {
 
   /** The expected exit status of {@code status}, since the master has no replica. */
@@ -44,9 +46,8 @@ public final class FootprintBench implements Callable<Integer> {
       description = "Seconds before memory is read (${DEFAULT-VALUE}).")
   private int idleSeconds = 600;
 
-  /** A timed operation. */
-  private interface Work {
-    long nanos() throws IOException, InterruptedException;
+  private interface Measurement {
+    double take() throws IOException, InterruptedException;
   }
 
   @Override
@@ -69,8 +70,26 @@ public final class FootprintBench implements Callable<Integer> {
       System.out.println("idle for " + idleSeconds + " s ...");
       TimeUnit.SECONDS.sleep(idleSeconds);
       print("resident, MiB", ours.residentKib() / 1024.0, redis.residentKib() / 1024.0);
+      compareLookups(ours, redis, 1);
+      compareLookups(ours, redis, 16);
     }
     return 0;
+  }
+
+  private void compareLookups(ServerProcess ours, ServerProcess redis, int pipeline)
+      throws IOException, InterruptedException {
+    compare(
+        "lookups/s, pipeline " + pipeline,
+        () -> lookupRate(ours, "a", pipeline),
+        () -> lookupRate(redis, "b", pipeline));
+  }
+
+  private static double lookupRate(ServerProcess supervisor, String master, int pipeline)
+      throws IOException {
+    List<String> lookup = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
+    return new LoadGenerator(50, 1, 1)
+        .run(supervisor.port, lookup, pipeline, 20_000L * pipeline)
+        .rate();
   }
 
   private static String monitor(String name, ServerProcess master) {
@@ -87,15 +106,15 @@ public final class FootprintBench implements Callable<Integer> {
     return process;
   }
 
-  private static long restart(ServerProcess supervisor) throws IOException, InterruptedException {
+  private static double restart(ServerProcess supervisor) throws IOException, InterruptedException {
     supervisor.kill();
     long began = System.nanoTime();
     supervisor.restart();
     Await.ready(supervisor.port);
-    return System.nanoTime() - began;
+    return (System.nanoTime() - began) / 1e6;
   }
 
-  private static long run(String... command) throws IOException, InterruptedException {
+  private static double run(String... command) throws IOException, InterruptedException {
     long began = System.nanoTime();
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -105,21 +124,21 @@ public final class FootprintBench implements Callable<Integer> {
     if (process.waitFor() != 0 && process.exitValue() != CRITICAL) {
       throw new IOException(String.join(" ", command) + " ended with " + process.exitValue());
     }
-    return System.nanoTime() - began;
+    return (System.nanoTime() - began) / 1e6;
   }
 
-  private void compare(String what, Work ours, Work redis)
+  private void compare(String what, Measurement ours, Measurement redis)
       throws IOException, InterruptedException {
     List<Double> own = new ArrayList<>();
     List<Double> other = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
-      own.add(ours.nanos() / 1e6);
-      other.add(redis.nanos() / 1e6);
+      own.add(ours.take());
+      other.add(redis.take());
     }
     print(what, SummaryStatistics.of(own).median(), SummaryStatistics.of(other).median());
   }
 
   private static void print(String what, double ours, double redis) {
-    System.out.printf(Locale.ROOT, "%-24s %8.1f %15.1f %7.1f%n", what, ours, redis, ours / redis);
+    System.out.printf(Locale.ROOT, "%-24s %8.1f %15.1f %7.2f%n", what, ours, redis, ours / redis);
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.bench.supervisor;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -11,13 +12,14 @@ import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.server.ListenException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,19 +32,27 @@ import picocli.CommandLine.Spec;
     name = "scale",
     mixinStandardHelpOptions = true,
     description = {
-      "Lets one supervisor of each contender monitor many idle masters, and measures"
-          + " its CPU, memory and request rate in steady state. Any down or tilt event is a"
+      "Lets the supervisors of each contender monitor many idle masters, and measures"
+          + " CPU, memory and request rate per supervisor in steady state. Any down or tilt event is a"
           + " false alarm, and makes the exit status 1."
     })
 public final class ScaleBench implements Callable<Integer> {
 
-  private static final int READY_MILLIS = 120_000;
+  private static final int READY_MILLIS = 300_000;
+  private static final long POLL_NANOS = 250_000_000;
+  private static final int WARM_UP_SECONDS = 15;
   private static final List<String> ALARMS = List.of("+sdown", "+odown", "+tilt");
 
   @Spec private CommandSpec spec;
 
   @Option(names = "--primaries", defaultValue = "300", description = "Masters (${DEFAULT-VALUE}).")
   private int masters;
+
+  @Option(
+      names = "--supervisors",
+      converter = PositiveIntConverter.class,
+      description = "Supervisors of each contender (${DEFAULT-VALUE}).")
+  private int supervisorCount = 1;
 
   @Option(
       names = "--seconds",
@@ -95,32 +105,62 @@ public final class ScaleBench implements Callable<Integer> {
 
   private ObjectNode measure(String contender, FakeMasters fakes, Path folder)
       throws IOException, InterruptedException {
-    int port = Ports.free(1).get(0);
-    Path conf = configure(folder, port, fakes.ports());
+    List<ServerProcess> supervisors = new ArrayList<>();
+    List<Path> recordings = new ArrayList<>();
     long start = System.nanoTime();
-    try (ServerProcess supervisor =
-        ServerProcess.start(
-            ContenderCommands.command(contender, ours, conf), folder, contender, port)) {
-      Await.until("all masters are up", READY_MILLIS, () -> areUp(port));
-      long ready = (System.nanoTime() - start) / 1_000_000;
-      // Skip the warm-up: JIT compilation and the first INFO replies.
-      int early = alarms(port, 15_000);
-      long cpu = supervisor.cpuMillis();
-      long requests = fakes.requests();
-      long recorded = size(ContenderCommands.recording(conf));
-      long from = System.nanoTime();
-      int alarms = early + alarms(port, seconds * 1_000);
-      double window = (System.nanoTime() - from) / 1e9;
+    try {
+      for (int port : Ports.free(supervisorCount)) {
+        Path home = folder.resolve(Integer.toString(port));
+        Path conf = configure(home, port, fakes.ports());
+        recordings.add(ContenderCommands.recording(conf));
+        supervisors.add(
+            ServerProcess.start(
+                ContenderCommands.command(contender, ours, conf), home, contender, port));
+      }
+      for (ServerProcess supervisor : supervisors) {
+        Await.until(
+            "all masters and peers are known", READY_MILLIS, () -> isReady(supervisor.port));
+      }
       ObjectNode cost = JsonNodeFactory.instance.objectNode();
       cost.put("contender", contender);
-      cost.put("ready_ms", ready);
-      cost.put("cpu_percent_of_a_core", hundredths((supervisor.cpuMillis() - cpu) / 10.0 / window));
-      cost.put("resident_kib", supervisor.residentKib());
-      cost.put("requests_per_second", hundredths((fakes.requests() - requests) / window));
-      long written = size(ContenderCommands.recording(conf)) - recorded;
-      cost.put("recorded_bytes_per_second", Math.round(written / window));
-      return cost.put("false_alarms", alarms);
+      cost.put("ready_ms", (System.nanoTime() - start) / 1_000_000);
+      return measureSteadyState(cost, supervisors, fakes, recordings.get(0));
+    } finally {
+      supervisors.forEach(ServerProcess::close);
     }
+  }
+
+  private ObjectNode measureSteadyState(
+      ObjectNode cost, List<ServerProcess> supervisors, FakeMasters fakes, Path recording)
+      throws IOException, InterruptedException {
+    long earlyAlarms = sum(supervisors, ScaleBench::alarms);
+    TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
+    long cpu = sum(supervisors, ServerProcess::cpuMillis);
+    long requests = fakes.requests();
+    long recorded = size(recording);
+    long from = System.nanoTime();
+    TimeUnit.SECONDS.sleep(seconds);
+    double window = (System.nanoTime() - from) / 1e9;
+    long used = sum(supervisors, ServerProcess::cpuMillis) - cpu;
+    cost.put("cpu_percent_of_a_core", hundredths(used / 10.0 / window / supervisorCount));
+    cost.put("resident_kib", sum(supervisors, ServerProcess::residentKib) / supervisorCount);
+    cost.put(
+        "requests_per_second",
+        hundredths((fakes.requests() - requests) / window / supervisorCount));
+    cost.put("recorded_bytes_per_second", Math.round((size(recording) - recorded) / window));
+    return cost.put("false_alarms", sum(supervisors, ScaleBench::alarms) - earlyAlarms);
+  }
+
+  private interface Reading {
+    long of(ServerProcess supervisor) throws IOException;
+  }
+
+  private static long sum(List<ServerProcess> supervisors, Reading reading) throws IOException {
+    long sum = 0;
+    for (ServerProcess supervisor : supervisors) {
+      sum += reading.of(supervisor);
+    }
+    return sum;
   }
 
   private static double hundredths(double value) {
@@ -156,42 +196,29 @@ public final class ScaleBench implements Callable<Integer> {
     return conf;
   }
 
-  private boolean areUp(int port) throws IOException {
+  private boolean isReady(int port) throws IOException {
+    // The reply is large, so frequent polling would delay the start that is being measured.
+    LockSupport.parkNanos(POLL_NANOS);
     try (RespClient client = new RespClient(port, 1_000)) {
       client.send("SENTINEL", "MASTERS");
       List<RespValue> all = RespClient.elements(client.receive(10_000));
-      return all.size() == masters && all.stream().allMatch(ScaleBench::isUp);
+      return all.size() == masters && all.stream().allMatch(this::isUp);
     }
   }
 
-  private static boolean isUp(RespValue master) {
+  private boolean isUp(RespValue master) {
     Map<String, String> fields = RespClient.toMap(master);
-    return "master".equals(fields.get("flags")) && !"".equals(fields.get("runid"));
+    return "master".equals(fields.get("flags"))
+        && !"".equals(fields.get("runid"))
+        && Integer.toString(supervisorCount - 1).equals(fields.get("num-other-sentinels"));
   }
 
-  /** Counts down and tilt events for the given time. */
-  private static int alarms(int port, int millis) throws IOException {
-    long end = System.nanoTime() + millis * 1_000_000L;
-    try (RespClient client = new RespClient(port, 1_000)) {
-      List<String> words = new ArrayList<>(List.of("SUBSCRIBE"));
-      words.addAll(ALARMS);
-      client.send(words.toArray(String[]::new));
-      for (int i = 0; i < ALARMS.size(); i++) {
-        client.receive(5_000);
-      }
-      int count = 0;
-      while (true) {
-        int left = (int) ((end - System.nanoTime()) / 1_000_000);
-        if (left <= 0) {
-          return count;
-        }
-        try {
-          client.receive(left);
-          count++;
-        } catch (SocketTimeoutException e) {
-          return count;
-        }
-      }
-    }
+  /** Counts the down and tilt events in a supervisor's log. */
+  private static long alarms(ServerProcess supervisor) throws IOException {
+    return supervisor
+        .output()
+        .lines()
+        .filter(line -> ALARMS.stream().anyMatch(line::contains))
+        .count();
   }
 }
