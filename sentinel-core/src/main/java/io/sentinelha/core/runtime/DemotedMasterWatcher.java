@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ final class DemotedMasterWatcher implements AutoCloseable {
   private final Map<Endpoint, StrandedClients> demoted = new HashMap<>();
   private final Set<Endpoint> masters = new HashSet<>();
   private final Set<Endpoint> logged = new HashSet<>();
+  private @Nullable SupervisorView lastSeen;
 
   DemotedMasterWatcher(Supplier<SupervisorView> view, NodeProbe probe, MonotonicClock clock) {
     this.view = view;
@@ -51,9 +53,15 @@ final class DemotedMasterWatcher implements AutoCloseable {
     thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Comparing the contents would cost more than the scan.
   private void tick() {
+    SupervisorView current = view.get();
+    if (current == lastSeen && demoted.isEmpty()) {
+      return;
+    }
+    lastSeen = current;
     Set<Endpoint> monitored = new HashSet<>();
-    for (PrimaryView group : view.get().primaries().values()) {
+    for (PrimaryView group : current.primaries().values()) {
       monitored.add(group.node().address());
       watch(group, group.node());
       for (NodeView replica : group.replicas()) {
