@@ -123,6 +123,7 @@ final class Main implements Runnable {
       Security.setProperty("networkaddress.cache.negative.ttl", "0");
       GracefulShutdown.PROCESS.install();
       NativeLibraryDirectory.choose();
+      HeapGrowthLimit.start();
     }
     int status = CommandFailedException.FAILED;
     try {
@@ -210,8 +211,10 @@ final class Main implements Runnable {
   }
 
   private static boolean isRunOption(String argument) {
-    return RunCommand.OPTIONS.stream()
-        .anyMatch(o -> argument.equals(o) || argument.startsWith(o + "="));
+    // The first test keeps client commands from loading RunCommand, which starts the logging.
+    return argument.startsWith("-")
+        && RunCommand.OPTIONS.stream()
+            .anyMatch(o -> argument.equals(o) || argument.startsWith(o + "="));
   }
 
   private static int printFailure(Exception failure, CommandLine line, ParseResult parsed) {

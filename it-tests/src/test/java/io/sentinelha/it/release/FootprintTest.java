@@ -25,6 +25,12 @@ final class FootprintTest {
             "--idle=1",
             "--launcher=" + Product.launcher());
 
-    assertThat(table).contains("first answer, ms", "masters, ms", "status, ms", "resident, MiB");
+    assertThat(table)
+        .contains(
+            "first answer, ms",
+            "masters, ms",
+            "status, ms",
+            "resident, MiB",
+            "lookups/s, pipeline 16");
   }
 }
