@@ -170,6 +170,13 @@ final class ReleaseTest {
   }
 
   @Test
+  void theImageRunsTheDemoWithItsProxy() throws IOException {
+    String demo = "docker run --rm --network=none " + IMAGE + " demo || true";
+    assertThat(CheckedCommand.run(directory, "sh", "-c", demo))
+        .contains(WORKED, "writing through the proxy");
+  }
+
+  @Test
   void theKitsExampleRunsAsAProjectOfItsOwn() throws IOException {
     Path project = Files.move(clone.resolve("examples/failover-test"), directory.resolve("shop"));
 

@@ -67,6 +67,47 @@ final class ReleasedFilesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"redis.rdb", "valkey.rdb"})
+  void expiringHashFieldsLoadFromBothDialects(String file) throws Exception {
+    Path dir = folder.resolve("data");
+    copy("1.0.0/released", dir);
+    Files.delete(dir.resolve("replication.view"));
+    try (ReplicationTestNode server = ReplicationTestNode.bundled(dir, "--dbfilename", file)) {
+      assertHasExpiringField(server);
+    }
+  }
+
+  /** A replica in a lossless group of release 1.0.0 was killed. */
+  @Test
+  void aMemberKeepsItsPromiseViewAndRank() throws Exception {
+    Path dir = folder.resolve("data");
+    copy("1.0.0/released", dir);
+    try (ReplicationTestNode server =
+        ReplicationTestNode.bundled(
+            dir,
+            "--appendonly",
+            "yes",
+            "--appendfsync",
+            "always",
+            "--replicaof",
+            "127.0.0.1",
+            "" + FreePorts.next())) {
+      assertHasExpiringField(server);
+      assertThat(server.info("replication_member")).isEqualTo("fc172d36f323");
+      assertThat(server.info("replication_promised")).isEqualTo("1.1713260365");
+      assertThat(server.info("replication_view")).startsWith("4204973311/1.1713260365.0;1,");
+      assertThat(server.info("replication_rank")).startsWith("4204973311/1.1713260365.");
+      assertThat(server.info("replication_witness")).isEqualTo("1");
+    }
+  }
+
+  private static void assertHasExpiringField(ReplicationTestNode server) throws Exception {
+    ReplicationTestNode.until(() -> server.number("loading") == 0);
+    assertThat(server.line("HPEXPIRETIME h FIELDS 2 kept expiring"))
+        .isEqualTo("*2\r\n:-1\r\n:32503680000000\r\n");
+  }
+
   private static Path copy(String resource, Path target) throws IOException {
     Path source = Path.of("src/test/resources/io/sentinelha/server", resource);
     try (Stream<Path> files = Files.walk(source)) {
