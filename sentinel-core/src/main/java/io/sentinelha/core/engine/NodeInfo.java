@@ -167,7 +167,9 @@ public record NodeInfo(
       Optional<String> host = named ? field(parts, "ip") : part(parts, 0);
       Optional<String> port = named ? field(parts, "port") : part(parts, 1);
       if (host.isPresent() && port.isPresent()) {
-        endpoint(host.get(), integer(port.get())).ifPresent(replicas::add);
+        endpoint(host.get(), integer(port.get()))
+            .filter(Endpoint::isReachable)
+            .ifPresent(replicas::add);
       }
     }
 
@@ -186,7 +188,7 @@ public record NodeInfo(
 
     private static Optional<Endpoint> endpoint(String host, OptionalInt port) {
       boolean valid = !host.isEmpty() && port.isPresent();
-      return valid && port.getAsInt() > 0 && port.getAsInt() <= 65535
+      return valid && port.getAsInt() >= 0 && port.getAsInt() <= 65535
           ? Optional.of(new Endpoint(IpLiteral.canonical(host).orElse(host), port.getAsInt()))
           : Optional.empty();
     }

@@ -50,6 +50,13 @@ final class NodeInfoTest {
   }
 
   @Test
+  void parsesTheMasterOfAFencedReplica() {
+    NodeInfo info = parse("role:slave", "master_host:127.0.0.1", "master_port:0");
+
+    assertThat(info.primary()).contains(new Endpoint("127.0.0.1", 0));
+  }
+
+  @Test
   void parsesTheMasterAndOffsetOfAReplica() {
     NodeInfo info =
         parse(

@@ -72,6 +72,16 @@ final class LosslessRedisTest {
     group.assertRecovers();
   }
 
+  /** A Redis that connects to itself with TLS 1.3 stops answering for seconds. */
+  @Test
+  void fencedReplicaHasNoServerToConnectTo() {
+    first.powerOff();
+    group.awaitEvent("+selected-slave");
+
+    assertThat(second.follows().orElseThrow().port()).isZero();
+    assertThat(third.follows().orElseThrow().port()).isZero();
+  }
+
   @Test
   void replicaThatRestartedFromAnAofDoesNotCountTowardTheQuorum() {
     group.writeWithout(first, third);

@@ -97,6 +97,6 @@ public record NodeSnapshot(
 
   /** See {@link RedisFences}. */
   boolean isFenced() {
-    return isReplica() && info.replicatesFrom().equals(Optional.of(address));
+    return isReplica() && info.replicatesFrom().equals(Optional.of(RedisFences.NO_MASTER));
   }
 }

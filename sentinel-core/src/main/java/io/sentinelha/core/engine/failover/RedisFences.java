@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
@@ -18,10 +19,13 @@ import java.util.Optional;
  * one of them is chosen. Otherwise WAIT could still succeed there for a write that the chosen one
  * lacks.
  *
- * <p>These servers have no command for that, so a replica is made a replica of itself. It keeps its
- * data, replication ID and offset, and every supervisor can see the fence in its INFO.
+ * <p>These servers have no command for that, so a replica is given a master that cannot exist. It
+ * keeps its data, replication ID and offset, and every supervisor can see the fence in its INFO.
  */
 public final class RedisFences {
+
+  /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
+  static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
 
   /** A working leader has reconfigured a fenced replica by then. */
   private static final long LEFT_BEHIND_MILLIS = 1_000;
@@ -71,7 +75,7 @@ public final class RedisFences {
     replica.pointedAt(Optional.empty()); // A refusal must not repeat an earlier REPLICAOF.
     replica.link.send(
         ctx,
-        new LinkRequest.ChangeRole(Optional.of(ctx.announced(replica.address)), Guard.OFF, true),
+        new LinkRequest.ChangeRole(Optional.of(NO_MASTER), Guard.OFF, true),
         master.settings.renamedCommands());
     replica.requestInfo(ctx, master.settings);
     ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-detached", master, replica));
