@@ -52,7 +52,7 @@ final class CommandTableTest {
                   .filter(line -> line.matches("[a-z].*"))
                   .toList());
       for (String name : names()) {
-        if (!NewerCommands.has(name)) {
+        if (!isNewer(name)) {
           assertThat(description(ours, name)).as(name).isEqualTo(description(real, name));
         }
       }
@@ -69,12 +69,17 @@ final class CommandTableTest {
         RawClient ofRedis = new RawClient(redis.port());
         RawClient ofValkey = new RawClient(valkey.port());
         RawClient ours = new RawClient(server.listen())) {
-      for (String name : names().stream().filter(NewerCommands::has).toList()) {
+      for (String name : names().stream().filter(CommandTableTest::isNewer).toList()) {
         assertThat(description(ours, name))
             .as(name)
             .isIn(description(ofRedis, name), description(ofValkey, name));
       }
     }
+  }
+
+  /** WITHSCORE has changed the arity of two older commands. */
+  private static boolean isNewer(String name) {
+    return NewerCommands.has(name) || name.matches("z(rev)?rank");
   }
 
   private static List<String> names() {

@@ -33,6 +33,17 @@ final class NewerCommandsTest {
   }
 
   @Test
+  void scansCanOmitValuesAndScores() {
+    client.line("HSET h a 1 b 2");
+    client.line("ZADD z 1 a 2 b");
+    String onlyA = "*2\r\n$1\r\n0\r\n*1\r\n$1\r\na\r\n";
+
+    assertThat(client.line("HSCAN h 0 NOVALUES MATCH a")).isEqualTo(onlyA);
+    assertThat(client.line("ZSCAN z 0 MATCH a NOSCORES")).isEqualTo(onlyA);
+    assertThat(client.line("ZSCAN z 0 NOVALUES")).startsWith("-ERR syntax");
+  }
+
+  @Test
   void resetEndsNoTouchAndKeepsTheLibrary() {
     client.line("CLIENT SETINFO lib-name x");
     client.line("CLIENT NO-TOUCH on");

@@ -13,7 +13,7 @@ final class VersionNeutralSteps {
 
   static List<Step> of(ServerBinary reference, List<Step> steps) {
     if (reference == ServerBinary.REDIS) {
-      return steps;
+      return steps.stream().filter(step -> !usesNewerOption(step)).toList();
     }
     List<Step> neutral = new ArrayList<>();
     for (Step step : steps) {
@@ -47,6 +47,14 @@ final class VersionNeutralSteps {
         step.words().stream().map(word -> word.equals("0x10") ? "16" : word).toList());
   }
 
+  /** Redis 7.0 refuses the ID + and a third argument of ZRANK, also in a script. */
+  private static boolean usesNewerOption(Step step) {
+    List<String> words = step.words();
+    int rank = Math.max(words.indexOf("zrank"), words.indexOf("zrevrank"));
+    return (rank >= 0 && words.size() > rank + 3)
+        || (words.contains("xread") && words.contains("+"));
+  }
+
   private static boolean diverges(Step step) {
     List<String> words = step.words();
     return switch (step.name()) {
@@ -54,8 +62,6 @@ final class VersionNeutralSteps {
       // cannot be recognized once a script has encoded the reply.
       case "eval", "eval_ro" ->
           words.size() > 3 && words.get(3).matches("b[lr].*|bitcount|bitpos|getex");
-      // WITHSCORE changed the arity, which decides whether a transaction is aborted.
-      case "zrank", "zrevrank" -> words.size() > 3;
       // Newer servers refuse an ID below the greatest deleted one.
       case "xsetid" -> true;
       default -> false;

@@ -4,6 +4,7 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.ElementView;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,8 @@ public final class ElementScan {
     long walk(ElementScan scan, V value, long from, long count);
   }
 
-  private ElementScan(DataCall call) {
-    this.options = ScanOptions.parse(call.args(), 3, false);
+  private ElementScan(DataCall call, ValueType type) {
+    this.options = ScanOptions.parse(call.args(), 3, type);
   }
 
   /** As Redis does, reads the cursor before the key, and the options only if the key exists. */
@@ -34,7 +35,7 @@ public final class ElementScan {
       call.reply().array(2).bulk(0).array(0);
       return;
     }
-    ElementScan scan = new ElementScan(call);
+    ElementScan scan = new ElementScan(call, value.type());
     long next = walk.walk(scan, value, cursor & 0xffffffffL, scan.options.count());
     call.reply().array(2).bulk(next).array(scan.results.size());
     scan.results.forEach(element -> call.reply().bulk(element));
@@ -43,6 +44,11 @@ public final class ElementScan {
   public boolean matches(ElementView element) {
     @Nullable Glob glob = options.glob();
     return glob == null || glob.matches(Bytes.of(element.toArray()));
+  }
+
+  /** False after NOVALUES or NOSCORES. */
+  public boolean wantsValues() {
+    return options.withValues();
   }
 
   public void add(ElementView element) {

@@ -4,33 +4,40 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
+import io.sentinelha.server.store.ValueType;
 import org.jspecify.annotations.Nullable;
 
-/** The MATCH, COUNT and TYPE options of the SCAN commands. Null means that there is no filter. */
-public record ScanOptions(@Nullable Glob glob, long count, @Nullable String type) {
+/** The options of the SCAN commands. Null means that there is no filter. */
+public record ScanOptions(
+    @Nullable Glob glob, long count, @Nullable String type, boolean withValues) {
   private static final CommandError INVALID_CURSOR = CommandError.of("ERR invalid cursor");
 
-  public static ScanOptions parse(Args args, int from, boolean withType) {
+  /** Parses the options for a collection of the given type, or for the keys if it is null. */
+  public static ScanOptions parse(Args args, int from, @Nullable ValueType scanned) {
+    boolean withValues = true;
     Glob glob = null;
     long count = 10;
     String type = null;
-    for (int i = from; i < args.count(); i += 2) {
+    for (int i = from; i < args.count(); i++) {
       boolean more = i + 1 < args.count();
       if (more && args.is(i, "COUNT")) {
-        count = args.number(i + 1);
+        count = args.number(++i);
         if (count < 1) {
           throw CommandError.SYNTAX;
         }
       } else if (more && args.is(i, "MATCH")) {
-        Bytes pattern = args.value(i + 1);
+        Bytes pattern = args.value(++i);
         glob = pattern.equals(Bytes.utf8("*")) ? null : Glob.of(pattern);
-      } else if (more && withType && args.is(i, "TYPE")) {
-        type = args.text(i + 1);
+      } else if (more && scanned == null && args.is(i, "TYPE")) {
+        type = args.text(++i);
+      } else if ((scanned == ValueType.HASH && args.is(i, "NOVALUES"))
+          || (scanned == ValueType.ZSET && args.is(i, "NOSCORES"))) {
+        withValues = false;
       } else {
         throw CommandError.SYNTAX;
       }
     }
-    return new ScanOptions(glob, count, type);
+    return new ScanOptions(glob, count, type, withValues);
   }
 
   /** Parses a cursor as C's {@code strtoul} does. */

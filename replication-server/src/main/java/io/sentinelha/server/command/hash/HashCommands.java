@@ -224,7 +224,9 @@ public final class HashCommands implements CommandFamily {
                 (name, value) -> {
                   if (scan.matches(name) && !hash.isExpired(name, HashAccess.expiryTime(call))) {
                     scan.add(name);
-                    scan.add(value);
+                    if (scan.wantsValues()) {
+                      scan.add(value);
+                    }
                   }
                 }));
   }

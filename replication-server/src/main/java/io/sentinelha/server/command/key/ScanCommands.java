@@ -37,7 +37,7 @@ final class ScanCommands {
   private static void scan(DataCall call) {
     Args args = call.args();
     long cursor = ScanOptions.cursor(args, 1);
-    ScanOptions options = ScanOptions.parse(args, 2, true);
+    ScanOptions options = ScanOptions.parse(args, 2, null);
     Glob glob = options.glob();
     List<Object> found = new ArrayList<>();
     long visits = options.count() > Long.MAX_VALUE / 10 ? Long.MAX_VALUE : 10 * options.count();

@@ -170,6 +170,9 @@ final class StreamRead {
       }
       return stream == null ? StreamId.MIN : stream.lastId();
     }
+    if (!grouped && args.is(at, "+")) {
+      return stream == null || stream.size() == 0 ? StreamId.MIN : stream.lastEntryId().previous();
+    }
     if (args.is(at, ">")) {
       if (!grouped) {
         throw CommandError.of(

@@ -4,8 +4,10 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
@@ -76,12 +78,29 @@ public final class ZsetCommands implements CommandFamily {
 
   private static void rank(DataCall call, boolean reversed) {
     Args args = call.args();
+    if (args.count() > 4) {
+      throw CommandArguments.wrongCount(call);
+    }
+    boolean withScore = args.count() == 4;
+    if (withScore && !args.is(3, "WITHSCORE")) {
+      throw CommandError.SYNTAX;
+    }
     ZsetValue zset = call.read(1, ZsetValue.class);
     long rank = zset == null ? -1 : zset.rank(args.buffer(), args.start(2), args.length(2));
     if (zset == null || rank < 0) {
-      call.reply().nil();
+      if (withScore) {
+        call.reply().nilArray();
+      } else {
+        call.reply().nil();
+      }
+      return;
+    }
+    long position = reversed ? zset.size() - 1 - rank : rank;
+    if (withScore) {
+      call.reply().array(2).integer(position);
+      replyScore(call, zset, 2);
     } else {
-      call.reply().integer(reversed ? zset.size() - 1 - rank : rank);
+      call.reply().integer(position);
     }
   }
 
@@ -96,7 +115,9 @@ public final class ZsetCommands implements CommandFamily {
                 (member, score) -> {
                   if (scan.matches(member)) {
                     scan.add(member);
-                    scan.add(text(zset, score).getBytes(ISO_8859_1));
+                    if (scan.wantsValues()) {
+                      scan.add(text(zset, score).getBytes(ISO_8859_1));
+                    }
                   }
                 }));
   }
