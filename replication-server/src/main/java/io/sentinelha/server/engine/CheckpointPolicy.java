@@ -18,18 +18,30 @@ final class CheckpointPolicy {
   /** A command without a checkpoint may produce this share of the free memory, before copies. */
   private static final int SHARE = 32;
 
+  private static final long UNKNOWN = -1;
+
   private long elements;
   private long bytes;
+  private long largestElement;
+  private long bound = UNKNOWN;
 
   void reset() {
     elements = 0;
     bytes = 0;
+    largestElement = 0;
+    bound = UNKNOWN;
+  }
+
+  /** Replaces the guess from the arguments with the handler's own count of elements. */
+  void bound(long count) {
+    bound = count;
   }
 
   /** Notes a value that the command has read, and may change after another one. */
   void read(Value value) {
     elements += value.size();
     bytes += value.memory();
+    largestElement = Math.max(largestElement, value.largestElement());
   }
 
   /**
@@ -50,6 +62,9 @@ final class CheckpointPolicy {
     }
     double limit = (double) free / SHARE;
     double perElement = ELEMENT_BYTES + 3.0 * longest(args); // An effect repeats some names.
+    if (bound != UNKNOWN) {
+      return bound * (perElement + Math.max(largestElement, value.largestElement())) > limit;
+    }
     double named = args.count() * (double) value.largestElement();
     double all = Math.max(bytes, value.memory()) + perElement * Math.max(elements, value.size());
     if (named > limit) {
@@ -57,7 +72,8 @@ final class CheckpointPolicy {
     }
     return !adds
         && all > limit
-        && (isUnbounded || largestCount(args) * (perElement + value.largestElement()) > limit);
+        && (isUnbounded
+            || largestCount(command, args) * (perElement + value.largestElement()) > limit);
   }
 
   private static int longest(Args args) {
@@ -68,10 +84,10 @@ final class CheckpointPolicy {
     return longest;
   }
 
-  /** Any number after the first argument might be a count of elements. */
-  private static long largestCount(Args args) {
+  /** Any number after the first argument might be a count, which is always optional. */
+  private static long largestCount(Command command, Args args) {
     long count = args.count();
-    for (int i = 2; i < args.count(); i++) {
+    for (int i = 2; command.arity() < 0 && i < args.count(); i++) {
       count = Math.max(count, args.integer(i).orElse(0));
     }
     return count;

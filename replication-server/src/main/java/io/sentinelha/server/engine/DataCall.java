@@ -198,6 +198,15 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
     return value;
   }
 
+  /**
+   * Declares, before {@link #write}, the most elements that the command will return, record or
+   * propagate. This is optional: it spares a small command the checkpoint of a large value.
+   */
+  public DataCall limitedTo(long elements) {
+    checkpoints.bound(elements);
+    return this;
+  }
+
   private boolean needsCheckpoint(Value value) {
     Eviction limits = engine.eviction();
     return attempt.hasCheckpoints()

@@ -55,7 +55,7 @@ final class HashAccess {
   }
 
   static @Nullable HashValue write(DataCall call, FieldArguments fields) {
-    return write(call, fields.first(), fields.end(), fields.step());
+    return write(call.limitedTo(fields.count()), fields.first(), fields.end(), fields.step());
   }
 
   /** Looks up the hash to change the fields in every {@code step}-th argument of a range. */

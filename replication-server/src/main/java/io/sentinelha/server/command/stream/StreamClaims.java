@@ -108,7 +108,7 @@ final class StreamClaims {
   }
 
   private static void claim(DataCall call) {
-    StreamClaims claims = open(call);
+    StreamClaims claims = open(call.limitedTo(call.args().count()));
     Args args = call.args();
     long idle = number(call, 4, "min-idle-time argument");
     List<StreamId> ids = new ArrayList<>();
@@ -219,7 +219,7 @@ final class StreamClaims {
         throw CommandError.SYNTAX;
       }
     }
-    StreamClaims claims = open(call);
+    StreamClaims claims = open(call.limitedTo(count * SCAN_FACTOR));
     claims.justIds = justIds;
     call.doNotPropagate();
     claims.autoClaim(start, idle, count);

@@ -34,7 +34,7 @@ final class StreamDeletion {
   }
 
   private static void run(DataCall call, @Nullable Slice group) {
-    StreamValue stream = call.write(1, StreamValue.class);
+    StreamValue stream = call.limitedTo(call.args().count()).write(1, StreamValue.class);
     Options options = parse(call.args(), group == null ? 2 : 3);
     if (stream == null || (group != null && stream.group(group) == null)) {
       call.reply().array(options.count());

@@ -145,6 +145,9 @@ public final class StreamEntryCommands implements CommandFamily {
 
   private void trim(DataCall call) {
     StreamTrim trim = StreamTrim.parse(call, false, nodeEntries.value());
+    if (!trim.propagatesEffects()) {
+      call.limitedTo(0);
+    }
     StreamValue stream = call.write(1, StreamValue.class);
     long removed = stream == null ? 0 : trim.apply(call, stream);
     if (stream != null && removed > 0) {
@@ -176,7 +179,7 @@ public final class StreamEntryCommands implements CommandFamily {
   }
 
   private static void delete(DataCall call) {
-    StreamValue stream = call.write(1, StreamValue.class);
+    StreamValue stream = call.limitedTo(call.args().count()).write(1, StreamValue.class);
     if (stream == null) {
       call.reply().integer(0);
       return;

@@ -133,7 +133,7 @@ final class StreamGroups {
   // --- XGROUP ---
 
   private static @Nullable StreamValue stream(DataCall call, boolean mayBeMissing) {
-    StreamValue stream = call.write(2, StreamValue.class);
+    StreamValue stream = call.limitedTo(1).write(2, StreamValue.class);
     if (stream == null && !mayBeMissing) {
       throw CommandError.of(
           "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want"
@@ -252,7 +252,7 @@ final class StreamGroups {
   private static void acknowledge(DataCall call) {
     Args args = call.args();
     call.read(1, StreamValue.class);
-    StreamValue stream = call.write(1, StreamValue.class);
+    StreamValue stream = call.limitedTo(args.count()).write(1, StreamValue.class);
     ConsumerGroup group = stream == null ? null : stream.groupToChange(args.slice(2));
     if (group == null) {
       call.reply().integer(0);

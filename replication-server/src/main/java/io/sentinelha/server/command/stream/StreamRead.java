@@ -17,6 +17,7 @@ import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -187,7 +188,7 @@ final class StreamRead {
   // --- Finding entries ---
 
   /** One stream's part of the reply. {@code history} means the consumer's own pending entries. */
-  private record Part(int key, StreamId after, boolean history) {}
+  private record Part(int key, StreamValue stream, StreamId after, boolean history) {}
 
   private @Nullable Part part(int index, StreamId after, List<Part> before) {
     int key = firstKey + index;
@@ -197,16 +198,18 @@ final class StreamRead {
     }
     if (!grouped) {
       boolean some = stream.size() > 0 && stream.lastEntryId().isAfter(after);
-      return some ? new Part(key, after, false) : null;
+      return some ? new Part(key, stream, after, false) : null;
     }
     ConsumerGroup members = stream.group(groupName());
     if (members == null) {
       return null;
     }
     if (!after.equals(StreamId.MAX)) {
-      return new Part(key, after, true);
+      return new Part(key, stream, after, true);
     }
-    return hasNew(key, stream, members, before) ? new Part(key, members.lastId(), false) : null;
+    return hasNew(key, stream, members, before)
+        ? new Part(key, stream, members.lastId(), false)
+        : null;
   }
 
   /** Whether undelivered entries remain after earlier parts of this reply for the same key. */
@@ -244,6 +247,9 @@ final class StreamRead {
   // --- The reply ---
 
   private void answer(List<Part> parts) {
+    if (grouped) {
+      call.limitedTo(mostEntries(parts));
+    }
     ReplyBuffer reply = call.reply();
     if (reply.isResp3()) {
       reply.map(parts.size());
@@ -276,6 +282,21 @@ final class StreamRead {
         StreamReplies.range(reply, stream, part.after().next(), StreamId.MAX, limit(), false);
       }
     }
+  }
+
+  private long mostEntries(List<Part> parts) {
+    long entries = 0;
+    for (Part part : parts) {
+      StreamValue stream = part.stream();
+      if (part.history()) {
+        // Earlier parts may add to the pending entries.
+        long pending = Objects.requireNonNull(stream.group(groupName())).pendingCount();
+        entries += Math.min(limit(), pending + Math.min(entries, stream.size()));
+      } else {
+        entries += stream.count(part.after().next(), StreamId.MAX, false, limit());
+      }
+    }
+    return entries;
   }
 
   private long limit() {
@@ -333,7 +354,7 @@ final class StreamRead {
     if (!stream.lastId().isAfter(after)) {
       return false;
     }
-    answer(List.of(new Part(key, after, false)));
+    answer(List.of(new Part(key, stream, after, false)));
     return true;
   }
 }

@@ -68,6 +68,7 @@ public final class ConsumerGroup {
         lastId,
         entriesRead);
     tally.bytes += name.length();
+    tally.noteName(name);
   }
 
   /** A copy-on-write copy for a new owner. */
@@ -142,6 +143,7 @@ public final class ConsumerGroup {
     StreamConsumer consumer = new StreamConsumer(Slice.of(consumerName.toArray()), seenAt, owner);
     consumers.put(consumer.name, consumer);
     tally.bytes += CONSUMER_BYTES + consumerName.length();
+    tally.noteName(consumerName);
     return consumer;
   }
 
@@ -279,5 +281,10 @@ public final class ConsumerGroup {
   /** Approximate bytes used by the consumers and pending entries of one stream. */
   static final class MemoryTally {
     long bytes;
+    int longestName;
+
+    void noteName(Slice name) {
+      longestName = Math.max(longestName, name.length());
+    }
   }
 }

@@ -35,6 +35,7 @@ public final class StreamValue implements Value {
 
   private long bytes;
   private long length;
+  private long largestEntry;
   private StreamId lastId = StreamId.MIN;
   private StreamId firstId = StreamId.MIN;
   private StreamId maxDeletedId = StreamId.MIN;
@@ -77,6 +78,12 @@ public final class StreamValue implements Value {
     return length;
   }
 
+  /** A change to an entry may be propagated with the names of each group and its consumer. */
+  @Override
+  public long largestElement() {
+    return largestEntry + groups.size() * (GROUP_BYTES + 2L * tally.longestName);
+  }
+
   @Override
   public Value copy() {
     StreamValue duplicate =
@@ -112,6 +119,8 @@ public final class StreamValue implements Value {
       CopyOnWriteSortedMap<Slice, ConsumerGroup> withGroups) {
     StreamValue duplicate = new StreamValue(withNodes, withGroups);
     duplicate.length = length;
+    duplicate.largestEntry = largestEntry;
+    duplicate.tally.longestName = tally.longestName;
     duplicate.lastId = lastId;
     duplicate.firstId = firstId;
     duplicate.maxDeletedId = maxDeletedId;
@@ -206,6 +215,7 @@ public final class StreamValue implements Value {
     for (Slice each : pairs) {
       size += each.length();
     }
+    largestEntry = Math.max(largestEntry, size + (long) Long.BYTES * pairs.size());
     StreamNode last = nodes.isEmpty() ? null : nodes.last().value();
     if (last != null
         && (last.pack.length() + size >= maxBytes
@@ -421,6 +431,7 @@ public final class StreamValue implements Value {
     StreamNode node = StreamNode.of(first, listpack, ownerToken);
     nodes.put(first, node);
     bytes += listpack.length;
+    largestEntry = Math.max(largestEntry, listpack.length);
     length += node.count();
     return true;
   }
