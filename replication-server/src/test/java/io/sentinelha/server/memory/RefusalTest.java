@@ -116,6 +116,31 @@ final class RefusalTest {
   }
 
   @Test
+  void populateIsRefusedBeforeItsFirstKey() throws IOException {
+    assertThat(client.call("DEBUG POPULATE 10000000")).startsWith("-OOM");
+    assertThat(client.call("DEBUG POPULATE 1 key 100000000")).startsWith("-OOM");
+    assertThat(client.call("DBSIZE")).isEqualTo(":1");
+  }
+
+  @Test
+  void largeValuesAreReplayedFromAnAofOfCommands() throws IOException {
+    assertThat(client.call("SETRANGE long 15000000 end")).isEqualTo(":15000003");
+    client.call("SETRANGE long 0 start");
+    for (int i = 1; i <= 64; i++) {
+      assertThat(client.call("RPUSH list " + i + "x".repeat(340_000))).isEqualTo(":" + i);
+    }
+    String digest = client.call("DEBUG DIGEST");
+    client.call("CONFIG SET aof-use-rdb-preamble no");
+    client.call("BGREWRITEAOF");
+    await().atMost(PATIENCE).until(() -> client.info("aof_rewrite_in_progress").equals("0"));
+    assertThat(client.info("aof_last_bgrewrite_status")).isEqualTo("ok");
+    stop();
+    start();
+
+    assertThat(client.call("DEBUG DIGEST")).isEqualTo(digest);
+  }
+
+  @Test
   void replicaThatReadsNothingIsDisconnectedBeforeTheHeapIsFull() throws IOException {
     try (SummaryClient replica = new SummaryClient(server.port())) {
       replica.call("PSYNC ? -1");

@@ -55,10 +55,12 @@ final class CollectionAofEncoder {
   }
 
   /** Starts a new command at the first element, and whenever the current command is full. */
-  private void element(byte[] command, long index, long size, int argumentsPerElement)
+  private void element(byte[] command, long index, Value value, int argumentsPerElement)
       throws IOException {
-    if (index % MAX_ELEMENTS == 0) {
-      out.array((int) (2 + argumentsPerElement * Math.min(MAX_ELEMENTS, size - index)));
+    long batch =
+        Math.min(MAX_ELEMENTS, 1 + CommandOutput.COMMAND_BYTES / (1 + value.largestElement()));
+    if (index % batch == 0) {
+      out.array((int) (2 + argumentsPerElement * Math.min(batch, value.size() - index)));
       out.bulk(command).bulk(key.array(), key.start(), key.length());
     }
   }
@@ -70,7 +72,7 @@ final class CollectionAofEncoder {
   private void write(HashValue hash) throws IOException {
     long index = 0;
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); index++) {
-      element(HMSET, index, hash.size(), 2);
+      element(HMSET, index, hash, 2);
       text(cursor.name());
       text(cursor.value());
     }
@@ -87,7 +89,7 @@ final class CollectionAofEncoder {
   private void write(ListValue list) throws IOException {
     long index = 0;
     for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); index++) {
-      element(RPUSH, index, list.size(), 1);
+      element(RPUSH, index, list, 1);
       text(cursor.element());
     }
   }
@@ -95,7 +97,7 @@ final class CollectionAofEncoder {
   private void write(SetValue set) throws IOException {
     long index = 0;
     for (SetValue.Cursor cursor = set.cursor(); cursor.next(); index++) {
-      element(SADD, index, set.size(), 1);
+      element(SADD, index, set, 1);
       text(cursor.member());
     }
   }
@@ -103,7 +105,7 @@ final class CollectionAofEncoder {
   private void write(ZsetValue zset) throws IOException {
     long index = 0;
     for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); index++) {
-      element(ZADD, index, zset.size(), 2);
+      element(ZADD, index, zset, 2);
       out.bulk(ascii(DoubleFormat.format(cursor.score())));
       text(cursor.member());
     }

@@ -7,6 +7,9 @@ import java.io.IOException;
 /** Writes commands as RESP arrays to a buffered sink, without copying their arguments. */
 final class CommandOutput {
 
+  /** Larger values are split, because a command is in memory twice while it is replayed. */
+  static final int COMMAND_BYTES = 256 << 10;
+
   private static final byte[] LINE_END = {'\r', '\n'};
 
   private final RdbOutput.Sink sink;

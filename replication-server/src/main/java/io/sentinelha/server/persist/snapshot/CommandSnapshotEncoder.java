@@ -17,6 +17,7 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
   private static final byte[] LOAD = "LOAD".getBytes(ISO_8859_1);
   private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
   private static final byte[] SET = "SET".getBytes(ISO_8859_1);
+  private static final byte[] SETRANGE = "SETRANGE".getBytes(ISO_8859_1);
   private static final byte[] EXPIRE = "PEXPIREAT".getBytes(ISO_8859_1);
 
   private final List<byte[]> functions;
@@ -43,10 +44,7 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
   public void item(Object item) throws IOException {
     Slice key = Items.keySlice(item);
     if (Items.isString(item)) {
-      Slice text = Items.text(item);
-      out.array(3).bulk(SET);
-      out.bulk(key.array(), key.start(), key.length());
-      out.bulk(text.array(), text.start(), text.length());
+      string(key, Items.text(item));
     } else {
       new CollectionAofEncoder(out, key).write(((HeapEntry) item).value());
     }
@@ -54,6 +52,20 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
     if (expireAt != Items.NEVER) {
       out.array(3).bulk(EXPIRE);
       out.bulk(key.array(), key.start(), key.length()).bulk(Numbers.text(expireAt));
+    }
+  }
+
+  private void string(Slice key, Slice text) throws IOException {
+    if (text.length() <= CommandOutput.COMMAND_BYTES) {
+      out.array(3).bulk(SET).bulk(key.array(), key.start(), key.length());
+      out.bulk(text.array(), text.start(), text.length());
+      return;
+    }
+    // The end comes first, so that the string is allocated once.
+    for (int end = text.length(); end > 0; end -= CommandOutput.COMMAND_BYTES) {
+      int start = Math.max(0, end - CommandOutput.COMMAND_BYTES);
+      out.array(4).bulk(SETRANGE).bulk(key.array(), key.start(), key.length());
+      out.bulk(Numbers.text(start)).bulk(text.array(), text.start() + start, end - start);
     }
   }
 
