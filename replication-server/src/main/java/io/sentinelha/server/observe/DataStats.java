@@ -1,6 +1,7 @@
 package io.sentinelha.server.observe;
 
 import io.sentinelha.resp.server.stats.CommandServerStats;
+import java.time.Duration;
 
 /** The keyspace and replication counters of INFO stats. */
 public final class DataStats extends CommandServerStats {
@@ -12,6 +13,8 @@ public final class DataStats extends CommandServerStats {
 
   /** Active expiry cycles that stopped at their time limit. */
   public long expiryTimeCapReached;
+
+  private long lacksDeduplicationUntil;
 
   public long hits;
   public long misses;
@@ -44,5 +47,16 @@ public final class DataStats extends CommandServerStats {
     partialSyncsRefused = 0;
     replicationBytesIn = 0;
     replicationBytesOut = 0;
+  }
+
+  public void skippedDeduplication(long now) {
+    lacksDeduplicationUntil = now + Duration.ofMinutes(10).toMillis();
+  }
+
+  /**
+   * Whether the master or the AOF has used XADD IDMP recently, so that clients may depend on it.
+   */
+  public boolean lacksDeduplication(long now) {
+    return now < lacksDeduplicationUntil;
   }
 }

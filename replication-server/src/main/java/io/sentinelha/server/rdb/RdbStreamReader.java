@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 final class RdbStreamReader {
 
   private static final Logger log = LoggerFactory.getLogger(RdbStreamReader.class);
-  private static final Slice NO_CONSUMER = Slice.of(new byte[0]);
   private static final int ID = 16;
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -165,16 +164,14 @@ final class RdbStreamReader {
     assign(in.count(ID), group, name, deliveries);
   }
 
-  /**
-   * Entries released by XNACK go to a consumer with the empty name that XPENDING shows in Redis.
-   */
+  /** Reads the entries that XNACK has released. */
   private void released(ConsumerGroup group, Map<StreamId, Delivery> deliveries)
       throws IOException {
     long count = in.count(ID);
-    if (count > 0 && group.consumer(NO_CONSUMER) == null) {
-      group.addConsumer(NO_CONSUMER, 0);
+    if (count > 0 && group.consumer(ConsumerGroup.NO_CONSUMER) == null) {
+      group.addConsumer(ConsumerGroup.NO_CONSUMER, 0);
     }
-    assign(count, group, NO_CONSUMER, deliveries);
+    assign(count, group, ConsumerGroup.NO_CONSUMER, deliveries);
   }
 
   private void assign(

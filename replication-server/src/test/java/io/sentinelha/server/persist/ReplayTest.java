@@ -106,7 +106,7 @@ final class ReplayTest {
         "LPUSH a x",
         "ARSET r 0 x",
         "BITOP NEWER d a",
-        "XADD s IDMP p i 1-1 f v",
+        "XADD s NEWER p i 1-1 f v",
         "MULTI;SET b 1 NEWER;SET c 1;EXEC",
         "MULTI;NEWER;EXEC"
       })

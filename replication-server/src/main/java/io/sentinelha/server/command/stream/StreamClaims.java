@@ -155,7 +155,7 @@ final class StreamClaims {
         continue;
       }
       long before = entry == null ? 1 : entry.count();
-      long count = options.count >= 0 ? options.count : before + (justIds ? 0 : 1);
+      long count = options.count >= 0 ? options.count : countAfterClaim(before);
       take(id, options.deliveredAt(call.now()), count);
       position = false;
     }
@@ -164,6 +164,10 @@ final class StreamClaims {
       call.changed();
     }
     reply();
+  }
+
+  private long countAfterClaim(long count) {
+    return justIds ? count : PendingEntry.nextCount(count);
   }
 
   private void take(StreamId id, long deliveredAt, long count) {
@@ -236,7 +240,7 @@ final class StreamClaims {
         forget(entry);
         gone.add(entry.id());
       } else if (idle == 0 || call.now() - entry.deliveredAt() >= idle) {
-        take(entry.id(), call.now(), entry.count() + (justIds ? 0 : 1));
+        take(entry.id(), call.now(), countAfterClaim(entry.count()));
       }
     }
     ReplyBuffer reply = call.reply();

@@ -74,7 +74,7 @@ final class StreamDelivery {
     reply.array(mine.size());
     for (PendingEntry each : mine) {
       if (StreamReplies.entry(reply, stream, each.id())) {
-        group.putPending(each.delivered(call.now(), each.count() + 1));
+        group.putPending(each.delivered(call.now(), PendingEntry.nextCount(each.count())));
       } else {
         reply.array(2);
         StreamReplies.id(reply, each.id());

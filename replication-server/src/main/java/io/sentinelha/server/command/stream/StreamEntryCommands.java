@@ -36,6 +36,9 @@ public final class StreamEntryCommands implements CommandFamily {
         .on("xrange", call -> range(call, false))
         .on("xrevrange", call -> range(call, true))
         .on("xdel", StreamEntryCommands::delete)
+        .on("xnack", StreamRelease::run)
+        .on("xcfgset", StreamDeduplication::skipCommand)
+        .on("xidmprecord", StreamDeduplication::skipCommand)
         .on("xsetid", StreamEntryCommands::setId);
     StreamRead.register(registry);
     StreamDeletion.register(registry);
@@ -72,6 +75,10 @@ public final class StreamEntryCommands implements CommandFamily {
         automatic
             ? nextId(last, call.now())
             : open ? withNumber(last, StreamIds.time(args, idAt)) : StreamIds.strict(args, idAt);
+    if (trim.isIdempotent() && id != null && !id.isAfter(last)) {
+      StreamReplies.id(call.reply(), id); // Redis propagates a duplicate with the original ID.
+      return;
+    }
     if (id == null || !id.isAfter(last)) {
       throw CommandError.of(
           "ERR The ID specified in XADD is equal or smaller than the target stream top item");

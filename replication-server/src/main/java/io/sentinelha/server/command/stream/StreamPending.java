@@ -106,7 +106,10 @@ final class StreamPending {
       reply.array(4);
       StreamReplies.id(reply, each.id());
       reply.bulk(each.consumer());
-      reply.integer(Math.max(0, call.now() - each.deliveredAt())).integer(each.count());
+      boolean isReleased = each.deliveredAt() == 0 && each.consumer().length() == 0;
+      reply
+          .integer(isReleased ? -1 : Math.max(0, call.now() - each.deliveredAt()))
+          .integer(each.count());
     }
   }
 }

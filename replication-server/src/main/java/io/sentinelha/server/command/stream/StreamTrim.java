@@ -31,6 +31,7 @@ final class StreamTrim {
   private StreamId minId = StreamId.MIN;
   private long limit;
   private boolean limitGiven;
+  private boolean isIdempotent;
   private boolean mayCreate = true;
 
   /** The index of the threshold argument. */
@@ -73,7 +74,9 @@ final class StreamTrim {
       } else if (trim.takesPolicy(args, i)) {
         trim.policyArgument = i;
       } else if (add && (args.is(i, "IDMP") || args.is(i, "IDMPAUTO"))) {
-        throw CommandError.of("ERR This server does not support IDMP and IDMPAUTO");
+        StreamDeduplication.skip(call);
+        trim.isIdempotent = true;
+        i += args.is(i, "IDMP") ? 2 : 1;
       } else if (add) {
         if (!StreamIds.hasAutoSequence(args, i)) {
           StreamIds.strict(args, i);
@@ -132,6 +135,10 @@ final class StreamTrim {
 
   boolean mayCreate() {
     return mayCreate;
+  }
+
+  boolean isIdempotent() {
+    return isIdempotent;
   }
 
   int idArgument() {

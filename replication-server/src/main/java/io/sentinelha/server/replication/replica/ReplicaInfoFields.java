@@ -43,7 +43,8 @@ public final class ReplicaInfoFields {
     }
     String missed = upstream.missedCommand().name();
     long libraries = parts.engine().databases().libraries().countUnsupported();
-    if (missed != null || libraries > 0) {
+    boolean lacksDeduplication = parts.engine().stats().lacksDeduplication(now);
+    if (missed != null || libraries > 0 || lacksDeduplication) {
       line.accept("replica_incomplete", 1);
     }
     if (missed != null) {
@@ -51,6 +52,9 @@ public final class ReplicaInfoFields {
     }
     if (libraries > 0) {
       line.accept("replica_unsupported_libraries", libraries);
+    }
+    if (lacksDeduplication) {
+      line.accept("replica_lacks_idmp", 1);
     }
     if (upstream.fencing().isFenced()) {
       line.accept("replication_fenced_epoch", upstream.fencing().epoch());

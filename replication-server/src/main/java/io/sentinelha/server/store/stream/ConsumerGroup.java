@@ -18,6 +18,9 @@ public final class ConsumerGroup {
   /** The value of {@link #entriesRead()} when it cannot be determined. */
   public static final long UNKNOWN = -1;
 
+  /** Owns the entries that XNACK has released. In Redis, XPENDING shows this name for them. */
+  public static final Slice NO_CONSUMER = Slice.of(new byte[0]);
+
   static final Comparator<Slice> BY_BYTES =
       (a, b) ->
           Arrays.compareUnsigned(
