@@ -20,6 +20,9 @@ public final class NumberText {
 
   /** Returns null if the text is not a number. */
   public static @Nullable Double parse(String spelled) {
+    if (isShortInteger(spelled)) {
+      return (double) Long.parseLong(spelled);
+    }
     String text = withoutBlanks(spelled).toLowerCase(Locale.ROOT);
     if (DECIMAL.matcher(text).matches()) {
       return Double.valueOf(text);
@@ -33,6 +36,15 @@ public final class NumberText {
       case "nan", "+nan", "-nan" -> Double.NaN;
       default -> null;
     };
+  }
+
+  /** Most numbers in scripts are counters and timestamps, which need no regular expression. */
+  private static boolean isShortInteger(String text) {
+    int digits = 0;
+    while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
+      digits++;
+    }
+    return digits > 0 && digits == text.length() && digits <= LUA_DIGITS;
   }
 
   private static String withoutBlanks(String text) {

@@ -15,7 +15,6 @@ import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.LuaValues;
 import io.sentinelha.server.lua.library.LuaRandom;
-import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +40,7 @@ final class LuaScriptRunner {
       LongSetting.of("busy-reply-threshold", 5_000, 0, Long.MAX_VALUE);
   private final CommandGuard.Switch busy;
   private @Nullable ScriptRun running;
+  private @Nullable ServerClient scriptClient;
   private boolean isSlow;
   private boolean isKilled;
   private boolean isServerEnding;
@@ -69,12 +69,17 @@ final class LuaScriptRunner {
 
   private static LuaTable table(Args args, int from, int to) {
     Object[] items = new Object[to - from];
-    Arrays.setAll(items, i -> ScriptText.text(args, from + i));
+    for (int i = from; i < to; i++) {
+      items[i - from] = ScriptText.text(args, i);
+    }
     return new LuaTable(items);
   }
 
   void run(LuaState lua, CompiledScript script, DataCall call, Object[] arguments) {
-    ScriptRun run = new ScriptRun(script, call);
+    if (scriptClient == null || scriptClient.isClosing()) {
+      scriptClient = engine.clients().createInternal(new ScriptTransport(), call.client().user());
+    }
+    ScriptRun run = new ScriptRun(script, call, scriptClient);
     run.admit();
     engine.diagnostics().monitors().show(call.client(), call.command(), call.args());
     running = run;
@@ -89,7 +94,6 @@ final class LuaScriptRunner {
           "ERR Script killed by user with SCRIPT KILL...",
           (run.isFunction() ? FunctionLibrary.CHUNK : ScriptCommands.CHUNK) + ":" + lua.line());
     } finally {
-      run.client.reply().release();
       running = null;
       isSlow = false;
       isKilled = false;

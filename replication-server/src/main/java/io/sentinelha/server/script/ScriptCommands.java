@@ -104,7 +104,8 @@ public final class ScriptCommands {
 
   private CompiledScript find(String sha) {
     return cache
-        .find(sha.toLowerCase(Locale.ROOT))
+        .find(sha)
+        .or(() -> cache.find(sha.toLowerCase(Locale.ROOT)))
         .orElseThrow(() -> CommandError.of("NOSCRIPT No matching script. Please use EVAL."));
   }
 

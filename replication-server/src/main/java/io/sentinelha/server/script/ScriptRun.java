@@ -36,17 +36,21 @@ final class ScriptRun {
   final ServerClient client;
 
   private final DataEngine engine;
-  private final ScriptTransport replies = new ScriptTransport();
+  private final ScriptTransport replies;
   private final long beganNanos;
 
   private boolean hasWritten;
 
-  ScriptRun(CompiledScript script, DataCall call) {
+  /** {@code client} has a {@link ScriptTransport}, and is reset for this script. */
+  ScriptRun(CompiledScript script, DataCall call, ServerClient client) {
     this.script = script;
     this.call = call;
     this.engine = call.engine();
-    this.beganNanos = engine.clock().nanos();
-    this.client = engine.clients().createInternal(replies, call.client().user());
+    this.beganNanos = engine.nanos();
+    this.client = client;
+    this.replies = (ScriptTransport) client.transport();
+    client.authenticate(true, call.client().user());
+    client.protocol(2);
     DataSession.of(client).select(call.db());
   }
 

@@ -20,6 +20,7 @@ final class ScriptTransport extends NullTransport {
   private final List<String> parts = new ArrayList<>();
   private @Nullable LuaError overflow;
   private String reply = "";
+  private long replyBytes;
   private int at;
 
   @Override
@@ -28,6 +29,7 @@ final class ScriptTransport extends NullTransport {
       if (overflow == null) {
         ScriptHeapGuard.reserve(length);
         parts.add(new String(bytes, from, length, ISO_8859_1));
+        replyBytes += length;
       }
     } catch (LuaError e) {
       overflow = e; // Thrown later, because the command must finish first.
@@ -38,6 +40,7 @@ final class ScriptTransport extends NullTransport {
   @Override
   public void retract(long bytes) {
     parts.clear();
+    replyBytes = 0;
     overflow = null;
   }
 
@@ -52,11 +55,12 @@ final class ScriptTransport extends NullTransport {
       if (overflow != null) {
         throw overflow;
       }
-      ScriptHeapGuard.reserve(parts.stream().mapToLong(part -> 2L * part.length()).sum());
-      reply = String.join("", parts);
+      ScriptHeapGuard.reserve(2 * replyBytes);
+      reply = parts.size() == 1 ? parts.get(0) : String.join("", parts);
       return reply.isEmpty() ? false : value();
     } finally {
       parts.clear();
+      replyBytes = 0;
       overflow = null;
       reply = "";
       at = 0;

@@ -4,6 +4,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,9 @@ final class GuardChain {
   /** The enabled guards that also apply to {@linkplain ServerClient#isPlain plain} clients. */
   private CommandGuard[] forPlainClients = {};
 
+  /** The enabled guards with their stages. */
+  private Placed[] staged = {};
+
   private final CommandGuard.Switch access;
 
   GuardChain(CommandServer server) {
@@ -66,16 +70,13 @@ final class GuardChain {
   }
 
   private void rebuild() {
+    staged = registered.stream().filter(each -> each.toggle().isOn()).toArray(Placed[]::new);
     all = enabled(each -> true);
     forPlainClients = enabled(each -> !each.place().isAboutClient());
   }
 
   private CommandGuard[] enabled(Predicate<Placed> which) {
-    return registered.stream()
-        .filter(each -> each.toggle().isOn())
-        .filter(which)
-        .map(Placed::guard)
-        .toArray(CommandGuard[]::new);
+    return Arrays.stream(staged).filter(which).map(Placed::guard).toArray(CommandGuard[]::new);
   }
 
   /** Enables the ACL guard, which is needed only if some user is restricted. */
@@ -98,11 +99,8 @@ final class GuardChain {
   /** Runs only the guards of one stage. */
   @Nullable CommandError check(
       CommandGuard.GuardStage place, ServerClient client, Command command, Args args) {
-    for (Placed each : registered) {
-      CommandError error =
-          each.place() == place && each.toggle().isOn()
-              ? each.guard().check(client, command, args)
-              : null;
+    for (Placed each : staged) {
+      CommandError error = each.place() == place ? each.guard().check(client, command, args) : null;
       if (error != null) {
         return error;
       }
