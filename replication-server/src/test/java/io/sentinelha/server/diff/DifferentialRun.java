@@ -135,7 +135,8 @@ final class DifferentialRun {
     for (long next = seed;
         !limit.isReached(done, System.nanoTime() - began) && failures.size() < most;
         next++) {
-      List<Step> generated = VersionNeutralSteps.withoutStalls(reference, maker.make(next, STREAM));
+      List<Step> generated =
+          VersionNeutralSteps.withoutDefects(reference, maker.make(next, STREAM));
       List<Step> steps =
           mode == Mode.DIRECT ? VersionNeutralSteps.of(reference, generated) : generated;
       boolean resp3 = next % 2 == 0;

@@ -40,7 +40,7 @@ final class Shrinker {
       if (!step.isRest() && step.client() == 0) {
         String name = step.name();
         queues = name.equals("multi") || (queues && !Set.of("exec", "discard").contains(name));
-        if (name.startsWith("b") && !queues && step.words().contains("0")) {
+        if (name.matches("b[lrz].*") && !queues && step.words().contains("0")) {
           return false; // It would wait for ever.
         }
       }

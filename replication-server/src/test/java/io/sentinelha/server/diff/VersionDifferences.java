@@ -37,7 +37,6 @@ final class VersionDifferences {
           new Rule("other cursor syntax", ".?scan", "-ERR invalid cursor", ".*"),
           new Rule("other cursor syntax", ".?scan", ".*", "-ERR invalid cursor"),
           new Rule("stricter arguments", "scan", "-ERR unknown type name.*", ".*"),
-          new Rule("stricter arguments", "lpos", "-ERR value is out of range.*", ".*"),
           new Rule(
               "arguments are checked before the key",
               "bitcount|bitpos",
@@ -114,7 +113,8 @@ final class VersionDifferences {
     if (!NUMBER.matcher(text).matches()) {
       return text;
     }
-    double number = Double.parseDouble(text.substring(1));
+    // Only a listpack turns -0 into 0, and newer servers leave that encoding earlier.
+    double number = Double.parseDouble(text.substring(1)) + 0.0;
     return text.charAt(0)
         + (isGeo && Math.abs(number) < 1
             ? Long.toString(Math.round(number * 1e10))

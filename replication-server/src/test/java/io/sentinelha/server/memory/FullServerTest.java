@@ -104,7 +104,9 @@ final class FullServerTest {
     }
     client.call("SETRANGE text " + HEAP / 100 + " x");
     client.call("SETRANGE ballast " + HEAP / 50 + " x");
-    if (type.equals("string")) {
+    if (type.equals("keys")) {
+      client.call("SETRANGE big " + HEAP / 8 + " x");
+    } else if (type.equals("string")) {
       client.call("SETRANGE big " + HEAP / 4 + " x");
     } else if (type.equals("stream")) {
       client.call("XGROUP CREATE big g 0 MKSTREAM");

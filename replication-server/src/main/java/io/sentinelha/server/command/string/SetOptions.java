@@ -67,6 +67,7 @@ final class SetOptions {
   boolean conditionHolds(DataCall call) {
     return condition == null
         || LinkRole.isReplaying(call.client())
+        || (onlyNew && call.peek(1) != null) // NX fails first, whatever the type.
         || condition.holds(call.findString(1), call.args().slice(operand));
   }
 
