@@ -114,7 +114,9 @@ final class DifferentialRun {
       int port = server.listen();
       SequenceComparison direct = new SequenceComparison(reference, redis.port(), port);
       if (mode == Mode.DIRECT) {
-        return run(direct::run, direct.accepted());
+        return run(
+            (steps, resp3) -> direct.run(VersionNeutralSteps.of(reference, steps), resp3),
+            direct.accepted());
       }
       try (RealServer master = startReference(Files.createDirectories(folder.resolve("master")))) {
         return run(
@@ -135,17 +137,14 @@ final class DifferentialRun {
     for (long next = seed;
         !limit.isReached(done, System.nanoTime() - began) && failures.size() < most;
         next++) {
-      List<Step> generated =
-          VersionNeutralSteps.withoutDefects(reference, maker.make(next, STREAM));
-      List<Step> steps =
-          mode == Mode.DIRECT ? VersionNeutralSteps.of(reference, generated) : generated;
+      List<Step> steps = VersionNeutralSteps.withoutDefects(reference, maker.make(next, STREAM));
       boolean resp3 = next % 2 == 0;
       Optional<SequenceComparison.Difference> found = duel.run(steps, resp3);
       if (found.isPresent()) {
         failures.add(explain(duel, next, steps, resp3, found.get()));
         System.out.println(failures.get(failures.size() - 1));
       }
-      done += steps.size();
+      done += (mode == Mode.DIRECT ? VersionNeutralSteps.of(reference, steps) : steps).size();
       if ((next - seed) % 250 == 249) {
         System.out.printf("%,d commands, seed %d%n", done, next);
       }
@@ -162,8 +161,10 @@ final class DifferentialRun {
       List<Step> steps,
       boolean resp3,
       SequenceComparison.Difference found) {
-    List<Step> until = steps.subList(0, Math.min(steps.size(), found.index() + 1));
-    List<Step> few = new Shrinker(s -> duel.run(s, resp3).isPresent()).shrink(until);
+    if (found.step().equals(ReplicaComparison.FULL_SYNCS)) {
+      return "seed " + seed + "\n" + found; // Each repetition would lengthen the replica's backoff.
+    }
+    List<Step> few = new Shrinker(s -> duel.run(s, resp3).isPresent()).shrink(steps);
     StringBuilder text = new StringBuilder("seed " + seed + (resp3 ? ", RESP3" : ", RESP2"));
     few.forEach(step -> text.append("\n    ").append(step));
     return text.append('\n').append(duel.run(few, resp3).orElse(found)).toString();

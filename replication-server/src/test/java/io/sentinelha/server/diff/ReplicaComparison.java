@@ -17,12 +17,17 @@ final class ReplicaComparison {
 
   private static final int PIPELINE_DEPTH = 200;
 
+  /** The step of a difference that is an unexpected full sync. */
+  static final Step FULL_SYNCS = new Step(0, List.of("info", "stats"));
+
   private final int masterPort;
+  private final int ourPort;
   private final SequenceComparison data;
 
   ReplicaComparison(int masterPort, int realPort, int ourPort, SequenceComparison data)
       throws IOException {
     this.masterPort = masterPort;
+    this.ourPort = ourPort;
     this.data = data;
     for (int port : List.of(realPort, ourPort)) {
       try (DiffConnection replica = new DiffConnection(port)) {
@@ -45,7 +50,7 @@ final class ReplicaComparison {
               ? data.runWithoutFlush(List.of())
               : Optional.of(
                   new SequenceComparison.Difference(
-                      0, new Step(0, List.of("info")), before, after)))
+                      0, FULL_SYNCS, before, after + " " + failedCommands())))
           .map(
               found ->
                   new SequenceComparison.Difference(
@@ -86,6 +91,15 @@ final class ReplicaComparison {
   private static void awaitReplicas(DiffConnection master) throws IOException {
     master.call("PUBLISH", "end", ""); // WAIT covers the stream up to this client's last write.
     master.call("WAIT", "2", "0");
+  }
+
+  private List<String> failedCommands() throws IOException {
+    try (DiffConnection replica = new DiffConnection(ourPort)) {
+      return new String(replica.call("INFO", "commandstats"), ISO_8859_1)
+          .lines()
+          .filter(line -> line.matches(".*failed_calls=[1-9].*"))
+          .toList();
+    }
   }
 
   private static String fullSyncs(DiffConnection master) throws IOException {

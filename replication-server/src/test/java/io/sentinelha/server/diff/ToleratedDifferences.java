@@ -125,13 +125,19 @@ final class ToleratedDifferences {
     }
     List<String> words = step.words();
     boolean open =
-        (words.contains("by") && (words.contains("alpha") || words.contains("nosort")))
+        (words.contains("by") && (words.contains("alpha") || !hasSortPattern(words)))
             || (words.contains("alpha") && real.toString().indexOf('\0') >= 0);
     boolean same =
         words.contains("limit")
             ? shape(real).equals(shape(ours))
             : sorted(real, gets(words)).equals(sorted(ours, gets(words)));
     return open && same ? Optional.of("sort: open order") : Optional.empty();
+  }
+
+  /** BY without an asterisk leaves the elements unsorted. */
+  private static boolean hasSortPattern(List<String> words) {
+    int pattern = words.indexOf("by") + 1;
+    return pattern == words.size() || words.get(pattern).contains("*");
   }
 
   /** How many replies come for each element. */

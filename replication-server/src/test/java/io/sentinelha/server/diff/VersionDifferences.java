@@ -47,6 +47,11 @@ final class VersionDifferences {
               "getex",
               "-ERR (invalid expire|value is not an integer).*",
               "nil|_|-WRONGTYPE.*"),
+          new Rule(
+              "a blocked command runs again",
+              "unblock|\\(wait\\)",
+              "-NOGROUP No such key.*",
+              "-(UNBLOCKED the stream|NOGROUP the consumer).*"),
           new Rule("reworded error", "xread.*", "-ERR Unbalanced.*", "-ERR Unbalanced.*"),
           new Rule(
               "reworded error", ".*", "-ERR timeout is out of range", "-ERR timeout is negative"),
@@ -74,7 +79,8 @@ final class VersionDifferences {
       List.of(
           new Fields("more XINFO fields", "idmp-.*|[pi]ids-.*|inactive|active-time|nacked-count"),
           new Fields("other estimate of a group's lag", "entries-read|lag"),
-          new Fields("trimming with ACKED counts as deletion here", "max-deleted-entry-id"));
+          new Fields("trimming with ACKED counts as deletion here", "max-deleted-entry-id"),
+          new Fields("trimming with a policy keeps an emptied node here", "radix-tree-.*"));
 
   private VersionDifferences() {}
 

@@ -27,6 +27,7 @@ final class VersionNeutralSteps {
         Step adapted = reference == ServerBinary.VALKEY_9 ? withStrictScores(step) : step;
         neutral.addAll(consumersOf(adapted));
         neutral.add(adapted);
+        neutral.addAll(removalAfterNumericSort(step));
       }
     }
     return neutral;
@@ -43,7 +44,7 @@ final class VersionNeutralSteps {
       if (step.isRest() || !hitsDefect(withoutScript(step), isValkey)) {
         all.add(step);
       }
-      if (isValkey && !step.isRest() && step.name().matches("b[lrz].*")) {
+      if (isValkey && step.client() == 0 && !step.isRest() && step.name().matches("b[lrz].*")) {
         all.add(new Step(0, List.of())); // Valkey 9.1 can leave the rest of a pipeline unanswered.
       }
     }
@@ -82,7 +83,7 @@ final class VersionNeutralSteps {
     List<String> keys = step.words().stream().filter(word -> word.matches("[a-z]\\d")).toList();
     return step.name().equals("xread")
         ? keys.stream().distinct().count() < keys.size()
-        : keys.size() > 1 && steps.get(at + 1).name().equals("multi");
+        : keys.size() > 1 && at + 1 < steps.size() && steps.get(at + 1).words().contains("multi");
   }
 
   /** Valkey refuses hexadecimal scores, and bounds with a leading space. */
@@ -115,6 +116,18 @@ final class VersionNeutralSteps {
       case "xsetid" -> true;
       default -> false;
     };
+  }
+
+  /** Newer servers refuse to sort some texts as numbers, such as a zero byte, and store nothing. */
+  private static List<Step> removalAfterNumericSort(Step step) {
+    List<String> words = step.words();
+    int target = words.indexOf("store") + 1;
+    return step.name().equals("sort")
+            && !words.contains("alpha")
+            && target > 0
+            && target < words.size()
+        ? List.of(new Step(0, List.of("del", words.get(target))))
+        : List.of();
   }
 
   /** Newer servers create a consumer even if it gets no entry, so it is created in advance. */
