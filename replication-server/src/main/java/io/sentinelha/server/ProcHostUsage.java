@@ -6,10 +6,12 @@ import io.sentinelha.server.observe.HostUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads memory and CPU usage from Linux's /proc. Returns zeros on other systems. */
 final class ProcHostUsage implements HostUsage {
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
   private static final long PAGE = 4096;
   private static final long TICK_MICROS = 10_000;
 
@@ -66,7 +68,7 @@ final class ProcHostUsage implements HostUsage {
   }
 
   private static long secondField(String file) {
-    String[] fields = text(file).split("\\s+", 3);
+    String[] fields = BLANKS.split(text(file), 3);
     return fields.length > 1 ? Long.parseLong(fields[1]) : 0;
   }
 

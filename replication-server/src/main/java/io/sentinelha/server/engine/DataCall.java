@@ -20,7 +20,6 @@ import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.LongString;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
-  private record Sized(HeapEntry entry, long before) {}
+  private record Sized(HeapEntry entry, long before, @Nullable Sized next) {}
 
   final CommandAttempt attempt = new CommandAttempt(this);
   private final CheckpointPolicy checkpoints = new CheckpointPolicy();
   private final DataEngine engine;
-  private final List<Sized> sized = new ArrayList<>();
+
+  /** The values that the command changes in place. */
+  private @Nullable Sized sized;
+
   private Database db;
   private long dirty;
   private boolean rewritten;
@@ -210,7 +212,7 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   private boolean needsCheckpoint(Value value) {
     Eviction limits = engine.eviction();
     return attempt.hasCheckpoints()
-        || (sized.isEmpty()
+        || (sized == null
             && checkpoints.isNeeded(
                 command(), args(), value, limits.unusedHeap(), limits.wasReserveUsed())
             && attempt.isRefusable()
@@ -236,12 +238,13 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Records a value's size before modification, and returns whether that is its first one. */
   private boolean measure(HeapEntry entry) {
-    for (int i = 0; i < sized.size(); i++) {
-      if (sized.get(i).entry() == entry) {
+    for (Sized each = sized; each != null; each = each.next()) {
+      if (each.entry() == entry) {
         return false;
       }
     }
-    return sized.add(new Sized(entry, Items.memory(entry)));
+    sized = new Sized(entry, Items.memory(entry), sized);
+    return true;
   }
 
   private static <V extends Value> @Nullable V cast(@Nullable Object item, Class<V> type) {
@@ -387,11 +390,8 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   }
 
   void updateMemoryUsage() {
-    if (!sized.isEmpty()) {
-      for (Sized each : sized) {
-        db.keys().modified(each.entry(), each.before());
-      }
-      sized.clear();
+    for (; sized != null; sized = sized.next()) {
+      db.keys().modified(sized.entry(), sized.before());
     }
     db.keys().packOldest();
   }

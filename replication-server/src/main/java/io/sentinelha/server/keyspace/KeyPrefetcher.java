@@ -4,10 +4,12 @@ import io.sentinelha.server.store.PrefetchBatch;
 
 /**
  * Scans pipelined requests that have not run yet and prefetches their keys into the CPU cache. It
- * assumes that the first argument is the key, and stops at anything it cannot parse.
+ * assumes that the first argument is the key, or the third for a script, and stops at anything it
+ * cannot parse.
  */
 public final class KeyPrefetcher {
   private static final int UNREADABLE = -1;
+  private static final int SCRIPT_KEY = 3;
 
   private final PrefetchBatch keys = new PrefetchBatch();
 
@@ -46,12 +48,15 @@ public final class KeyPrefetcher {
     int at = next;
     int start = 0;
     int length = 0;
+    int key = 1;
     for (int i = 0; i < count; i++) {
       int size = number(bytes, at, to, '$');
       if (size == UNREADABLE || size > to - next - 2) {
         return UNREADABLE;
       }
-      if (i == 1) {
+      if (i == 0 && count > SCRIPT_KEY && isScript(bytes, next)) {
+        key = SCRIPT_KEY;
+      } else if (i == key) {
         start = next;
         length = size;
       }
@@ -59,6 +64,13 @@ public final class KeyPrefetcher {
     }
     keys.add(start, length);
     return at;
+  }
+
+  /** No other commands begin as EVAL and FCALL do. */
+  private static boolean isScript(byte[] bytes, int name) {
+    int first = bytes[name] | 0x20;
+    int second = bytes[name + 1] | 0x20;
+    return (first == 'e' && second == 'v') || (first == 'f' && second == 'c');
   }
 
   /** Parses a RESP length line that starts with the given type byte. */

@@ -38,12 +38,21 @@ public final class MemoryAccounting {
 
   /** Bytes of keys and values without the tables. */
   public long data() {
-    return databases.stream().mapToLong(Database::bytes).sum();
+    long data = 0;
+    for (int i = 0; i < databases.size(); i++) {
+      data += databases.get(i).bytes();
+    }
+    return data;
   }
 
   /** The highest value of {@link #used}, sampled ten times a second. */
   public long peak() {
-    peak = Math.max(peak, used());
+    return peak(used());
+  }
+
+  /** As {@link #peak()}, for a caller that has just measured. */
+  public long peak(long used) {
+    peak = Math.max(peak, used);
     return peak;
   }
 

@@ -23,9 +23,14 @@ final class InfoText implements BiConsumer<String, Object> {
     endLine();
   }
 
+  /** The field has one character per byte. */
   @Override
+  @SuppressWarnings("deprecation") // The only way to copy a string without allocating.
   public void accept(String field, Object value) {
-    append(field);
+    int size = field.length();
+    reserve(size);
+    field.getBytes(0, size, bytes, length);
+    length += size;
     bytes[length++] = ':';
     if (value instanceof Long || value instanceof Integer) {
       length = Numbers.write(bytes, length, ((Number) value).longValue());
@@ -35,15 +40,19 @@ final class InfoText implements BiConsumer<String, Object> {
     endLine();
   }
 
-  /** Leaves room for a colon, a number and a line end. */
   private void append(String text) {
     byte[] encoded = text.getBytes(UTF_8);
-    int needed = length + encoded.length + Numbers.MAX_LENGTH + 3;
+    reserve(encoded.length);
+    System.arraycopy(encoded, 0, bytes, length, encoded.length);
+    length += encoded.length;
+  }
+
+  /** Adds space for a colon, a number and a line end. */
+  private void reserve(int size) {
+    int needed = length + size + Numbers.MAX_LENGTH + 3;
     if (needed > bytes.length) {
       bytes = Arrays.copyOf(bytes, 2 * needed);
     }
-    System.arraycopy(encoded, 0, bytes, length, encoded.length);
-    length += encoded.length;
   }
 
   private void endLine() {

@@ -33,6 +33,10 @@ public final class Command {
   private final @Nullable String container;
   private final int arity;
   private final Set<CommandFlag> flags;
+
+  /** The flags by ordinal, because each request tests several. */
+  private final long flagBits;
+
   private final List<Integer> legacyKeys;
   private final List<KeySpec> keys;
   private final boolean accessesValues;
@@ -59,6 +63,7 @@ public final class Command {
             columns[2],
             word -> CommandFlag.valueOf(word.toUpperCase(Locale.ROOT)),
             EnumSet.noneOf(CommandFlag.class));
+    flagBits = flags.stream().mapToLong(flag -> 1L << flag.ordinal()).sum();
     legacyKeys =
         Arrays.stream(columns[3].split(" ")).map(Integer::valueOf).collect(Collectors.toList());
     keys =
@@ -160,7 +165,7 @@ public final class Command {
   }
 
   public boolean has(CommandFlag flag) {
-    return flags.contains(flag);
+    return (flagBits & (1L << flag.ordinal())) != 0;
   }
 
   public List<Integer> legacyKeys() {

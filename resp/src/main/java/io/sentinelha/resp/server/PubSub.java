@@ -184,6 +184,14 @@ public final class PubSub {
     return Set.copyOf(shards.keySet());
   }
 
+  public int channelCount() {
+    return channels.size();
+  }
+
+  public int shardChannelCount() {
+    return shards.size();
+  }
+
   /** The number of distinct subscribed patterns. */
   public int patterns() {
     return patterns.size();

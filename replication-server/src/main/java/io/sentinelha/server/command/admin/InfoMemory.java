@@ -24,7 +24,7 @@ final class InfoMemory implements InfoFieldProvider {
     long allocated = active - heap.freeMemory();
     long resident = engine.diagnostics().hostUsage().residentBytes();
     long used = engine.usedMemory();
-    long peak = engine.memory().peak();
+    long peak = engine.memory().peak(used);
     long data = engine.memory().data();
     bytes(line, "used_memory", used);
     bytes(line, "used_memory_rss", resident);
@@ -63,7 +63,7 @@ final class InfoMemory implements InfoFieldProvider {
 
   private static void bytes(BiConsumer<String, Object> line, String field, long bytes) {
     line.accept(field, bytes);
-    line.accept(field + "_human", InfoSections.human(bytes));
+    line.accept(field.concat("_human"), InfoSections.human(bytes));
   }
 
   private static String percent(long part, long whole) {

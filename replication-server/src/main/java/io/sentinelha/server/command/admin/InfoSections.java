@@ -1,5 +1,8 @@
 package io.sentinelha.server.command.admin;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -149,7 +152,11 @@ final class InfoSections {
         engine
             .stats()
             .errorKinds()
-            .forEach((kind, count) -> line.accept("errorstat_" + kind, "count=" + count));
+            .forEach(
+                (kind, count) ->
+                    line.accept(
+                        "errorstat_" + new String(kind.getBytes(UTF_8), ISO_8859_1),
+                        "count=" + count));
   }
 
   private static InfoFieldProvider keyspace(DataEngine engine) {
@@ -171,7 +178,7 @@ final class InfoSections {
   private static long averageMillis(DataEngine engine, Database db) {
     long sum = 0;
     int count = 0;
-    for (int i = 0; i < SAMPLES; i++) {
+    for (int i = 0; i < SAMPLES && db.keys().expiring() > 0; i++) {
       Object item = db.keys().randomExpiring(engine.random());
       if (item != null && !engine.keys().isExpired(item)) {
         sum += Items.expireAt(item) - engine.now();

@@ -23,9 +23,9 @@ public final class PublishCommands implements CommandFamily {
     registry.info(
         "Stats",
         line -> {
-          line.accept("pubsub_channels", pubSub.channels().size());
+          line.accept("pubsub_channels", pubSub.channelCount());
           line.accept("pubsub_patterns", pubSub.patterns());
-          line.accept("pubsubshard_channels", pubSub.shardChannels().size());
+          line.accept("pubsubshard_channels", pubSub.shardChannelCount());
         });
   }
 

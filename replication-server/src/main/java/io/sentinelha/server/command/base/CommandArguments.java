@@ -9,7 +9,6 @@ import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.DataCall;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Parses numeric and keyword arguments of commands, with the same errors as Redis. */
 public final class CommandArguments {
@@ -92,7 +91,11 @@ public final class CommandArguments {
 
   /** The arguments from an index on, as text. */
   public static List<String> texts(Args args, int from) {
-    return IntStream.range(from, args.count()).mapToObj(args::text).toList();
+    List<String> texts = new ArrayList<>();
+    for (int i = from; i < args.count(); i++) {
+      texts.add(args.text(i));
+    }
+    return texts;
   }
 
   public static long between(long min, long max, Args args, int index) {

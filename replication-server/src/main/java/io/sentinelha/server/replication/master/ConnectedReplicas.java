@@ -55,7 +55,9 @@ public final class ConnectedReplicas {
 
   /** Excludes disconnected replicas, which remain in {@link #all} during a busy script. */
   public List<ConnectedReplica> connected() {
-    return all.stream().filter(replica -> !replica.client().isClosing()).toList();
+    List<ConnectedReplica> open = new ArrayList<>(all);
+    open.removeIf(replica -> replica.client().isClosing());
+    return open;
   }
 
   /** Adds a listener for acknowledgements. */
