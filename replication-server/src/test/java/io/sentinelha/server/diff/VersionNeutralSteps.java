@@ -54,6 +54,8 @@ final class VersionNeutralSteps {
   private static boolean hitsDefect(Step step, boolean isValkey) {
     List<String> words = step.words();
     return switch (step.name()) {
+      // If all its writes overflow, it creates a key that no replica receives.
+      case "bitfield" -> words.contains("fail");
       // The index is cut to 32 bits.
       case "lset" -> words.size() > 2 && words.get(2).matches("-?\\d{10,}");
       // Valkey finds nothing if the newest entry was deleted, which never happens to this key.
