@@ -128,7 +128,9 @@ final class VersionNeutralSteps {
             && !words.contains("alpha")
             && target > 0
             && target < words.size()
-        ? List.of(new Step(0, List.of("del", words.get(target))))
+        ? List.of(
+            new Step(0, List.of("set", words.get(target), "either")),
+            new Step(0, List.of("del", words.get(target))))
         : List.of();
   }
 
