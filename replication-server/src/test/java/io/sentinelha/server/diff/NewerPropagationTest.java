@@ -47,7 +47,8 @@ final class NewerPropagationTest {
     SplittableRandom random = new SplittableRandom(seed);
     ArgumentGenerator values = new ArgumentGenerator(random, 0);
     List<Grammar> grammars =
-        Stream.of("newer", "valkey9", "redis8", "redis8-streams", "redis8-streams")
+        Stream.of(
+                "newer", "valkey9", "redis8", "redis8-streams", "redis8-streams", "stream-release")
             .map(name -> Grammar.of(name + ".txt"))
             .toList();
     return IntStream.range(0, 400)

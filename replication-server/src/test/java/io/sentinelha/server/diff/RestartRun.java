@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.server.ServerMain;
 import io.sentinelha.testkit.ForkedServer;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,19 +106,23 @@ final class RestartRun implements AutoCloseable {
       throws IOException {
     SequenceComparison duel = new SequenceComparison(redis.port(), server.port());
     for (long margin = 1_000; ; margin *= 2) {
-      Optional<SequenceComparison.Difference> found = duel.run(maker.make(seed, STEPS), false);
+      Optional<SequenceComparison.Difference> found = duel.run(steps(seed, 0), false);
       if (mode.rewrites()) {
         real.call("BGREWRITEAOF");
         ours.call("BGREWRITEAOF");
       }
       long soon = System.currentTimeMillis() + margin;
       if (found.isEmpty()) {
-        found = duel.runWithoutFlush(maker.make(~seed, STEPS, soon));
+        found = duel.runWithoutFlush(steps(~seed, soon));
       }
       if (System.currentTimeMillis() < soon || margin > TIMEOUT.toMillis()) {
         return new Written(soon, found);
       }
     }
+  }
+
+  private List<Step> steps(long seed, long soon) {
+    return VersionNeutralSteps.of(ServerBinary.REDIS, maker.make(seed, STEPS, soon));
   }
 
   private static String describe(

@@ -34,7 +34,13 @@ final class RestartedDataTest {
 
   /** The grammars of the commands that Redis 7.0 lacks. */
   private static final List<String> NEWER =
-      List.of("newer.txt", "valkey9.txt", "redis8.txt", "redis8-streams.txt", "field-expiry.txt");
+      List.of(
+          "newer.txt",
+          "valkey9.txt",
+          "redis8.txt",
+          "redis8-streams.txt",
+          "stream-release.txt",
+          "field-expiry.txt");
 
   @TempDir Path folder;
 

@@ -57,8 +57,8 @@ final class VersionNeutralSteps {
       // If all its writes overflow, it creates a key that no replica receives.
       case "bitfield" -> words.contains("fail");
       // The check of a library's name or version ends at a zero byte.
-case "client" -> words.contains("\0");
-// The index is cut to 32 bits.
+      case "client" -> words.contains("\0");
+      // The index is cut to 32 bits.
       case "lset" -> words.size() > 2 && words.get(2).matches("-?\\d{10,}");
       // Valkey finds nothing if the newest entry was deleted, which never happens to this key.
       case "xread" -> isValkey && words.contains("+") && !words.contains("growing");
