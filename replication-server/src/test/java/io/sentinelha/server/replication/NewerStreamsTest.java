@@ -82,7 +82,8 @@ final class NewerStreamsTest {
               "XIDMPRECORD x p h 1-0",
               "XADD x IDMP p i * f 1",
               "XADD x IDMP p i MAXLEN 0 * f 2",
-              "XADD x ACKED IDMPAUTO p MAXLEN 2 * f 3");
+              "XADD x ACKED IDMPAUTO p MAXLEN 2 * f 3",
+              "XADD x IDMPAUTO p * f 3");
       for (String command : commands) {
         assertThat(redis.line(command)).as(command).doesNotStartWith("-");
       }

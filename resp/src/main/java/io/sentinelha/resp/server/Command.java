@@ -34,7 +34,7 @@ public final class Command {
   private final int arity;
   private final Set<CommandFlag> flags;
 
-  /** The flags by ordinal, because each request tests several. */
+  /** The flags as bits, because each request tests several. */
   private final long flagBits;
 
   private final List<Integer> legacyKeys;
@@ -63,7 +63,7 @@ public final class Command {
             columns[2],
             word -> CommandFlag.valueOf(word.toUpperCase(Locale.ROOT)),
             EnumSet.noneOf(CommandFlag.class));
-    flagBits = flags.stream().mapToLong(flag -> 1L << flag.ordinal()).sum();
+    flagBits = flags.stream().mapToLong(CommandFlag::bit).sum();
     legacyKeys =
         Arrays.stream(columns[3].split(" ")).map(Integer::valueOf).collect(Collectors.toList());
     keys =
@@ -165,7 +165,7 @@ public final class Command {
   }
 
   public boolean has(CommandFlag flag) {
-    return (flagBits & (1L << flag.ordinal())) != 0;
+    return (flagBits & flag.bit()) != 0;
   }
 
   public List<Integer> legacyKeys() {

@@ -57,6 +57,10 @@ public final class StreamEntryCommands implements CommandFamily {
       throw CommandError.of("ERR wrong number of arguments for 'xadd' command");
     }
     boolean automatic = args.is(idAt, "*");
+    if (automatic && trim.isIdempotent()) {
+      call.reply().nil(); // Redis propagates a new entry with its ID, and a duplicate without one.
+      return;
+    }
     boolean open = !automatic && StreamIds.hasAutoSequence(args, idAt);
     if (!automatic && !open && StreamIds.strict(args, idAt).equals(StreamId.MIN)) {
       throw CommandError.of("ERR The ID specified in XADD must be greater than 0-0");
@@ -75,10 +79,6 @@ public final class StreamEntryCommands implements CommandFamily {
         automatic
             ? nextId(last, call.now())
             : open ? withNumber(last, StreamIds.time(args, idAt)) : StreamIds.strict(args, idAt);
-    if (trim.isIdempotent() && id != null && !id.isAfter(last)) {
-      StreamReplies.id(call.reply(), id); // Redis propagates a duplicate with the original ID.
-      return;
-    }
     if (id == null || !id.isAfter(last)) {
       throw CommandError.of(
           "ERR The ID specified in XADD is equal or smaller than the target stream top item");
