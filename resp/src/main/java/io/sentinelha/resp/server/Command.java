@@ -33,10 +33,6 @@ public final class Command {
   private final @Nullable String container;
   private final int arity;
   private final Set<CommandFlag> flags;
-
-  /** The flags as bits, because each request tests several. */
-  private final long flagBits;
-
   private final List<Integer> legacyKeys;
   private final List<KeySpec> keys;
   private final boolean accessesValues;
@@ -63,7 +59,6 @@ public final class Command {
             columns[2],
             word -> CommandFlag.valueOf(word.toUpperCase(Locale.ROOT)),
             EnumSet.noneOf(CommandFlag.class));
-    flagBits = flags.stream().mapToLong(CommandFlag::bit).sum();
     legacyKeys =
         Arrays.stream(columns[3].split(" ")).map(Integer::valueOf).collect(Collectors.toList());
     keys =
@@ -165,7 +160,7 @@ public final class Command {
   }
 
   public boolean has(CommandFlag flag) {
-    return (flagBits & flag.bit()) != 0;
+    return flags.contains(flag);
   }
 
   public List<Integer> legacyKeys() {

@@ -29,10 +29,6 @@ public enum CommandFlag {
 
   private final String word = name().toLowerCase(Locale.ROOT);
 
-  public long bit() {
-    return 1L << ordinal();
-  }
-
   /** Whether COMMAND INFO lists it. */
   public boolean isShown() {
     return this != MAY_REPLICATE;
