@@ -3,7 +3,7 @@
 .PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos docs clean
-.PHONY: history-check upgrade-check server-upgrade-check
+.PHONY: history-check upgrade-check combined-check server-upgrade-check
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -68,6 +68,10 @@ history-check: ## check client histories under faults; MINUTES (30), SEED (1), L
 
 upgrade-check: ## rolling upgrades under writes from the launcher OLD (default: a build of fba73d48); ARGS
 	bin/checker upgrade --old "$(or $(OLD),$$(bin/checker build fba73d48))" $(ARGS)
+
+combined-check: ## an upgrade from OLD, then faults, with zones, TLS and proxies; SERVERS (bundled), MINUTES (60), SEED (1), ARGS
+	bin/checker combined --old "$(or $(OLD),$$(bin/checker build fba73d48))" --servers $(or $(SERVERS),bundled) \
+		--minutes $(or $(MINUTES),60) --seed $(or $(SEED),1) $(ARGS)
 
 server-upgrade-check: ## rolling upgrades from redis-server to the server NEWER, with a master crash at each step; ARGS
 	bin/checker server-upgrade "$(NEWER)" $(ARGS)

@@ -3,6 +3,8 @@ package io.sentinelha.it.checker;
 import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.it.checker.CheckerRun.FaultSchedule;
 import io.sentinelha.it.checker.CheckerRun.RunResult;
+import io.sentinelha.it.checker.CombinedSchedule.CombinedPlan;
+import io.sentinelha.it.checker.Implementation.BehindProxies;
 import io.sentinelha.it.checker.Implementation.ProxiedRedis;
 import io.sentinelha.it.checker.Implementation.SentinelHa;
 import io.sentinelha.it.checker.Implementation.StockRedis;
@@ -11,6 +13,7 @@ import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -41,12 +44,17 @@ public final class CheckerCommand {
     HIDDEN_MASTER
   }
 
+  enum ServerKind {
+    STOCK,
+    BUNDLED
+  }
+
   @Spec private CommandLine.Model.CommandSpec command;
 
   @Option(
       names = "--launcher",
       scope = ScopeType.INHERIT,
-      defaultValue = "${sys:checker.launcher}",
+      defaultValue = "${sys:checker.root}/bin/sentinel",
       description = "The bin/sentinel under test.")
   private Path launcher;
 
@@ -114,7 +122,8 @@ public final class CheckerCommand {
             proxies ? new ProxiedRedis(launcher) : direct,
             level,
             Duration.ofMillis(downAfter),
-            Duration.ofMillis(failoverTimeout));
+            Duration.ofMillis(failoverTimeout),
+            Deployment.PLAIN);
     FaultSchedule schedule =
         switch (name) {
           case RANDOM ->
@@ -227,11 +236,76 @@ public final class CheckerCommand {
     return failed == 0 ? 0 : 1;
   }
 
+  @Command(
+      description = "Upgrade a cluster with zones, TLS, users and proxies, then inject faults.")
+  int combined(
+      @Option(names = "--old", required = true, description = "The bin/sentinel to upgrade from.")
+          Path old,
+      @Option(names = "--servers", defaultValue = "bundled", description = "stock or bundled.")
+          ServerKind servers,
+      @Option(
+              names = "--minutes",
+              defaultValue = "60",
+              description = "Length of the run; at least the upgrade and three cycles of faults.")
+          double minutes,
+      @Option(names = "--seed", defaultValue = "1", description = "Seed of the faults.") long seed,
+      @Option(names = "--down-after", defaultValue = "5000", description = "In milliseconds.")
+          int downAfter,
+      @Option(
+              names = "--failover-timeout",
+              defaultValue = "10000",
+              description = "In milliseconds.")
+          int failoverTimeout,
+      @Option(names = "--rest", defaultValue = "20", description = "Seconds between faults.")
+          int rest)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    requireUsage(
+        minutes > 0 && downAfter > 0 && failoverTimeout > 0 && rest > 0,
+        "--minutes, --down-after, --failover-timeout and --rest must be positive");
+    boolean bundled = servers == ServerKind.BUNDLED;
+    Implementation start = behindProxies(old, bundled);
+    var plan =
+        new CombinedPlan(
+            behindProxies(launcher, bundled),
+            bundled,
+            seed,
+            Duration.ofMillis((long) (minutes * 60_000)),
+            Duration.ofSeconds(rest));
+    Path checkout = Path.of(System.getProperty("checker.root"));
+    ScratchDirectory scratch = ScratchDirectory.create();
+    var cluster = new SecuredCluster(checkout, scratch.directory(), bundled);
+    var spec =
+        new GroupSpec(
+            start,
+            ConsistencyLevel.LOSSLESS,
+            Duration.ofMillis(downAfter),
+            Duration.ofMillis(failoverTimeout),
+            cluster);
+    String title = "combined, %s servers, seed %d".formatted(optionValue(servers), seed);
+    FaultSchedule schedule = CombinedSchedule.of(plan, cluster.authorityFile(), checkout);
+    return check(title, spec, schedule, CheckerRun.STUCK_TIMEOUT, scratch) ? 0 : 1;
+  }
+
+  private Implementation behindProxies(Path release, boolean bundled) {
+    requireExecutable(release);
+    return new BehindProxies(
+        bundled ? new SentinelHa(release) : new ProxiedRedis(release), launcher);
+  }
+
   /** Executes one run, prints its progress and its summary line, and returns whether it passed. */
   private boolean check(
       String title, GroupSpec spec, FaultSchedule schedule, Duration recoveryLimit)
       throws IOException, InterruptedException {
-    ScratchDirectory scratch = ScratchDirectory.create();
+    return check(title, spec, schedule, recoveryLimit, ScratchDirectory.create());
+  }
+
+  private boolean check(
+      String title,
+      GroupSpec spec,
+      FaultSchedule schedule,
+      Duration recoveryLimit,
+      ScratchDirectory scratch)
+      throws IOException, InterruptedException {
     System.out.println(title + ": logs in " + scratch.directory());
     RunResult result;
     try {

@@ -24,7 +24,7 @@ final class CheckerRun {
   /** The group counts as stuck if it is not writable, or not healthy, this long after a heal. */
   static final Duration STUCK_TIMEOUT = Duration.ofSeconds(60);
 
-  /** About five seconds of writes, during which the supervisors commit the replica set. */
+  /** At least five seconds of writes, during which the supervisors commit the replica set. */
   private static final int WARM_UP_WRITES = 200;
 
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
@@ -42,7 +42,7 @@ final class CheckerRun {
   /**
    * The analysis of a run.
    *
-   * @param failures why the run did not end normally; empty if it did
+   * @param failures the violations that the schedule found, and why it was aborted
    */
   record RunResult(HistoryReport report, List<String> failures) {
 
@@ -56,6 +56,7 @@ final class CheckerRun {
   private final NamespaceGroup group;
   private final Consumer<String> progress;
   private final OperationLog log = new OperationLog();
+  private final HealthyPeriods healthyPeriods = new HealthyPeriods();
   private final List<String> failures = new ArrayList<>();
 
   private CheckerRun(GroupSpec spec, NamespaceGroup group, Consumer<String> progress) {
@@ -85,7 +86,7 @@ final class CheckerRun {
   }
 
   private void runWorkload(FaultSchedule schedule) throws IOException, InterruptedException {
-    try (ClientWorkload workload = new ClientWorkload(log)) {
+    try (ClientWorkload workload = new ClientWorkload(log, spec.deployment().clientInterval())) {
       workload.start(group);
       try {
         awaitWrites(WARM_UP_WRITES);
@@ -93,8 +94,7 @@ final class CheckerRun {
         awaitHealthy();
       } catch (IllegalStateException e) {
         // The history up to here may still show a loss.
-        failures.add("aborted: " + e.getMessage());
-        report("aborted: " + e.getMessage());
+        fail("aborted: " + e.getMessage());
         group.heal();
       }
     }
@@ -114,7 +114,7 @@ final class CheckerRun {
       return false;
     }
     try (ListClient client = new ListClient(master.get(), log)) {
-      for (String key : log.keys()) {
+      for (String key : log.keys().stream().filter(key -> !lists.containsKey(key)).toList()) {
         Optional<List<Long>> list = client.readOnMaster(key);
         if (list.isEmpty()) {
           return false;
@@ -141,6 +141,34 @@ final class CheckerRun {
 
   NamespaceGroup group() {
     return group;
+  }
+
+  OperationLog log() {
+    return log;
+  }
+
+  /** Records a violation, and lets the run continue. */
+  void fail(String violation) {
+    failures.add(violation);
+    report(violation);
+  }
+
+  /** Waits until the group is healthy. From then on, a change of the master is a violation. */
+  void beginHealthyPeriod() throws InterruptedException {
+    awaitHealthy();
+    GroupProcess master = awaitMaster();
+    healthyPeriods.begin(now(), master.name());
+  }
+
+  /** Precedes a fault or a request that may replace the master. */
+  void endHealthyPeriod() throws InterruptedException {
+    checkMaster(now(), awaitMaster(), "a majority of the supervisors");
+    healthyPeriods.end(now());
+  }
+
+  /** Judges a report that a server was the master at some time. */
+  void checkMaster(long time, GroupProcess server, String source) {
+    healthyPeriods.violation(time, server.name(), source).ifPresent(this::fail);
   }
 
   /** Nanoseconds since the clients started. */
@@ -199,7 +227,7 @@ final class CheckerRun {
                 HistoryAnalyzer.countPromotions(log.toHistory(Map.of()).appends())));
   }
 
-  private static void require(boolean condition, String problem) {
+  static void require(boolean condition, String problem) {
     if (!condition) {
       throw new IllegalStateException(problem + " after " + STUCK_TIMEOUT.toSeconds() + " s");
     }

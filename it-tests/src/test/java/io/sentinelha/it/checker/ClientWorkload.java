@@ -17,12 +17,9 @@ import java.util.function.Supplier;
  * Nine paced clients. A writer and a reader are pinned to each server, so that a replaced master
  * keeps its clients. One client per supervisor appends and reads on the master that this supervisor
  * names, and asks again after every failure. In a group with proxies, one writer per proxy takes
- * the place of those, and only its writes count as acknowledged.
+ * the place of those.
  */
 final class ClientWorkload implements AutoCloseable {
-
-  private static final Duration MEAN_INTERVAL = Duration.ofMillis(60);
-  private static final Duration RETRY_INTERVAL = Duration.ofMillis(120);
 
   /** One operation; returns whether it succeeded. */
   private interface ClientStep {
@@ -30,24 +27,29 @@ final class ClientWorkload implements AutoCloseable {
   }
 
   private final OperationLog log;
+  private final Duration interval;
+  private final Duration retryInterval;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean stopped;
 
-  ClientWorkload(OperationLog log) {
+  ClientWorkload(OperationLog log, Duration interval) {
     this.log = log;
+    this.interval = interval;
+    this.retryInterval = interval.multipliedBy(2);
   }
 
   void start(NamespaceGroup group) {
-    boolean isProxied = !group.proxies().isEmpty();
     for (GroupProcess server : group.servers()) {
       startClient(
           () -> Optional.of(server),
           true,
-          isProxied ? ListClient::appendUnconfirmed : ListClient::append);
+          server.implementation().onlyProxiesConfirm()
+              ? ListClient::appendUnconfirmed
+              : ListClient::append);
       startClient(() -> Optional.of(server), true, ListClient::read);
     }
-    if (isProxied) {
+    if (!group.proxies().isEmpty()) {
       for (GroupProcess proxy : group.proxies()) {
         startClient(() -> Optional.of(proxy), true, client -> client.appendThroughProxy(group));
       }
@@ -68,7 +70,7 @@ final class ClientWorkload implements AutoCloseable {
             () -> {
               while (!stopped) {
                 target.get().ifPresent(server -> runConnection(server, pinned, step));
-                pace(RETRY_INTERVAL);
+                pace(retryInterval);
               }
             }));
   }
@@ -80,7 +82,7 @@ final class ClientWorkload implements AutoCloseable {
         if (!succeeded && !pinned) {
           return;
         }
-        pace(succeeded ? MEAN_INTERVAL : RETRY_INTERVAL);
+        pace(succeeded ? interval : retryInterval);
       }
     } catch (IOException e) {
       // Expected under faults. An append in flight is logged as indeterminate; the caller
@@ -88,7 +90,7 @@ final class ClientWorkload implements AutoCloseable {
     }
   }
 
-  private static void pace(Duration mean) {
+  static void pace(Duration mean) {
     LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(2 * mean.toNanos()));
   }
 

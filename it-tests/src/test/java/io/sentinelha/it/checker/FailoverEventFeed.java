@@ -5,6 +5,7 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -30,15 +31,18 @@ final class FailoverEventFeed implements AutoCloseable {
    * An event of one supervisor.
    *
    * @param server the server that the event is about; for {@code +switch-master} the new master
+   * @param time when it was received, on the clock of the history
    */
-  record PublishedEvent(String channel, GroupProcess supervisor, GroupProcess server) {}
+  record PublishedEvent(String channel, GroupProcess supervisor, GroupProcess server, long time) {}
 
+  private final CheckerRun run;
   private final NamespaceGroup group;
   private final BlockingQueue<PublishedEvent> events = new LinkedBlockingQueue<>();
   private volatile boolean stopped;
 
-  FailoverEventFeed(NamespaceGroup group) {
-    this.group = group;
+  FailoverEventFeed(CheckerRun run) {
+    this.run = run;
+    this.group = run.group();
     for (GroupProcess supervisor : group.supervisors()) {
       new Thread(() -> subscribe(supervisor), "events of " + supervisor).start();
     }
@@ -72,8 +76,15 @@ final class FailoverEventFeed implements AutoCloseable {
       String[] fields = RespClient.text(message.get(2)).split(" ", -1);
       group
           .serverAt(fields[channel.equals("+switch-master") ? 3 : 2])
-          .ifPresent(server -> events.add(new PublishedEvent(channel, supervisor, server)));
+          .ifPresent(
+              server -> events.add(new PublishedEvent(channel, supervisor, server, run.now())));
     }
+  }
+
+  List<PublishedEvent> takePending() {
+    List<PublishedEvent> pending = new ArrayList<>();
+    events.drainTo(pending);
+    return pending;
   }
 
   void discardPending() {

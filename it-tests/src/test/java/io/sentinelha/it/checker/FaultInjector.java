@@ -28,15 +28,26 @@ final class FaultInjector implements AutoCloseable {
   private final NamespaceGroup group;
   private final FailoverEventFeed events;
   private final Duration eventTimeout;
+  private final List<GroupProcess> spared;
 
   /** Connections with a switchover request. They stay open until the end of the round. */
   private final List<RespClient> requests = new ArrayList<>();
 
   FaultInjector(CheckerRun run, Duration eventTimeout) {
+    this(run, eventTimeout, List.of());
+  }
+
+  private FaultInjector(CheckerRun run, Duration eventTimeout, List<GroupProcess> spared) {
+    this.spared = spared;
     this.eventTimeout = eventTimeout;
     this.run = run;
     this.group = run.group();
-    this.events = new FailoverEventFeed(group);
+    this.events = new FailoverEventFeed(run);
+  }
+
+  /** An injector that isolates the given processes where a round would kill them. */
+  static FaultInjector sparing(CheckerRun run, List<GroupProcess> spared) {
+    return new FaultInjector(run, failoverWait(run), spared);
   }
 
   private static Duration failoverWait(CheckerRun run) {
@@ -156,9 +167,14 @@ final class FaultInjector implements AutoCloseable {
     run.report(action + " " + targets + occasion + " (master was " + roles.master() + ")");
   }
 
-  private static void kill(List<GroupProcess> targets) throws InterruptedException {
+  private void kill(List<GroupProcess> targets) throws IOException, InterruptedException {
     for (GroupProcess target : targets) {
-      target.kill();
+      if (spared.contains(target)) {
+        group.isolate(List.of(target));
+        run.report(target + " must keep running, so it is isolated instead of killed");
+      } else {
+        target.kill();
+      }
     }
   }
 

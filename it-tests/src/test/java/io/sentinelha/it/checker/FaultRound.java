@@ -142,11 +142,36 @@ record FaultRound(
         random.nextInt(Integer.MAX_VALUE));
   }
 
+  /** Any one fault of the master, or of its whole machine. */
+  static FaultRound drawMasterFault(Random random) {
+    return single(drawFault(random, SINGLE_FAILURES), random);
+  }
+
+  static FaultRound drawMasterCrash(Random random) {
+    FaultAction action = percent(random, 75) ? FaultAction.KILL : FaultAction.RESTART;
+    return single(new InjectedFault(action, pick(random, SINGLE_FAILURES)), random);
+  }
+
+  /** A fault of one replica, one supervisor or both, which is no reason for a failover. */
+  static FaultRound drawMinorityFault(Random random) {
+    return single(drawFault(random, LAG_TARGETS), random);
+  }
+
+  private static FaultRound single(InjectedFault fault, Random random) {
+    return new FaultRound(
+        Optional.empty(),
+        fault,
+        List.of(),
+        Duration.ofMillis(random.nextInt(3_000)),
+        true,
+        random.nextInt(Integer.MAX_VALUE));
+  }
+
   private static InjectedFault drawFault(Random random, List<FaultTarget> targets) {
     return new InjectedFault(pick(random, ACTIONS), pick(random, targets));
   }
 
-  private static <T> T pick(Random random, List<T> options) {
+  static <T> T pick(Random random, List<T> options) {
     return options.get(random.nextInt(options.size()));
   }
 

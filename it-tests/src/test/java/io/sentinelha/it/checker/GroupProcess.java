@@ -2,14 +2,18 @@ package io.sentinelha.it.checker;
 
 import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
+import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,19 +35,23 @@ final class GroupProcess {
     }
   }
 
-  private static final int CONNECT_MILLIS = 500;
   private static final int SHUTDOWN_SECONDS = 60;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final NamespaceNetwork network;
   private final NamespaceNetwork.Host host;
   private final Kind kind;
+  private final int index;
+  private final Deployment deployment;
   private final String name;
   private final Path directory;
   private Implementation implementation;
 
   /** Null while the checker has stopped it. */
   private volatile @Nullable ServerProcess process;
+
+  /** Kept between calls, because polling would otherwise cost a TLS handshake each time. */
+  private final AtomicReference<@Nullable RespClient> idleConnection = new AtomicReference<>();
 
   private boolean paused;
   private boolean closed;
@@ -54,18 +62,40 @@ final class GroupProcess {
       Kind kind,
       int index,
       Path groupDirectory,
-      Implementation implementation)
+      GroupSpec spec)
       throws IOException {
     this.network = network;
     this.host = host;
     this.kind = kind;
     this.name = kind.name().toLowerCase(Locale.ROOT) + index;
     this.directory = Files.createDirectories(groupDirectory.toAbsolutePath().resolve(name));
-    this.implementation = implementation;
+    this.index = index;
+    this.deployment = spec.deployment();
+    this.implementation = spec.implementation();
   }
 
   String name() {
     return name;
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  int index() {
+    return index;
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  long pid() {
+    ServerProcess running = process;
+    if (running == null) {
+      throw new IllegalStateException(name + " is not running");
+    }
+    return running.pid();
   }
 
   NamespaceNetwork.Host host() {
@@ -90,17 +120,51 @@ final class GroupProcess {
     return kind.port;
   }
 
+  String endpoint() {
+    return address() + ":" + port();
+  }
+
   Implementation implementation() {
     return implementation;
   }
 
   /** Connects over a separate link that no partition affects. */
   RespClient connect() throws IOException {
-    return new RespClient(host.outside(), port(), CONNECT_MILLIS);
+    return deployment.connect(host.outside(), port());
   }
 
-  void configure(List<String> directives) throws IOException {
-    List<String> lines = new ArrayList<>(List.of("port " + port(), "bind *"));
+  int replyMillis() {
+    return deployment.replyMillis();
+  }
+
+  /** Sends a command that is safe to repeat. */
+  RespValue call(String... command) throws IOException {
+    RespClient idle = idleConnection.getAndSet(null);
+    RespClient client = idle == null ? connect() : idle;
+    try {
+      client.send(command);
+      RespValue reply = client.receive(2 * replyMillis());
+      keepIdle(client);
+      return reply;
+    } catch (IOException e) {
+      client.close();
+      if (idle == null || e instanceof SocketTimeoutException) {
+        throw e;
+      }
+      return call(command); // A restart or a role change has closed the idle connection.
+    }
+  }
+
+  private void keepIdle(@Nullable RespClient client) {
+    RespClient replaced = idleConnection.getAndSet(client);
+    if (replaced != null) {
+      replaced.close();
+    }
+  }
+
+  void configure(NamespaceGroup group, List<String> directives) throws IOException {
+    List<String> lines = new ArrayList<>(deployment.directives(this, group));
+    lines.add("bind *");
     if (kind != Kind.PROXY) {
       lines.addAll(List.of("dir \"" + directory + "\"", "protected-mode no"));
     }
@@ -141,9 +205,7 @@ final class GroupProcess {
 
   private boolean answersPing() throws IOException {
     requireNoCrash();
-    try (RespClient client = connect()) {
-      return !RespClient.text(client.call("PING")).startsWith("LOADING");
-    }
+    return !RespClient.text(call("PING")).startsWith("LOADING");
   }
 
   private void requireNoCrash() {
@@ -193,12 +255,14 @@ final class GroupProcess {
       process = null;
     }
     implementation = next;
+    Files.write(conf(), deployment.upgradedDirectives(this, Files.readAllLines(conf())));
     start();
   }
 
   /** Kills it for good. A shutdown hook calls this while the fault schedule is still running. */
   synchronized void close() {
     closed = true;
+    keepIdle(null);
     ServerProcess running = process;
     if (running != null) {
       running.close();

@@ -17,9 +17,14 @@ sealed interface Implementation {
   /** The SENTINEL subcommand for a planned switchover. */
   String switchoverSubcommand();
 
-  /** The command of a proxy that confirms writes; empty if the servers' own replies count. */
+  /** The command of a proxy; empty if the group has none. */
   default List<String> proxyCommand(Path conf) {
     return List.of();
+  }
+
+  /** Whether a write that bypasses the proxies may be lost although it succeeded. */
+  default boolean onlyProxiesConfirm() {
+    return false;
   }
 
   /** Any release of Sentinel HA, with its bundled server. */
@@ -100,6 +105,11 @@ sealed interface Implementation {
     }
 
     @Override
+    public boolean onlyProxiesConfirm() {
+      return true;
+    }
+
+    @Override
     public List<String> serverDirectives(ConsistencyLevel level) {
       return List.of("appendfsync always");
     }
@@ -112,6 +122,46 @@ sealed interface Implementation {
     @Override
     public String switchoverSubcommand() {
       return "SWITCHOVER";
+    }
+  }
+
+  /** A group behind the proxies of another release, because its own may have none. */
+  record BehindProxies(Implementation group, Path launcher) implements Implementation {
+    @Override
+    public List<String> proxyCommand(Path conf) {
+      return onlyProxiesConfirm()
+          ? new ProxiedRedis(launcher).proxyCommand(conf)
+          : List.of(launcher.toAbsolutePath().toString(), "proxy", conf.toString());
+    }
+
+    @Override
+    public List<String> serverCommand(Path conf) {
+      return group.serverCommand(conf);
+    }
+
+    @Override
+    public List<String> supervisorCommand(Path conf) {
+      return group.supervisorCommand(conf);
+    }
+
+    @Override
+    public List<String> serverDirectives(ConsistencyLevel level) {
+      return group.serverDirectives(level);
+    }
+
+    @Override
+    public List<String> supervisorDirectives(ConsistencyLevel level) {
+      return group.supervisorDirectives(level);
+    }
+
+    @Override
+    public String switchoverSubcommand() {
+      return group.switchoverSubcommand();
+    }
+
+    @Override
+    public boolean onlyProxiesConfirm() {
+      return group.onlyProxiesConfirm();
     }
   }
 

@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
  */
 final class ListClient implements AutoCloseable {
 
-  private static final int REPLY_MILLIS = 1_000;
-
   /** Errors that a server sends instead of executing a write. */
   private static final Set<String> REFUSALS = Set.of("NOREPLICAS", "LOADING", "MASTERDOWN");
 
@@ -26,11 +24,13 @@ final class ListClient implements AutoCloseable {
 
   private final String server;
   private final RespClient connection;
+  private final int replyMillis;
   private final OperationLog log;
 
   ListClient(GroupProcess server, OperationLog log) throws IOException {
     this.server = server.name();
     this.connection = server.connect();
+    this.replyMillis = server.replyMillis();
     this.log = log;
   }
 
@@ -47,7 +47,7 @@ final class ListClient implements AutoCloseable {
   /** Appends through a proxy, and logs the server that the proxy used just before. */
   boolean appendThroughProxy(NamespaceGroup group) throws IOException {
     connection.send("CLIENT", "INFO");
-    Matcher address = SERVER_ADDRESS.matcher(RespClient.text(connection.receive(REPLY_MILLIS)));
+    Matcher address = SERVER_ADDRESS.matcher(RespClient.text(connection.receive(replyMillis)));
     return address.find()
         && append(
             group.serverAt(address.group(1)).orElseThrow().name(), AppendOutcome.ACKNOWLEDGED);
@@ -61,7 +61,7 @@ final class ListClient implements AutoCloseable {
     long start = log.now();
     try {
       connection.send("RPUSH", key, Long.toString(value));
-      RespValue reply = connection.receive(REPLY_MILLIS);
+      RespValue reply = connection.receive(replyMillis);
       if (reply instanceof RespValue.Int number) {
         outcome = onSuccess;
         length = number.value();
@@ -74,7 +74,7 @@ final class ListClient implements AutoCloseable {
     return outcome == AppendOutcome.ACKNOWLEDGED;
   }
 
-  private static AppendOutcome outcomeOf(String errorCode) {
+  static AppendOutcome outcomeOf(String errorCode) {
     if (errorCode.equals("READONLY")) {
       return AppendOutcome.READONLY;
     }
@@ -99,7 +99,7 @@ final class ListClient implements AutoCloseable {
       return Optional.empty();
     }
     connection.send("LRANGE", key, "0", "-1");
-    if (connection.receive(REPLY_MILLIS) instanceof RespValue.Array list && isMaster()) {
+    if (connection.receive(replyMillis) instanceof RespValue.Array list && isMaster()) {
       return Optional.of(list.items().stream().map(RespClient::text).map(Long::valueOf).toList());
     }
     return Optional.empty();
@@ -107,7 +107,7 @@ final class ListClient implements AutoCloseable {
 
   private boolean isMaster() throws IOException {
     connection.send("ROLE");
-    List<RespValue> role = RespClient.elements(connection.receive(REPLY_MILLIS));
+    List<RespValue> role = RespClient.elements(connection.receive(replyMillis));
     return !role.isEmpty() && RespClient.text(role.get(0)).equals("master");
   }
 

@@ -29,10 +29,11 @@ final class NamespaceGroup implements AutoCloseable {
       Implementation implementation,
       ConsistencyLevel level,
       Duration downAfter,
-      Duration failoverTimeout) {
+      Duration failoverTimeout,
+      Deployment deployment) {
 
     GroupSpec(Implementation implementation, ConsistencyLevel level) {
-      this(implementation, level, Duration.ofSeconds(1), Duration.ofSeconds(10));
+      this(implementation, level, Duration.ofSeconds(1), Duration.ofSeconds(10), Deployment.PLAIN);
     }
   }
 
@@ -58,17 +59,12 @@ final class NamespaceGroup implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     network.open();
     for (int i = 0; i < SIZE; i++) {
-      servers.add(
-          new GroupProcess(
-              network, network.addHost(), Kind.SERVER, i, directory, spec.implementation()));
+      servers.add(new GroupProcess(network, network.addHost(), Kind.SERVER, i, directory, spec));
       supervisors.add(
-          new GroupProcess(
-              network, network.addHost(), Kind.SUPERVISOR, i, directory, spec.implementation()));
+          new GroupProcess(network, network.addHost(), Kind.SUPERVISOR, i, directory, spec));
     }
     for (int i = SIZE; i < serverCount; i++) {
-      servers.add(
-          new GroupProcess(
-              network, network.addHost(), Kind.SERVER, i, directory, spec.implementation()));
+      servers.add(new GroupProcess(network, network.addHost(), Kind.SERVER, i, directory, spec));
     }
     GroupProcess master = servers.get(0);
     String masterAddress = master.address() + " " + master.port();
@@ -79,7 +75,7 @@ final class NamespaceGroup implements AutoCloseable {
       if (!server.equals(master)) {
         lines.add("replicaof " + masterAddress);
       }
-      server.configure(lines);
+      server.configure(this, lines);
     }
     startAll(servers);
     // Supervisors that start later find both replicas in the master's first INFO reply.
@@ -94,7 +90,7 @@ final class NamespaceGroup implements AutoCloseable {
     for (int i = 0; i < SIZE; i++) {
       supervisors
           .get(i)
-          .configure(Stream.concat(lines.stream(), ownLines.apply(i).stream()).toList());
+          .configure(this, Stream.concat(lines.stream(), ownLines.apply(i).stream()).toList());
     }
     startAll(supervisors);
     if (!awaitHealthy(START_TIMEOUT)) {
@@ -110,13 +106,12 @@ final class NamespaceGroup implements AutoCloseable {
    */
   private void startProxies(GroupSpec spec, Path directory)
       throws IOException, InterruptedException {
-    List<String> addresses = supervisors.stream().map(s -> s.address() + ":" + s.port()).toList();
+    List<String> addresses = supervisors.stream().map(GroupProcess::endpoint).toList();
     for (GroupProcess server : servers) {
       GroupProcess proxy =
-          new GroupProcess(
-              network, server.host(), Kind.PROXY, proxies.size(), directory, spec.implementation());
+          new GroupProcess(network, server.host(), Kind.PROXY, proxies.size(), directory, spec);
       proxies.add(proxy);
-      proxy.configure(List.of("master " + NAME, "sentinels " + String.join(",", addresses)));
+      proxy.configure(this, List.of("master " + NAME, "sentinels " + String.join(",", addresses)));
     }
     startAll(proxies);
   }
@@ -189,17 +184,13 @@ final class NamespaceGroup implements AutoCloseable {
 
   /** The master according to one supervisor; empty if it names none or does not answer. */
   Optional<GroupProcess> masterAccordingTo(GroupProcess supervisor) {
-    try (RespClient client = supervisor.connect()) {
-      return masterAccordingTo(client);
+    try {
+      List<RespValue> reply =
+          RespClient.elements(supervisor.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
+      return reply.isEmpty() ? Optional.empty() : serverAt(RespClient.text(reply.get(0)));
     } catch (IOException e) {
       return Optional.empty();
     }
-  }
-
-  private Optional<GroupProcess> masterAccordingTo(RespClient supervisor) throws IOException {
-    List<RespValue> reply =
-        RespClient.elements(supervisor.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
-    return reply.isEmpty() ? Optional.empty() : serverAt(RespClient.text(reply.get(0)));
   }
 
   /** The master according to a majority of the supervisors. */
@@ -233,11 +224,9 @@ final class NamespaceGroup implements AutoCloseable {
             "num-other-sentinels",
             others);
     for (GroupProcess supervisor : supervisors) {
-      try (RespClient client = supervisor.connect()) {
-        Map<String, String> view = RespClient.toMap(client.call("SENTINEL", "MASTER", NAME));
-        if (!view.entrySet().containsAll(expected.entrySet())) {
-          return false;
-        }
+      Map<String, String> view = RespClient.toMap(supervisor.call("SENTINEL", "MASTER", NAME));
+      if (!view.entrySet().containsAll(expected.entrySet())) {
+        return false;
       }
     }
     return true;
@@ -245,13 +234,11 @@ final class NamespaceGroup implements AutoCloseable {
 
   private boolean allReplicateFrom(GroupProcess master) throws IOException {
     for (GroupProcess replica : serversExcept(master)) {
-      try (RespClient client = replica.connect()) {
-        // slave HOST PORT STATE OFFSET
-        List<String> role =
-            RespClient.elements(client.call("ROLE")).stream().map(RespClient::text).toList();
-        if (!role.contains(master.address()) || !role.contains("connected")) {
-          return false;
-        }
+      // slave HOST PORT STATE OFFSET
+      List<String> role =
+          RespClient.elements(replica.call("ROLE")).stream().map(RespClient::text).toList();
+      if (!role.contains(master.address()) || !role.contains("connected")) {
+        return false;
       }
     }
     return true;

@@ -16,10 +16,11 @@ record RollingUpgrade(Implementation target, UpgradeOrder order, int killAfter)
 
   static final int STEPS = 2 * NamespaceGroup.SIZE;
 
-  /** About two seconds of writes in each mix of releases. */
+  /** At least two seconds of writes in each mix of releases. */
   private static final int WRITES_PER_STEP = 80;
 
-  private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(20);
+  /** How long a failover may take, as a multiple of down-after. */
+  private static final int FAILOVER_TIMEOUT_FACTOR = 20;
 
   enum UpgradeOrder {
     SUPERVISORS_FIRST,
@@ -49,6 +50,9 @@ record RollingUpgrade(Implementation target, UpgradeOrder order, int killAfter)
                   .orElseThrow();
       pending = NamespaceGroup.without(pending, List.of(next));
       run.report("upgrade " + next + (next.equals(master) ? ", the master" : ""));
+      if (next.equals(master)) {
+        run.endHealthyPeriod();
+      }
       next.upgradeTo(target);
       recover(run);
       if (step + 1 == killAfter) {
@@ -64,13 +68,15 @@ record RollingUpgrade(Implementation target, UpgradeOrder order, int killAfter)
   /** Kills the master, restarts it with the release it had, and returns whether it was replaced. */
   private static boolean killMaster(CheckerRun run) throws IOException, InterruptedException {
     GroupProcess master = run.awaitMaster();
+    run.endHealthyPeriod();
     master.kill();
     run.report("kill " + master + ", the master");
-    boolean replaced = run.awaitFailover(master, FAILOVER_TIMEOUT);
+    Duration timeout = run.spec().downAfter().multipliedBy(FAILOVER_TIMEOUT_FACTOR);
+    boolean replaced = run.awaitFailover(master, timeout);
     run.report(
         replaced
             ? "failed over"
-            : "NO FAILOVER within " + FAILOVER_TIMEOUT.toSeconds() + " s; restarting the master");
+            : "NO FAILOVER within " + timeout.toSeconds() + " s; restarting the master");
     recover(run);
     return replaced;
   }
@@ -79,5 +85,6 @@ record RollingUpgrade(Implementation target, UpgradeOrder order, int killAfter)
     run.heal();
     run.awaitHealthy();
     run.awaitWrites(WRITES_PER_STEP);
+    run.beginHealthyPeriod();
   }
 }

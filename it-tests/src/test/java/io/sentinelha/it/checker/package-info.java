@@ -2,7 +2,7 @@
  * The history checker: clients append to lists and read them while faults are injected into a group
  * of real processes, and {@link io.sentinelha.it.checker.HistoryAnalyzer} then compares what the
  * clients observed with the final data. The group is a black box: only commands and events that
- * Redis Sentinel also has are used, plus {@code SENTINEL SWITCHOVER}.
+ * Redis Sentinel also has are used, plus {@code SENTINEL SWITCHOVER} and {@code CLUSTER}.
  *
  * <p>Needs root, {@code ip} and {@code iptables}. {@code bin/checker} compiles the commands of this
  * package without Maven, so only the {@code *Test} classes may use test libraries.

@@ -1,0 +1,40 @@
+package io.sentinelha.it.checker;
+
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** How a group is configured and reached, whichever programs it runs. */
+interface Deployment {
+
+  /** No TLS, users, zones or member list. */
+  Deployment PLAIN = new Deployment() {};
+
+  int CONNECT_MILLIS = 500;
+
+  /** The first lines of a process's configuration, including its port. */
+  default List<String> directives(GroupProcess process, NamespaceGroup group) throws IOException {
+    return List.of("port " + process.port());
+  }
+
+  /** The configuration with which a process restarts in an upgrade. */
+  default List<String> upgradedDirectives(GroupProcess process, List<String> current) {
+    return current;
+  }
+
+  /** Opens a connection that may run every command. */
+  default RespClient connect(String host, int port) throws IOException {
+    return new RespClient(host, port, CONNECT_MILLIS);
+  }
+
+  /** How long a client waits for a reply before it reconnects. */
+  default int replyMillis() {
+    return 1_000;
+  }
+
+  /** The mean time between two operations of a client. */
+  default Duration clientInterval() {
+    return Duration.ofMillis(60);
+  }
+}
