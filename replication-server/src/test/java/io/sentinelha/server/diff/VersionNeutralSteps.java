@@ -3,6 +3,7 @@ package io.sentinelha.server.diff;
 import io.sentinelha.testkit.ServerBinary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -99,7 +100,7 @@ final class VersionNeutralSteps {
 
   /** Redis 7.0 refuses the ID + and a third argument of ZRANK, also in a script. */
   private static boolean usesNewerOption(Step step) {
-    List<String> words = step.words();
+    List<String> words = step.words().stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
     int rank = Math.max(words.indexOf("zrank"), words.indexOf("zrevrank"));
     return (rank >= 0 && words.size() > rank + 3)
         || (words.contains("xread") && words.contains("+"));
