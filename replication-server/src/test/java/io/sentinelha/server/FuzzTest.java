@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.TestEngine;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -49,6 +50,7 @@ final class FuzzTest {
   @TempDir Path folder;
 
   @Test
+  @Slow
   void randomInputNeitherStopsTheServerNorLeaksMemory() throws Exception {
     ServerConfig config =
         ServerConfig.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,6 +30,7 @@ final class RequestAllocationTest {
   @TempDir Path folder;
 
   @Test
+  @Slow
   void splitPipelinesAllocateNoLargeArrays() throws Exception {
     List<String> directives = List.of("--port", "0", "--dir", folder.toString(), "--save", "");
     try (DataServer server = DataServer.start(ServerConfig.of(directives), status -> {});

@@ -12,6 +12,7 @@ import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ManualClock;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.Replication;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,6 +102,7 @@ final class RewrittenSettingsTest {
   }
 
   @Test
+  @Slow
   void everySettingIsReadAgainAsItWas() throws Exception {
     List<String> all = new ArrayList<>(ODD);
     for (String name : ODD.subList(1, 18)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -126,6 +127,7 @@ final class TlsDirectivesTest {
 
   @ParameterizedTest
   @CsvSource({"db.example, true", "other.example, false"})
+  @Slow
   void aReplicaTalksOnlyToAMasterOfTheExpectedName(String name, boolean talks) throws Exception {
     SSLContext context = root.issue("master", "DNS:" + name).context(root);
     try (ServerSocket master =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.replication.ReplicationTestNode;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ final class ClientEvictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SUBSCRIBE", "PSUBSCRIBE", "WATCH", "CLIENT TRACKING ON BCAST PREFIX"})
+  @Slow
   void retainedNamesCountTowardsClientMemory(String command) throws Exception {
     try (ReplicationTestNode ours =
             ReplicationTestNode.bundled(folder, "--maxmemory-clients", "200kb");

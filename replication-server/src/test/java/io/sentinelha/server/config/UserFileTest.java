@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ final class UserFileTest {
   }
 
   @Test
+  @Slow
   void aLineMeansWhatAclSetuserMakesOfIt() throws IOException {
     Random random = new Random(1);
     List<String> right = new ArrayList<>();

@@ -10,6 +10,7 @@ import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ final class RestartedDataTest {
 
   /** No other server has all of these commands, so this one is compared with its earlier self. */
   @Test
+  @Slow
   void newerCommandsAreReplayedFromTheAppendOnlyFile() throws Exception {
     List<String> before;
     try (var server = ReplicationTestNode.bundled(folder, "--appendonly", "yes");

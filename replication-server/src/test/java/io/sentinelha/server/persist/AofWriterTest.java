@@ -9,6 +9,7 @@ import io.sentinelha.server.engine.TestClient;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +123,7 @@ final class AofWriterTest {
   }
 
   @Test
+  @Slow
   void aRewriteThatNeverEndedLeavesEverythingReadable() throws Exception {
     String digest;
     try (PersistentTestEngine server = new PersistentTestEngine(folder, "appendonly", "yes")) {

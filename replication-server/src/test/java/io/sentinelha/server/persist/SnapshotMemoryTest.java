@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.persist.snapshot.SnapshotEncoder;
 import io.sentinelha.server.rdb.RdbOutput;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ final class SnapshotMemoryTest {
         "ZADD k 1 *",
         "XADD k 1-1 f *"
       })
+  @Slow
   void aLargeValueIsWrittenWithoutACopy(String command) throws IOException {
     try (PersistentTestEngine server =
         new PersistentTestEngine(

@@ -201,6 +201,7 @@ final class SnapshotTest {
   }
 
   @Test
+  @Slow
   void whatFlushAllDeletesIsNotSavedAfterIt() throws Exception {
     try (PersistentTestEngine server = new PersistentTestEngine(folder, "save", "10000 10000")) {
       fill(server);

@@ -2,6 +2,7 @@ package io.sentinelha.server.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class LzfTest {
   }
 
   @Test
+  @Slow
   void longStringIsReadInPiecesWhetherOrNotTheInputSizeIsKnown() throws IOException {
     byte[] text = text(9_000_000);
     for (boolean compresses : new boolean[] {true, false}) {

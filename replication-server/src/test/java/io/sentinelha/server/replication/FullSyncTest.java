@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ final class FullSyncTest {
   }
 
   @Test
+  @Slow
   void aReplicaThatDoesNotReadDoesNotFillTheMemory() throws Exception {
     try (TestServer master = new TestServer(Files.createTempDirectory(folder, "ours"))) {
       // Compressed, half of it would go into the system's buffers.

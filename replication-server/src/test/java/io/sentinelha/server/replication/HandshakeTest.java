@@ -206,6 +206,7 @@ final class HandshakeTest {
 
   /** Retries, because on a busy machine the file may be complete before the replica arrives. */
   @Test
+  @Slow
   void aReplicaThatComesWhileASnapshotGoesIntoAFileGetsTheSameOne() throws Exception {
     TestServer server = server("--repl-diskless-sync", "no");
     server.line("debug populate 300000 k 100");

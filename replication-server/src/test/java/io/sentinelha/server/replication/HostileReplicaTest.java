@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +44,7 @@ final class HostileReplicaTest {
         "PSYNC ? -1\r\nSET k w\r\nGET k\r\n",
         "PSYNC ? -1\r\nREPLCONF ACK 9223372036854775807\r\nREPLCONF GETACK *\r\n",
       })
+  @Slow
   void garbageHarmsNobodyElse(String garbage) throws Exception {
     try (RawClient hostile = new RawClient(master.port());
         ReplicationTestNode good = ReplicationTestNode.bundled(folder.resolve("good"))) {

@@ -15,6 +15,7 @@ import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewChange;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ final class PromiseTest extends ManagedGroupFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {DURABLE, "--appendonly yes"})
+  @Slow
   void aRestartedMasterConfirmsNothingUntilItLeadsANewTerm(String directives) throws Exception {
     View old = view(a);
     a = group.restart(a, directives);
@@ -109,6 +111,7 @@ final class PromiseTest extends ManagedGroupFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"stale", "empty", "unmanaged", "other group"})
+  @Slow
   void aReplicaRefusesTheWrongMasterAndKeepsItsData(String kind) throws Exception {
     group.elect(b, c);
     assertConfirms(b);

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.ViewChange;
+import io.sentinelha.testkit.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ final class PromisedFetchTest extends ManagedGroupFixture {
 
   @ParameterizedTest
   @CsvSource({"10, 0, slave", "10, 0, master", "30000, 1, slave", "30000, 1, master"})
+  @Slow
   void thePreferredServerCopiesWhatItLacksAndLeads(int bytes, int fullSyncs, String role)
       throws Exception {
     leaveBehind(bytes);

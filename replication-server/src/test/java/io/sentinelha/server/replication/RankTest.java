@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.ViewText;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -58,6 +59,7 @@ final class RankTest {
   }
 
   @Test
+  @Slow
   void newMastersReplicaOutranksAFormerMasterWithAHigherOffset() throws Exception {
     replica.line("REPLICATION FENCE 7");
     replica.line("REPLICAOF NO ONE");
@@ -103,6 +105,7 @@ final class RankTest {
   }
 
   @Test
+  @Slow
   void anElectionIsVoidWithoutTheDataThatItWasFor() throws Exception {
     replica.line("REPLICATION FENCE 7");
     replica.line("REPLICAOF NO ONE");

@@ -7,6 +7,7 @@ import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.Slow;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -110,6 +111,7 @@ final class RedisBehaviorParityTest {
   }
 
   @Test
+  @Slow
   void aHundredThousandUsersComeFromAFileInDir() throws Exception {
     Files.write(
         folder.resolve("users.acl"),
@@ -123,6 +125,7 @@ final class RedisBehaviorParityTest {
   }
 
   @Test
+  @Slow
   void itIsReadyOnlyWhenItsDataIsLoaded() throws Exception {
     try (ReplicationTestNode before = ReplicationTestNode.bundled(folder)) {
       before.line("DEBUG POPULATE 200000");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.rdb.RdbBuilder;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +48,7 @@ final class ReplicatedCommandChecksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"IFEQ", "IFNE", "IFDEQ", "IFDNE"})
+  @Slow
   void aConditionThatWasMetIsMetHere(String condition) throws Exception {
     append();
     String stream = encoded("SET k new " + condition + " get") + encoded("SET m 1 IFEQ x KEEPTTL");

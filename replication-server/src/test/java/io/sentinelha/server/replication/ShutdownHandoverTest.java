@@ -3,6 +3,7 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,7 @@ final class ShutdownHandoverTest {
   }
 
   @Test
+  @Slow
   void unresponsiveSupervisorsAreSkippedBeforeShutdown() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "20");
         WireReplica replica = replicaOf(server);

@@ -3,6 +3,7 @@ package io.sentinelha.server.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.lua.LuaValues;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,7 @@ final class ScriptCacheTest {
   }
 
   @Test
+  @Slow
   void onlyScriptsSentByEvalAloneAreEvicted() {
     String evaluated = cache.evaluate("return 'evaluated'").name();
     String both = cache.evaluate("return 'both'").name();

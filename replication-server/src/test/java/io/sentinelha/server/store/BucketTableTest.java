@@ -67,6 +67,7 @@ final class BucketTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Slow
   void matchesAHashMapUnderRandomOperations(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Map<String, String> model = new HashMap<>();
@@ -160,6 +161,7 @@ final class BucketTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Slow
   void snapshotIsPointInTime(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 0; i < 5_000; i++) {

@@ -12,6 +12,7 @@ import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ final class KeyspaceMemoryTest {
   }
 
   @Test
+  @Slow
   void stringsOfEveryLengthSurviveBeingMoved() {
     Map<Integer, byte[]> model = new HashMap<>();
     for (int i = 0; i < 220_000; i++) {
@@ -64,6 +66,7 @@ final class KeyspaceMemoryTest {
   }
 
   @Test
+  @Slow
   void memoryTracksResizedAndDeletedKeys() {
     for (int length : new int[] {300, 1_000, 150, 600}) {
       IntStream.range(0, 50_000).forEach(key -> set(key, length));

@@ -52,6 +52,7 @@ final class BusDeliveryTest {
   }
 
   @Test
+  @Slow
   void aHundredThousandArriveInOrder() throws IOException {
     int count = 100_000;
     AtomicInteger next = new AtomicInteger();
@@ -75,6 +76,7 @@ final class BusDeliveryTest {
   }
 
   @Test
+  @Slow
   void aMessageAboveTheSizeLimitIsRejected() throws IOException {
     AtomicReference<byte[]> heard = new AtomicReference<>(new byte[0]);
     byte[] message = new byte[ClusterBus.MAX_MESSAGE_BYTES];

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,6 +52,7 @@ final class UnreachableTest {
   }
 
   @Test
+  @Slow
   void unresolvableHostName() throws IOException {
     String host = "x".repeat(64) + ".invalid"; // Too long for a DNS to be asked.
     assertThat(reason(BusTestNode.named("a"), new NodeName("b2", host, 0)))

@@ -4,6 +4,7 @@ import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,7 @@ class NamesAndValuesTest {
   }
 
   @Test
+  @Slow
   void aHundredProblemsAreListedAndTheRestCounted() {
     assertThat(home.problems("prot 1\n".repeat(100_000)))
         .hasSize(101)
@@ -84,6 +86,7 @@ class NamesAndValuesTest {
   }
 
   @Test
+  @Slow
   void exponentialIncludesHitTheLimit() {
     for (int i = 0; i < 40; i++) {
       String next = "include " + (i + 1) + ".conf\n";

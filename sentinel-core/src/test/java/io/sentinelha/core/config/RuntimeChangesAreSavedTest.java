@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.resp.ByteText;
+import io.sentinelha.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ class RuntimeChangesAreSavedTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Slow
   void whatIsAcceptedIsReadBack(long seed) throws ConfigException {
     SplittableRandom random = new SplittableRandom(seed);
     ConfigDirectory home =

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.sentinelha.core.cluster.PodLabels;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,6 +98,7 @@ final class PodLabelClientTest {
   }
 
   @Test
+  @Slow
   void theLastOfManyLargePodsIsFound() throws IOException {
     listByQuery = PodLabelClientTest::pageOfLargePods;
 

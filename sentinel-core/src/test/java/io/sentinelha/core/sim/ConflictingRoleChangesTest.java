@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,6 +135,7 @@ final class ConflictingRoleChangesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void masterPointedAtADeadServerIsRestored(long seed) {
     SimulationRun world = startedGroup(seed, 3, 2, 2);
     world.data(1).kill();
@@ -196,6 +198,7 @@ final class ConflictingRoleChangesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void noServerIsPointedAtAMasterWhosePromotionWasUndone(long seed) {
     SimulationRun world = startedGroup(seed, 3, 2, 2);
     List<SimulatedSupervisor> leaders = new ArrayList<>();

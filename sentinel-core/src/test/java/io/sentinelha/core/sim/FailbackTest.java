@@ -4,6 +4,7 @@ import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -36,6 +37,7 @@ final class FailbackTest {
     "false, failback-node, 10.0.0.1:6379",
     "true, failback-zone, a"
   })
+  @Slow
   void theRoleReturnsAfterTheWaitWithEveryWrite(boolean isLossless, String option, String value) {
     ZonedGroup group = group("abc", isLossless, option, value);
     crashAndRejoin(group);

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -56,6 +57,7 @@ final class HandoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void noAcknowledgedWriteIsLostAndWritesContinue(long seed) {
     SimulationRun world = busy(seed);
     requestHandover(world);

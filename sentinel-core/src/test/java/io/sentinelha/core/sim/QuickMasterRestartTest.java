@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.testkit.Slow;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,7 @@ final class QuickMasterRestartTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void aReplicaThatReturnsLongAfterwardsDoesNotTakeOver(long seed) {
     SimulationRun world = SimulationRun.of(seed, 3, 1, SETTINGS);
     world.configureReplication(6_000, 3_000, 1_000);
@@ -113,6 +115,7 @@ final class QuickMasterRestartTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void formerMasterIsNotPreferredAfterAPowerCut(long seed) {
     SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS.withFailoverTimeoutMillis(10_000));
     world.data(2).setPriority(1);

@@ -164,6 +164,7 @@ final class SwitchoverTest {
   /** The leader is still reconfiguring replicas when the others replace the new master. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void targetThatDiesRightAfterPromotionIsRecordedAsAMaster(long seed) {
     SimulationRun world = busy(seed);
     SimulatedDataServer target = world.data(2);

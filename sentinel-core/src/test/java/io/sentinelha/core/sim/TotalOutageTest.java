@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.testkit.Slow;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,7 @@ final class TotalOutageTest {
     "nmo, 300", "nom, 300", "mno, 300", "mon, 300", "omn, 300", "onm, 300",
     "mon, 15000", "omn, 15000"
   })
+  @Slow
   void newestDataWinsInAnyRestartOrder(String order, long apart) {
     start(order, apart);
 
@@ -90,6 +92,7 @@ final class TotalOutageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nmo", "nom", "mno", "mon", "omn", "onm"})
+  @Slow
   void newestDataWinsWhenTheSupervisorsRestartToo(String order) {
     List<SimulatedSupervisor> supervisors = world.supervisors();
     supervisors.forEach(SimulatedHost::kill);

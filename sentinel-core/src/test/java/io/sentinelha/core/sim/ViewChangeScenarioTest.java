@@ -12,6 +12,7 @@ import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
+import io.sentinelha.testkit.Slow;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -260,6 +261,7 @@ final class ViewChangeScenarioTest {
   /** Each digit is a server of release fba73d48. */
   @ParameterizedTest
   @ValueSource(strings = {"123", "1", "2", "3", "23"})
+  @Slow
   void whileAServerMakesNoPromisesFailoversUseFences(String oldServers) {
     oldServers.chars().forEach(n -> group.server(n - '0').participant.isOldRelease = true);
     third.setPriority(1);

@@ -168,6 +168,7 @@ final class WhatIfSimulationTest {
 
   /** The random topologies are useful only if they cover all outcomes. */
   @Test
+  @Slow
   void randomTopologiesCoverAllOutcomes() {
     Map<Outcome, Long> outcomes =
         LongStream.rangeClosed(1, 100)

@@ -256,6 +256,7 @@ final class CollectionsTest {
 
   @ParameterizedTest
   @CsvSource({"1, 20, 5", "2, 250, 1", "3, 9000, 100000", "4, 5000, 3"})
+  @Slow
   void aSortedSetIsSorted(long seed, int kinds, int scores) {
     SplittableRandom random = new SplittableRandom(seed);
     ZsetValue zset = new ZsetValue(forms);

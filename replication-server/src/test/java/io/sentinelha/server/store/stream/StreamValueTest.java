@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Slice;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -189,6 +190,7 @@ final class StreamValueTest {
   }
 
   @Test
+  @Slow
   void aDamagedNodeIsRefusedOrHarmless() {
     for (int i = 1; i < 6; i++) {
       add(new StreamId(1_000 + i, 0), "name", "value " + i, "n", Integer.toString(i * i * i * i));

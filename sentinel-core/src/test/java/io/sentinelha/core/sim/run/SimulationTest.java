@@ -3,6 +3,7 @@ package io.sentinelha.core.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.testkit.Slow;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ final class SimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Slow
   void theSameSeedGivesTheSameHistoryWithAndWithoutATranscript(long seed) {
     RunOutcome first = SeedRun.of(seed);
     RunOutcome second = SeedRun.withTranscript(seed);
@@ -56,6 +58,7 @@ final class SimulationTest {
   @ParameterizedTest
   @ValueSource(
       strings = {Restraint.REPLICAS_RECEIVE_WRITES, "+master-isolated", "+abort-pending-failover"})
+  @Slow
   void randomRunsReachGrayFailures(String logged) {
     assertThat(
             LongStream.iterate(1, seed -> seed <= SEEDS, seed -> seed + 3)
@@ -65,6 +68,7 @@ final class SimulationTest {
   }
 
   @Test
+  @Slow
   void differentSeedsGiveDifferentHistories() {
     assertThat(LongStream.rangeClosed(1, 50).map(seed -> SeedRun.of(seed).hash()).distinct())
         .hasSize(50);
