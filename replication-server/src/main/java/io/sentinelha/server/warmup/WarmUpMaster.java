@@ -18,7 +18,9 @@ final class WarmUpMaster implements AutoCloseable {
   private static final int BATCHES = 200;
   private static final int BATCH = 16;
   private static final long PAUSE_NANOS = 1_000_000;
-  private static final String MARK = "e".repeat(40);
+
+  /** Must not overlap itself, or the RDB's last bytes could be taken for its start. */
+  private static final String MARK = "0" + "e".repeat(39);
 
   private final ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private final String replicationId;
