@@ -12,8 +12,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -108,21 +106,18 @@ public class FileOps {
     if (!isPosix(file) || !Files.exists(original)) {
       return;
     }
-    PosixFileAttributes wanted = Files.readAttributes(original, PosixFileAttributes.class);
-    copyOwner(file, wanted);
-    Files.setPosixFilePermissions(file, wanted.permissions());
+    copyOwner(file, original);
+    Files.setPosixFilePermissions(file, Files.getPosixFilePermissions(original));
   }
 
-  private static void copyOwner(Path file, PosixFileAttributes wanted) throws IOException {
-    PosixFileAttributes has = Files.readAttributes(file, PosixFileAttributes.class);
-    PosixFileAttributeView view =
-        Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+  /** Uses numeric IDs: looking up names could wait for a directory service, and delay a vote. */
+  private static void copyOwner(Path file, Path original) {
     try {
-      if (!has.group().equals(wanted.group())) {
-        view.setGroup(wanted.group());
-      }
-      if (!has.owner().equals(wanted.owner())) {
-        view.setOwner(wanted.owner());
+      for (String id : List.of("unix:gid", "unix:uid")) {
+        Object wanted = Files.getAttribute(original, id);
+        if (!wanted.equals(Files.getAttribute(file, id))) {
+          Files.setAttribute(file, id, wanted, LinkOption.NOFOLLOW_LINKS);
+        }
       }
     } catch (IOException e) {
       return; // Only root may change the owner. Content and mode are what matters.
