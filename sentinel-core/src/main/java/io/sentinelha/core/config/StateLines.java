@@ -34,19 +34,35 @@ final class StateLines {
   record Place(Slot slot, String identity) {}
 
   /**
-   * A rendered line.
+   * A line of the state.
    *
    * @param isDefault whether it only states the default
-   * @param isExtension whether Redis would reject it
-   * @param isOneOfMany whether its slot may have several lines
    */
-  record StateLine(
-      Slot slot,
-      String identity,
-      String text,
-      boolean isDefault,
-      boolean isExtension,
-      boolean isOneOfMany) {}
+  record StateLine(Slot slot, Directive directive, List<String> arguments, boolean isDefault) {
+
+    String identity() {
+      return StateLines.identity(directive, arguments);
+    }
+
+    /** Whether Redis would reject it. */
+    boolean isExtension() {
+      return directive.effect() == Directive.Effect.OWN;
+    }
+
+    /** Whether its slot may have several lines. */
+    boolean isOneOfMany() {
+      return directive.shape() == Shape.MANY;
+    }
+
+    String text() {
+      List<String> words = new ArrayList<>(List.of(directive.name()));
+      if (directive.scope() == Scope.PRIMARY) {
+        words.add(slot.master());
+      }
+      words.addAll(arguments);
+      return StateLines.text("sentinel", words);
+    }
+  }
 
   /** All lines of a state, in the order in which Redis writes them. */
   static List<StateLine> of(DurableState state) {
@@ -65,19 +81,9 @@ final class StateLines {
   private static void addAll(
       List<StateLine> lines, Directive directive, List<List<String>> all, String master) {
     for (List<String> arguments : all) {
-      List<String> words = new ArrayList<>(List.of(directive.name()));
-      if (directive.scope() == Scope.PRIMARY) {
-        words.add(master);
-      }
-      words.addAll(arguments);
       lines.add(
           new StateLine(
-              new Slot(directive.name(), master),
-              identity(directive, arguments),
-              text("sentinel", words),
-              directive.isDefault(all),
-              directive.effect() == Directive.Effect.OWN,
-              directive.shape() == Shape.MANY));
+              new Slot(directive.name(), master), directive, arguments, directive.isDefault(all)));
     }
   }
 
@@ -122,7 +128,7 @@ final class StateLines {
     List<String> words = statement.arguments();
     String master = words.size() < 2 ? "" : ConfigTokens.toText(words.get(1)).orElse("");
     List<String> arguments =
-        words.size() < 2
+        words.size() < 2 || directive.shape() != Shape.MANY
             ? List.of()
             : words.subList(2, words.size()).stream()
                 .map(argument -> ConfigTokens.toText(argument).orElse(argument))
