@@ -25,6 +25,9 @@ public final class StateSaver implements AutoCloseable {
   private static final long SHORT_SAVE_NANOS = 30_000_000;
   private static final long MAX_PAUSE_NANOS = 150_000_000;
 
+  /** With fewer masters there is little to batch, and a pause would only delay their failovers. */
+  private static final int MANY_MASTERS = 10;
+
   private final StateStore store;
   private final Consumer<Event> outcomes;
   private final Observer observer;
@@ -60,7 +63,9 @@ public final class StateSaver implements AutoCloseable {
       for (Effect.Save request = next(); request != null; request = next()) {
         long start = System.nanoTime();
         persist(request);
-        pauseAfterSlowSave(System.nanoTime() - start);
+        if (request.state().primaries().size() >= MANY_MASTERS) {
+          pauseAfterSlowSave(System.nanoTime() - start);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The process is shutting down.
