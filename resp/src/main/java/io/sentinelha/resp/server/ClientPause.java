@@ -35,7 +35,7 @@ public final class ClientPause {
     timer = () -> {};
     until = 0;
     all = false;
-    server.resumePaused();
+    server.clients().resumePaused();
   }
 
   /** Pauses writes until {@link #release}, regardless of CLIENT UNPAUSE. */
@@ -45,7 +45,7 @@ public final class ClientPause {
 
   public void release(Object holder) {
     if (holders.remove(holder)) {
-      server.resumePaused();
+      server.clients().resumePaused();
     }
   }
 

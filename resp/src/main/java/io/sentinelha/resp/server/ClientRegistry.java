@@ -1,13 +1,17 @@
 package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.BufferPool;
+import io.sentinelha.resp.server.loop.ReplicaFeed;
 import io.sentinelha.resp.server.loop.Transport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,8 @@ public final class ClientRegistry {
   private final CommandServer server;
   private final Map<Long, ServerClient> all = new LinkedHashMap<>();
   private final List<Consumer<ServerClient>> onClose = new ArrayList<>();
+  private final Map<ServerClient, ReplicaFeed> replicas = new HashMap<>();
+  private final Set<ServerClient> paused = new LinkedHashSet<>();
   private final BufferPool buffers = new BufferPool();
   private @Nullable Consumer<ServerClient> onGrowth;
   private long lastId;
@@ -53,6 +59,8 @@ public final class ClientRegistry {
     if (all.remove(client.id()) == null) {
       return;
     }
+    replicas.remove(client);
+    paused.remove(client);
     client.closed();
     client.reply().release();
     server.pubSub().removeSubscription(client);
@@ -105,10 +113,39 @@ public final class ClientRegistry {
   /** The bytes not yet sent to replicas. */
   public long replicaBytes() {
     long bytes = 0;
-    for (ServerClient client : all.values()) {
-      bytes += client.replicaFeed() == null ? 0 : client.replicaFeed().pending();
+    for (ReplicaFeed feed : replicas.values()) {
+      bytes += feed.pending();
     }
     return bytes;
+  }
+
+  /** Turns a client into a replica that receives this stream. */
+  public void addReplica(ServerClient client, ReplicaFeed feed) {
+    client.replicaFeed(feed);
+    replicas.put(client, feed);
+  }
+
+  public int replicaCount() {
+    return replicas.size();
+  }
+
+  void pause(ServerClient client) {
+    client.paused = true;
+    paused.add(client);
+  }
+
+  /** Resumes the paused clients, in the order in which their requests arrived. */
+  void resumePaused() {
+    for (ServerClient client : List.copyOf(paused)) {
+      if (paused.remove(client)) {
+        client.paused = false;
+        client.transport().resume();
+      }
+    }
+  }
+
+  public int pausedCount() {
+    return paused.size();
   }
 
   public int count() {

@@ -297,13 +297,4 @@ public abstract class CommandServer {
       endOfIterationHooks.get(i).run();
     }
   }
-
-  final void resumePaused() {
-    for (ServerClient client : clients.all()) {
-      if (client.paused) {
-        client.paused = false;
-        client.transport().resume();
-      }
-    }
-  }
 }

@@ -120,7 +120,7 @@ public class Dispatcher {
     }
     if (server.pause().isActive()
         && server.pause().holds(client, mayWrite(client, command, args))) {
-      client.paused = true;
+      server.clients().pause(client);
       return false;
     }
     if (mayTakeLong(client, command) && client.transport().postponesLongCommand()) {

@@ -237,7 +237,7 @@ public final class ServerClient {
     return replicaFeed;
   }
 
-  public void replicaFeed(@Nullable ReplicaFeed other) {
+  void replicaFeed(ReplicaFeed other) {
     replicaFeed = other;
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
@@ -13,7 +12,7 @@ import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.store.Items;
 import java.util.function.BiConsumer;
 
-/** Registers the sections of INFO, and writes Server, Clients, CPU, Errorstats and Keyspace. */
+/** Registers the sections of INFO, and writes Server, CPU, Errorstats and Keyspace. */
 final class InfoSections {
   /** Keys sampled for {@code avg_ttl}. */
   private static final int SAMPLES = 32;
@@ -24,7 +23,7 @@ final class InfoSections {
         registry.setting(TextSetting.phrase("availability-zone", "", InfoSections::checkZone));
     registry
         .info("Server", server(engine, zone))
-        .info("Clients", clients(engine))
+        .info("Clients", new InfoClients(engine))
         .info("Memory", new InfoMemory(engine))
         .info("Stats", new InfoStats(engine))
         .info("CPU", cpu(engine))
@@ -90,31 +89,6 @@ final class InfoSections {
         line.accept("shutdown_in_milliseconds", engine.shutdown().millisLeft());
       }
       line.accept("java_version", javaVersion);
-    };
-  }
-
-  private static InfoFieldProvider clients(DataEngine engine) {
-    return line -> {
-      long longestIn = 0;
-      long longestOut = 0;
-      int replicas = 0;
-      int paused = 0;
-      for (ServerClient client : engine.clients().all()) {
-        replicas += client.replicaFeed() == null ? 0 : 1;
-        paused += client.isPaused() ? 1 : 0;
-        longestIn =
-            Math.max(longestIn, client.transport().queryBytes() + client.transport().queryFree());
-        longestOut = Math.max(longestOut, client.transport().outputBytes());
-      }
-      line.accept("connected_clients", engine.clients().count() - replicas);
-      line.accept("cluster_connections", 0);
-      var most = engine.settings().find("maxclients");
-      line.accept("maxclients", most == null ? "0" : most.get());
-      line.accept("client_recent_max_input_buffer", longestIn);
-      line.accept("client_recent_max_output_buffer", longestOut);
-      line.accept("blocked_clients", engine.blocking().count() + paused);
-      line.accept("tracking_clients", engine.invalidations().clients());
-      line.accept("clients_in_timeout_table", 0);
     };
   }
 

@@ -100,7 +100,7 @@ public final class ConnectedReplicas {
     ConnectedReplica replica = new ConnectedReplica(engine, this, client, announced, legacySync);
     client.attach(LinkRole.class, LinkRole.REPLICA);
     client.attach(ConnectedReplica.class, replica);
-    client.replicaFeed(replica);
+    engine.clients().addReplica(client, replica);
     all.add(replica);
     ConnectedReplica earlier =
         announced.member.isEmpty() ? null : members.put(announced.member, replica);
