@@ -10,6 +10,15 @@ final class WarmUpRequests {
   private static final int KEYS = 10_000;
   private static final String TEXT = "v".repeat(100);
 
+  private static final String SCRIPT =
+      """
+      local count = redis.call('incr', KEYS[1])
+      if count == 1 or count + 1 > tonumber(ARGV[1]) then redis.call('pexpire', KEYS[1], 100) end
+      local result = {}
+      for i, key in ipairs(KEYS) do result[#result + 1] = key .. i end
+      return result
+      """;
+
   private final SplittableRandom random = new SplittableRandom(1);
   private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
 
@@ -29,6 +38,7 @@ final class WarmUpRequests {
       case 0 -> add("GET", "key:" + number);
       case 1 -> add("LRANGE", "list:" + small, "0", "20");
       case 2 -> add("HGET", "hash:" + small, "field:" + number);
+      case 3 -> add("EVAL", SCRIPT, "1", "limit:" + small, number);
       default -> addWrite();
     }
   }
