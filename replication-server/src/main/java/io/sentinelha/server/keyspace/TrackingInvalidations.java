@@ -14,6 +14,7 @@ import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.resp.server.spec.KeySpec;
+import io.sentinelha.server.observe.InfoText;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,7 @@ public final class TrackingInvalidations implements CommandObserver {
     return trackers.size();
   }
 
-  public void info(BiConsumer<String, Object> line) {
+  public void info(InfoText line) {
     line.accept("tracking_total_keys", readers.size());
     line.accept("tracking_total_items", items);
     line.accept(

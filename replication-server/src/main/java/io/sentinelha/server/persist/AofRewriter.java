@@ -3,6 +3,7 @@ package io.sentinelha.server.persist;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AofManifest;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.file.IncrementalAofFile;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -382,7 +382,7 @@ final class AofRewriter {
     }
   }
 
-  void info(BiConsumer<String, Object> line) {
+  void info(InfoText line) {
     line.accept("aof_enabled", isEnabled() ? 1 : 0);
     line.accept("aof_rewrite_in_progress", running ? 1 : 0);
     line.accept("aof_rewrite_scheduled", scheduled ? 1 : 0);
@@ -396,7 +396,7 @@ final class AofRewriter {
     line.accept("aof_last_cow_size", 0);
   }
 
-  void infoWhenEnabled(BiConsumer<String, Object> line) {
+  void infoWhenEnabled(InfoText line) {
     IncrementalAofFile file = aof.file();
     if (file != null) {
       line.accept("aof_current_size", size());

@@ -6,6 +6,7 @@ import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.NullTransport;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AofManifest;
 import io.sentinelha.server.persist.file.AofPositionMarks;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -340,7 +340,7 @@ final class DataFileLoader {
     }
   }
 
-  void info(BiConsumer<String, Object> line) {
+  void info(InfoText line) {
     if (isLoading()) {
       progress.info(line, engine.clock().millis());
     }

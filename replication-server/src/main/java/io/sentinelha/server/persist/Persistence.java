@@ -11,6 +11,7 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.persist.load.FullSyncLoad;
@@ -27,7 +28,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -443,7 +443,7 @@ public final class Persistence implements CommandFamily {
     return parts().saves().beforeShutdown(options) ? null : SHUTDOWN_FAILED;
   }
 
-  private void info(BiConsumer<String, Object> line) {
+  private void info(InfoText line) {
     Parts all = parts();
     LoadProgress progress = all.recoveries().progress();
     LoadProgress running = syncProgress;

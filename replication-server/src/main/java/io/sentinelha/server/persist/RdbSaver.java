@@ -4,11 +4,11 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -245,7 +245,7 @@ final class RdbSaver {
     onChange = listener;
   }
 
-  void info(BiConsumer<String, Object> line) {
+  void info(InfoText line) {
     line.accept("rdb_changes_since_last_save", engine.changes());
     line.accept("rdb_bgsave_in_progress", running || replicaSnapshotRunning ? 1 : 0);
     line.accept("rdb_last_save_time", lastSaveMillis / 1000);

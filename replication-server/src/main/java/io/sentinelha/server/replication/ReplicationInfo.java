@@ -3,6 +3,7 @@ package io.sentinelha.server.replication;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.replication.master.ConnectedReplica;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.rank.RankTracker;
@@ -12,15 +13,13 @@ import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** Builds INFO replication and the reply to ROLE, for both roles. */
 final class ReplicationInfo {
 
   private ReplicationInfo() {}
 
-  static void write(
-      ReplicationContext parts, RoleManager upstream, BiConsumer<String, Object> line) {
+  static void write(ReplicationContext parts, RoleManager upstream, InfoText line) {
     ReplicationSettings settings = parts.settings();
     boolean isReplica = parts.engine().isReplica();
     line.accept("role", isReplica ? "slave" : "master");
@@ -65,7 +64,7 @@ final class ReplicationInfo {
     line.accept("repl_backlog_histlen", parts.stream().length());
   }
 
-  private static void ranks(RankTracker ranking, BiConsumer<String, Object> line) {
+  private static void ranks(RankTracker ranking, InfoText line) {
     Rank rank = ranking.rank();
     if (rank != null && ranking.isStored()) {
       line.accept("replication_rank", rank);
@@ -76,8 +75,7 @@ final class ReplicationInfo {
   }
 
   /** Writes the memory fields. The buffer exceeds the backlog size only while replicas lag. */
-  static void memory(
-      ReplicationStream stream, ReplicationSettings settings, BiConsumer<String, Object> line) {
+  static void memory(ReplicationStream stream, ReplicationSettings settings, InfoText line) {
     long backlog = Math.min(stream.length(), settings.backlogSize.value());
     line.accept("mem_not_counted_for_evict", stream.length());
     line.accept("mem_replication_backlog", backlog);

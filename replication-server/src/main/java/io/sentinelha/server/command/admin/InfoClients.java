@@ -5,7 +5,7 @@ import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.Transport;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoFieldProvider;
-import java.util.function.BiConsumer;
+import io.sentinelha.server.observe.InfoText;
 
 /**
  * Writes the Clients section of INFO. Buffer sizes are sampled, as in Redis: after a failover every
@@ -26,7 +26,7 @@ final class InfoClients implements InfoFieldProvider {
   }
 
   @Override
-  public void write(BiConsumer<String, Object> line) {
+  public void write(InfoText line) {
     if (engine.nanos() - sampledNanos >= SAMPLE_NANOS) {
       sampleBuffers();
     }

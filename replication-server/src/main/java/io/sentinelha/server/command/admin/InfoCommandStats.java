@@ -7,10 +7,10 @@ import io.sentinelha.resp.server.stats.LatencyHistogram;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoFieldProvider;
+import io.sentinelha.server.observe.InfoText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +51,7 @@ final class InfoCommandStats {
     }
   }
 
-  private static void count(Command command, BiConsumer<String, Object> line) {
+  private static void count(Command command, InfoText line) {
     CommandStats stats = command.stats();
     if (stats.calls() + stats.rejected() + stats.failed() == 0) {
       return;
@@ -69,8 +69,7 @@ final class InfoCommandStats {
             stats.failed()));
   }
 
-  private static void latency(
-      Command command, String percentiles, BiConsumer<String, Object> line) {
+  private static void latency(Command command, String percentiles, InfoText line) {
     LatencyHistogram latencies = command.stats().latencies();
     if (latencies != null && !percentiles.isEmpty()) {
       line.accept(

@@ -2,7 +2,7 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoFieldProvider;
-import java.util.function.BiConsumer;
+import io.sentinelha.server.observe.InfoText;
 
 /**
  * Writes the Memory section of INFO. The allocator fields describe the arenas and the Java heap:
@@ -17,7 +17,7 @@ final class InfoMemory implements InfoFieldProvider {
   }
 
   @Override
-  public void write(BiConsumer<String, Object> line) {
+  public void write(InfoText line) {
     Runtime heap = Runtime.getRuntime();
     long pages = engine.memory().pages().allocatedBytes();
     long active = heap.totalMemory() + pages;
@@ -26,30 +26,34 @@ final class InfoMemory implements InfoFieldProvider {
     long used = engine.usedMemory();
     long peak = engine.memory().peak(used);
     long data = engine.memory().data();
-    bytes(line, "used_memory", used);
-    bytes(line, "used_memory_rss", resident);
-    bytes(line, "used_memory_peak", peak);
-    line.accept("used_memory_peak_perc", percent(used, peak));
+    bytes(line, "used_memory", "used_memory_human", used);
+    bytes(line, "used_memory_rss", "used_memory_rss_human", resident);
+    bytes(line, "used_memory_peak", "used_memory_peak_human", peak);
+    percent(line, "used_memory_peak_perc", used, peak);
     line.accept("used_memory_overhead", used - data);
     line.accept("used_memory_startup", 0);
     line.accept("used_memory_dataset", data);
-    line.accept("used_memory_dataset_perc", percent(data, used));
+    percent(line, "used_memory_dataset_perc", data, used);
     line.accept("allocator_allocated", allocated);
     line.accept("allocator_active", active);
     line.accept("allocator_resident", active);
-    bytes(line, "total_system_memory", engine.diagnostics().hostUsage().totalBytes());
-    bytes(line, "used_memory_lua", 0);
-    bytes(line, "used_memory_scripts", 0);
+    bytes(
+        line,
+        "total_system_memory",
+        "total_system_memory_human",
+        engine.diagnostics().hostUsage().totalBytes());
+    bytes(line, "used_memory_lua", "used_memory_lua_human", 0);
+    bytes(line, "used_memory_scripts", "used_memory_scripts_human", 0);
     line.accept("number_of_libraries", engine.databases().libraries().size());
-    bytes(line, "maxmemory", engine.eviction().limit());
+    bytes(line, "maxmemory", "maxmemory_human", engine.eviction().limit());
     line.accept("maxmemory_policy", engine.eviction().policy().configName());
-    line.accept("allocator_frag_ratio", ratio(active, allocated));
+    ratio(line, "allocator_frag_ratio", active, allocated);
     line.accept("allocator_frag_bytes", active - allocated);
     line.accept("allocator_rss_ratio", "1.00");
     line.accept("allocator_rss_bytes", 0);
-    line.accept("rss_overhead_ratio", ratio(resident, active));
+    ratio(line, "rss_overhead_ratio", resident, active);
     line.accept("rss_overhead_bytes", resident - active);
-    line.accept("mem_fragmentation_ratio", ratio(resident, used));
+    ratio(line, "mem_fragmentation_ratio", resident, used);
     line.accept("mem_fragmentation_bytes", resident - used);
     line.accept("mem_clients_slaves", engine.clients().replicaBytes());
     line.accept("mem_clients_normal", engine.memory().clients());
@@ -61,16 +65,20 @@ final class InfoMemory implements InfoFieldProvider {
     line.accept("lazyfreed_objects", 0);
   }
 
-  private static void bytes(BiConsumer<String, Object> line, String field, long bytes) {
+  private static void bytes(InfoText line, String field, String humanField, long bytes) {
     line.accept(field, bytes);
-    line.accept(field.concat("_human"), InfoSections.human(bytes));
+    line.accept(humanField, bytes, InfoSections::human);
   }
 
-  private static String percent(long part, long whole) {
-    return ratio(100 * part, whole) + "%";
+  private static void percent(InfoText line, String field, long part, long whole) {
+    line.accept(field, hundredths(100 * part, whole), value -> InfoNumbers.hundredths(value) + "%");
   }
 
-  private static String ratio(long part, long whole) {
-    return InfoNumbers.twoDecimals(whole == 0 ? 0 : (double) part / whole);
+  private static void ratio(InfoText line, String field, long part, long whole) {
+    line.accept(field, hundredths(part, whole), InfoNumbers::hundredths);
+  }
+
+  private static long hundredths(long part, long whole) {
+    return whole == 0 ? 0 : Math.round(100.0 * part / whole);
   }
 }

@@ -13,6 +13,10 @@ final class InfoNumbers {
     return fixedPoint(Math.round(value * 100), 2);
   }
 
+  static String hundredths(long value) {
+    return fixedPoint(value, 2);
+  }
+
   static String seconds(long micros) {
     return fixedPoint(micros, 6);
   }

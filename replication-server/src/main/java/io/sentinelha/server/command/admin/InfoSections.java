@@ -9,8 +9,8 @@ import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.observe.HostUsage.CpuTime;
 import io.sentinelha.server.observe.InfoFieldProvider;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.store.Items;
-import java.util.function.BiConsumer;
 
 /** Registers the sections of INFO, and writes Server, CPU, Errorstats and Keyspace. */
 final class InfoSections {
@@ -117,8 +117,8 @@ final class InfoSections {
     };
   }
 
-  private static void seconds(BiConsumer<String, Object> line, String field, long micros) {
-    line.accept(field, InfoNumbers.seconds(micros));
+  private static void seconds(InfoText line, String field, long micros) {
+    line.accept(field, micros, InfoNumbers::seconds);
   }
 
   private static InfoFieldProvider errorStats(DataEngine engine) {

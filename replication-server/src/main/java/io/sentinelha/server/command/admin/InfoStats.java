@@ -3,10 +3,10 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.DataStats;
 import io.sentinelha.server.observe.InfoFieldProvider;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.observe.InstantaneousRates;
 import io.sentinelha.server.observe.InstantaneousRates.Counter;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** Writes the Stats section of INFO. */
 final class InfoStats implements InfoFieldProvider {
@@ -38,7 +38,7 @@ final class InfoStats implements InfoFieldProvider {
   }
 
   @Override
-  public void write(BiConsumer<String, Object> line) {
+  public void write(InfoText line) {
     DataStats stats = engine.stats();
     InstantaneousRates rates = engine.diagnostics().rates();
     line.accept("total_connections_received", stats.connections);
@@ -48,13 +48,11 @@ final class InfoStats implements InfoFieldProvider {
     line.accept("total_net_output_bytes", stats.bytesOut);
     line.accept("total_net_repl_input_bytes", stats.replicationBytesIn);
     line.accept("total_net_repl_output_bytes", stats.replicationBytesOut);
-    line.accept("instantaneous_input_kbps", kilobytes(rates.perSecond(Counter.BYTES_IN)));
-    line.accept("instantaneous_output_kbps", kilobytes(rates.perSecond(Counter.BYTES_OUT)));
-    line.accept(
-        "instantaneous_input_repl_kbps", kilobytes(rates.perSecond(Counter.REPLICATION_BYTES_IN)));
-    line.accept(
-        "instantaneous_output_repl_kbps",
-        kilobytes(rates.perSecond(Counter.REPLICATION_BYTES_OUT)));
+    kilobytes(line, "instantaneous_input_kbps", rates.perSecond(Counter.BYTES_IN));
+    kilobytes(line, "instantaneous_output_kbps", rates.perSecond(Counter.BYTES_OUT));
+    kilobytes(line, "instantaneous_input_repl_kbps", rates.perSecond(Counter.REPLICATION_BYTES_IN));
+    kilobytes(
+        line, "instantaneous_output_repl_kbps", rates.perSecond(Counter.REPLICATION_BYTES_OUT));
     line.accept("rejected_connections", stats.rejectedConnections);
     line.accept("sync_full", stats.fullSyncs);
     line.accept("sync_partial_ok", stats.partialSyncs);
@@ -75,7 +73,7 @@ final class InfoStats implements InfoFieldProvider {
     ALWAYS_ZERO.forEach(field -> line.accept(field, 0));
   }
 
-  private static String kilobytes(double perSecond) {
-    return InfoNumbers.twoDecimals(perSecond / 1024);
+  private static void kilobytes(InfoText line, String field, double bytes) {
+    line.accept(field, Math.round(100 * bytes / 1024), InfoNumbers::hundredths);
   }
 }

@@ -1,8 +1,8 @@
 package io.sentinelha.server.persist.load;
 
+import io.sentinelha.server.observe.InfoText;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 
 /** The progress of a load, for INFO. The loading thread writes it; the engine's thread reads it. */
 public final class LoadProgress {
@@ -55,7 +55,7 @@ public final class LoadProgress {
   }
 
   /** Writes the {@code loading_*} fields. */
-  public void info(BiConsumer<String, Object> line, long nowMillis) {
+  public void info(InfoText line, long nowMillis) {
     long seconds = Math.max(0, nowMillis - startedMillis) / 1000;
     line.accept("loading_start_time", startedMillis / 1000);
     line.accept("loading_total_bytes", total);

@@ -1,19 +1,18 @@
 package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.wire.IncomingRdb;
 import java.util.Locale;
-import java.util.function.BiConsumer;
 
 /** Builds a replica's part of INFO replication, and its reply to ROLE. */
 public final class ReplicaInfoFields {
 
   private ReplicaInfoFields() {}
 
-  public static void write(
-      RoleManager upstream, ReplicationContext parts, BiConsumer<String, Object> line) {
+  public static void write(RoleManager upstream, ReplicationContext parts, InfoText line) {
     Master master = upstream.master();
     MasterLink link = upstream.link();
     boolean isUp = upstream.isLinkUp();
@@ -64,7 +63,7 @@ public final class ReplicaInfoFields {
     line.accept("replica_announced", parts.settings().announced.value() ? 1 : 0);
   }
 
-  private static void transfer(MasterLink link, long now, BiConsumer<String, Object> line) {
+  private static void transfer(MasterLink link, long now, InfoText line) {
     IncomingRdb dump = link.dump();
     long total = dump == null || dump.hasMark() ? 0 : dump.size();
     long read = dump == null ? 0 : dump.read();

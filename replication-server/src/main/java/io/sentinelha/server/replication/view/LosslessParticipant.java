@@ -7,6 +7,7 @@ import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.replication.rank.RankTracker;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -212,7 +212,7 @@ public final class LosslessParticipant {
   }
 
   /** The fields of INFO replication. */
-  public void info(BiConsumer<String, Object> line) {
+  public void info(InfoText line) {
     line.accept("replication_member", state.id());
     line.accept("replication_durability", persistence.durability().split(":", 2)[0]);
     if (isManaged()) {
