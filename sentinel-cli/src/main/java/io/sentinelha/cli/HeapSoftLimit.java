@@ -14,7 +14,9 @@ final class HeapSoftLimit {
   /** System property that the launcher sets when it selects ZGC. */
   private static final String ENABLED_PROPERTY = "sentinel.heap-goal";
 
-  private static final long HEADROOM_BYTES = 64 << 20;
+  /** ZGC reserves some 35 MB of this for relocation. With 64 MB it never stops collecting. */
+  private static final long HEADROOM_BYTES = 128 << 20;
+
   private static final long PERIOD_MILLIS = 250;
 
   private HeapSoftLimit() {}
@@ -29,7 +31,7 @@ final class HeapSoftLimit {
                   adjust();
                 }
               },
-              4 * PERIOD_MILLIS,
+              0,
               PERIOD_MILLIS);
     }
   }
