@@ -60,10 +60,12 @@ final class StreamPropagationTest {
         "xread streams s 0;",
         "xreadgroup group g a streams s >; MULTI / XCLAIM s g a 0 2-1 TIME "
             + "1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 2-1 / XCLAIM s g a 0 3-1 TIME "
-            + "1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 3-1 / EXEC",
+            + "1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 3-1 / "
+            + "XGROUP SETID s g 3-1 ENTRIESREAD 3 / EXEC",
         "xreadgroup group g b streams s >; MULTI / XCLAIM s g b 0 2-1 TIME "
             + "1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 2-1 / XCLAIM s g b 0 3-1 TIME "
-            + "1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 3-1 / EXEC",
+            + "1700000000000 RETRYCOUNT 1 FORCE JUSTID LASTID 3-1 / "
+            + "XGROUP SETID s g 3-1 ENTRIESREAD 3 / EXEC",
         "xreadgroup group g b noack streams s >; MULTI / XGROUP CREATECONSUMER s g b / "
             + "XGROUP SETID s g 3-1 ENTRIESREAD 3 / EXEC",
         "xreadgroup group h b streams s >;",

@@ -51,7 +51,7 @@ final class StreamDelivery {
         StreamGroups.propagateClaim(call, key, group, entry);
       }
     }
-    if (noAck && count > 0) {
+    if (count > 0) { // XCLAIM does not carry the number of entries read, which gives the lag.
       StreamGroups.propagatePosition(call, key, group);
     }
   }
