@@ -66,7 +66,7 @@ public final class LongString implements Value {
 
   @Override
   public long memory() {
-    return ARRAY_OVERHEAD + ARRAY_OVERHEAD + (long) content.length;
+    return ARRAY_OVERHEAD + ARRAY_OVERHEAD + LargeArrays.padded(content.length);
   }
 
   @Override

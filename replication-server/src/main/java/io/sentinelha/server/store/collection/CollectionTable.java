@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.collection;
 
 import io.sentinelha.resp.Allocations;
+import io.sentinelha.server.store.LargeArrays;
 import io.sentinelha.server.store.SipHash;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -82,7 +83,7 @@ final class CollectionTable {
   }
 
   private static long memory(byte[] item) {
-    return (ITEM_OVERHEAD + item.length + 7L) & ~7L;
+    return (ITEM_OVERHEAD + LargeArrays.padded(item.length) + 7L) & ~7L;
   }
 
   private int hash(byte[] key, int from, int length) {

@@ -1,5 +1,6 @@
 package io.sentinelha.server.store.collection;
 
+import io.sentinelha.server.store.LargeArrays;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ final class ListChunks {
   }
 
   private static long memory(MutableListpack chunk) {
-    return MutableListpack.OVERHEAD + ((chunk.capacity() + 7L) & ~7L);
+    return MutableListpack.OVERHEAD + ((LargeArrays.padded(chunk.capacity()) + 7L) & ~7L);
   }
 
   MutableListpack get(int node) {

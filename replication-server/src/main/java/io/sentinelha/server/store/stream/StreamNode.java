@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.stream;
 
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.LargeArrays;
 import io.sentinelha.server.store.packed.ListpackEntry;
 import java.util.List;
 import java.util.function.Predicate;
@@ -268,5 +269,9 @@ final class StreamNode {
       }
       return true;
     }
+  }
+
+  long memory() {
+    return LargeArrays.padded(pack.capacity());
   }
 }

@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.stream;
 
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.LargeArrays;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import java.util.Comparator;
@@ -95,7 +96,7 @@ public final class StreamValue implements Value {
         at.next()) {
       StreamNode node = at.value().copy(duplicate.ownerToken);
       duplicate.nodes.put(node.master, node);
-      duplicate.bytes += node.pack.capacity();
+      duplicate.bytes += node.memory();
     }
     forEachGroup(
         group -> {
@@ -226,12 +227,12 @@ public final class StreamValue implements Value {
     if (last == null) {
       StreamNode node = StreamNode.begin(id, pairs, ownerToken);
       nodes.put(id, node);
-      bytes += node.pack.capacity();
+      bytes += node.memory();
     } else {
       StreamNode node = writable(last);
-      bytes -= node.pack.capacity();
+      bytes -= node.memory();
       node.append(id, pairs);
-      bytes += node.pack.capacity();
+      bytes += node.memory();
     }
     length++;
     entriesAdded++;
@@ -243,9 +244,9 @@ public final class StreamValue implements Value {
 
   private void close(StreamNode full) {
     StreamNode owned = writable(full);
-    bytes -= owned.pack.capacity();
+    bytes -= owned.memory();
     owned.pack.shrink();
-    bytes += owned.pack.capacity();
+    bytes += owned.memory();
   }
 
   private StreamNode writable(StreamNode node) {
@@ -254,7 +255,7 @@ public final class StreamValue implements Value {
     }
     StreamNode owned = node.copy(ownerToken);
     nodes.put(owned.master, owned);
-    bytes += owned.pack.capacity() - node.pack.capacity();
+    bytes += owned.memory() - node.memory();
     return owned;
   }
 
@@ -287,14 +288,14 @@ public final class StreamValue implements Value {
       return;
     }
     StreamNode owned = writable(node);
-    bytes -= owned.pack.capacity();
+    bytes -= owned.memory();
     owned.delete(entry.flagsAt());
-    bytes += owned.pack.capacity();
+    bytes += owned.memory();
   }
 
   private void drop(StreamNode node) {
     nodes.remove(node.master);
-    bytes -= node.pack.capacity();
+    bytes -= node.memory();
   }
 
   /**
@@ -334,9 +335,9 @@ public final class StreamValue implements Value {
       if (!all.test(node)) {
         if (!whole) {
           StreamNode owned = writable(node);
-          bytes -= owned.pack.capacity();
+          bytes -= owned.memory();
           length -= some.applyAsLong(owned);
-          bytes += owned.pack.capacity();
+          bytes += owned.memory();
         }
         break;
       }
@@ -430,7 +431,7 @@ public final class StreamValue implements Value {
     }
     StreamNode node = StreamNode.of(first, listpack, ownerToken);
     nodes.put(first, node);
-    bytes += listpack.length;
+    bytes += LargeArrays.padded(listpack.length);
     largestEntry = Math.max(largestEntry, listpack.length);
     length += node.count();
     return true;
