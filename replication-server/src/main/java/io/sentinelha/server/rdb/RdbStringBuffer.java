@@ -1,5 +1,6 @@
 package io.sentinelha.server.rdb;
 
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Items;
 
@@ -23,7 +24,7 @@ final class RdbStringBuffer {
 
   /** Sets the length and returns an array to fill with that many bytes. */
   byte[] reserve(int size) {
-    array = size <= REUSED_SIZE ? reused : new byte[size];
+    array = size <= REUSED_SIZE ? reused : Allocations.bytes(size);
     length = size;
     return array;
   }

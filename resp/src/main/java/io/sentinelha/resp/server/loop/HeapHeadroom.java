@@ -78,6 +78,18 @@ public final class HeapHeadroom {
     return isAvailable;
   }
 
+  /**
+   * Like {@link #fits}, but leaves only the last reserve. For data that a master has accepted under
+   * the stricter limit.
+   */
+  public boolean fitsBeforeReserve(long bytes) {
+    if (heap.maxBytes() - heap.usedBytes() - bytes >= lastReserve()) {
+      return true;
+    }
+    heap.collect();
+    return heap.maxBytes() - heap.usedBytes() - bytes >= 2 * lastReserve();
+  }
+
   /** Whether the heap, including garbage, is so full that {@link #isExhausted} must be asked. */
   public boolean isNearlyFull() {
     return heap.maxBytes() - heap.usedBytes() < (wasExhausted ? 3 : 2) * lastReserve();

@@ -1,0 +1,88 @@
+package io.sentinelha.server.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.Slow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Full syncs between two servers with equally small heaps. */
+@Slow
+final class FullSyncMemoryTest {
+
+  private static final int MEGABYTES = 128;
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  @TempDir Path directory;
+
+  @Test
+  void aReplicaWithoutMemoryForBothDataSetsKeepsItsOwn() throws IOException {
+    try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
+        ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
+        SummaryClient master = new SummaryClient(masterProcess.port());
+        SummaryClient replica = new SummaryClient(replicaProcess.port())) {
+      String replicate = "REPLICAOF 127.0.0.1 " + masterProcess.port();
+      fill(master, "new", 20_000);
+      fill(replica, "old", 20_000);
+      String length = replica.call("LLEN old");
+
+      replica.call(replicate);
+
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () -> {
+                assertThat(replica.call("LLEN old")).isEqualTo(length);
+                return Long.parseLong(master.info("sync_full"))
+                    > 1; // The first attempt has failed.
+              });
+      for (String remedy : List.of("REPLICAOF NO ONE", "FLUSHALL", replicate)) {
+        assertThat(replica.call(remedy)).isEqualTo("+OK");
+      }
+      awaitSameData(master, replica);
+    }
+  }
+
+  /** A copy shares its elements on the master only, and the collector pads each of them. */
+  @Test
+  void copiedLargeElementsFitOnTheReplica() throws IOException {
+    try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
+        ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
+        SummaryClient master = new SummaryClient(masterProcess.port());
+        SummaryClient replica = new SummaryClient(replicaProcess.port())) {
+      for (int i = 0; i < 10; i++) {
+        master.call(List.of("RPUSH", "list", "x".repeat(540_000)));
+      }
+      int copies = 0;
+      while (master.call("COPY list copy" + copies).equals(":1")) {
+        copies++;
+      }
+      assertThat(copies).isPositive();
+
+      replica.call("REPLICAOF 127.0.0.1 " + masterProcess.port());
+
+      awaitSameData(master, replica);
+    }
+  }
+
+  private static void fill(SummaryClient client, String key, int elementBytes) throws IOException {
+    List<String> push = List.of("RPUSH", key, "x".repeat(elementBytes));
+    String reply;
+    do {
+      reply = client.call(push);
+    } while (reply.startsWith(":"));
+    assertThat(reply).startsWith("-OOM");
+  }
+
+  private static void awaitSameData(SummaryClient master, SummaryClient replica)
+      throws IOException {
+    await().atMost(TIMEOUT).until(() -> replica.info("master_link_status").equals("up"));
+    assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
+  }
+}
