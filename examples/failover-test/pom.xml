@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.sentinelha</groupId>
       <artifactId>local-group</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>1.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
