@@ -1,6 +1,5 @@
 package io.sentinelha.server.observe;
 
-
 /** Provides fields for one INFO section. */
 @FunctionalInterface
 public interface InfoFieldProvider {
