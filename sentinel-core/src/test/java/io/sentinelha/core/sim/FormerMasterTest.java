@@ -37,6 +37,27 @@ final class FormerMasterTest {
   }
 
   @Test
+  void aCrashedMasterThatReturnsWithinDownAfterIsFenced() {
+    SimulationRun group =
+        SimulationRun.of(
+            7, 3, 1, SETTINGS.withDownAfterMillis(30_000).withRefusedDownAfterMillis(50));
+    SimulatedDataServer crashed = group.data(1);
+    group.run(15_000);
+    crashed.kill();
+    group.runUntil("the replica is master", () -> group.allAgreeOn(group.data(2)), 1_000);
+    group.run(500);
+
+    crashed.restart();
+    group.run(1_500);
+
+    assertThat(group.supervisors())
+        .flatExtracting(supervisor -> supervisor.notices)
+        .extracting(Notice::event)
+        .contains("+fence");
+    group.runUntil("it is a replica", () -> !crashed.isMaster(), 4_000);
+  }
+
+  @Test
   void aDelayedReplyThatTheFormerMasterIsDownDoesNotCountAgainstItsSuccessor() {
     SimulatedSupervisor asker = world.supervisor(1);
     SimulatedSupervisor peer = world.supervisor(2);

@@ -278,6 +278,10 @@ public final class DataNode {
         && (role.reported() == Role.PRIMARY || !followsMaster());
   }
 
+  public boolean awaitsRepointing() {
+    return awaitsRepointing;
+  }
+
   void masterMoved() {
     awaitsRepointing = true;
   }

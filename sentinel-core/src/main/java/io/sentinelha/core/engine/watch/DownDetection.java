@@ -89,11 +89,12 @@ public final class DownDetection {
     if (isSilent(ctx, node.link, downAfter, node.isDown(), deadline)) {
       return Optional.of(Cause.SILENCE);
     }
+    // A replaced master must stay down until it replies, or its return would not be fenced.
+    if ((node == master.node() || node.awaitsRepointing()) && isRefused(node, settings)) {
+      return Optional.of(Cause.REFUSED);
+    }
     if (node != master.node()) {
       return Optional.empty();
-    }
-    if (isRefused(node, settings)) {
-      return Optional.of(Cause.REFUSED);
     }
     boolean isReplaced = master.failover() instanceof Failover.Reconfiguring;
     if (!isReplaced && actsAsReplica(ctx, node, downAfter, deadline)) {
