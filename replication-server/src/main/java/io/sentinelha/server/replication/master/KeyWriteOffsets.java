@@ -42,31 +42,29 @@ final class KeyWriteOffsets {
     mayChangeAnyKey = false;
   }
 
-  /**
-   * Records the keys of a write command.
-   *
-   * @return the offset that its reply depends on if it changes nothing
-   */
-  long runs(Command command, Args args) {
-    int first = count;
-    if (command.keys().isEmpty() || !recordKeys(command, args)) {
-      mayChangeAnyKey = true;
-      return latest;
-    }
-    long upTo = lastGlobalWrite;
-    for (int i = first; i < count; i++) {
-      upTo = Math.max(upTo, lastWrites[slots[i]]);
-    }
-    return upTo;
+  /** Records the keys of a write command. */
+  void runs(Command command, Args args) {
+    mayChangeAnyKey |= !recordKeys(command, args);
+  }
+
+  /** Returns the offset that the current request's reply depends on if it changed nothing. */
+  long lastWriteToKeys() {
+    return mayChangeAnyKey ? latest : lastWriteFrom(0);
   }
 
   /** Returns the offset that a read inside a writing script depends on. */
   long reads(Command command, Args args) {
     int before = count;
-    boolean wasAnywhere = mayChangeAnyKey;
-    long upTo = runs(command, args);
+    long upTo = recordKeys(command, args) ? lastWriteFrom(before) : latest;
     count = before;
-    mayChangeAnyKey = wasAnywhere;
+    return upTo;
+  }
+
+  private long lastWriteFrom(int first) {
+    long upTo = lastGlobalWrite;
+    for (int i = first; i < count; i++) {
+      upTo = Math.max(upTo, lastWrites[slots[i]]);
+    }
     return upTo;
   }
 
@@ -81,7 +79,7 @@ final class KeyWriteOffsets {
         add(slot(args, position));
       }
     }
-    return true;
+    return !command.keys().isEmpty();
   }
 
   private void add(int slot) {

@@ -75,7 +75,7 @@ public final class SynchronousWrites implements RequestInterceptor {
   /** The time of the last {@link #check}, which runs at least every 100 ms. */
   private long checkedMillis = Long.MAX_VALUE;
 
-  /** Whether the current request may write. The next field is the offset its reply depends on. */
+  /** Whether the current request may write. The next field is the offset its reads depend on. */
   private boolean mayWrite;
 
   private long dependsOnOffset;
@@ -197,7 +197,7 @@ public final class SynchronousWrites implements RequestInterceptor {
     boolean isWritingScript = command.isScript() && !command.has(CommandFlag.READONLY);
     if ((command.has(CommandFlag.WRITE) || isWritingScript) && tracksWrites) {
       mayWrite = true;
-      dependsOnOffset = Math.max(dependsOnOffset, unconfirmed.runs(command, args));
+      unconfirmed.runs(command, args);
     } else if (mayWrite && command.has(CommandFlag.READONLY)) {
       // Scripts need not declare their keys.
       dependsOnOffset = Math.max(dependsOnOffset, unconfirmed.reads(command, args));
@@ -219,6 +219,8 @@ public final class SynchronousWrites implements RequestInterceptor {
     } else if ((reads.revealsData() || (mayWrite && lacksTerm)) && held.hasReply()) {
       hold(held, acks.requestBeyond(history.offset()), !mayWrite);
       return;
+    } else if (mayWrite) {
+      upTo = Math.max(upTo, unconfirmed.lastWriteToKeys());
     }
     if (!mayWrite || upTo <= confirmed) {
       held.end();

@@ -116,6 +116,9 @@ public record KeySpec(
 
   private @Nullable List<Integer> range(Args args, int first) {
     int last = numbers.get(0);
+    if (last == 0) {
+      return List.of(first);
+    }
     int limit = numbers.get(2);
     if (last >= 0) {
       last += first;
