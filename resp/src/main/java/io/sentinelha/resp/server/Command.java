@@ -1,5 +1,7 @@
 package io.sentinelha.resp.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.docs.CommandDocs;
@@ -29,6 +31,7 @@ public final class Command {
   private static final int MAX_COLUMNS = 13;
 
   private final String name;
+  private final byte[] nameBytes;
   private final String fullName;
   private final @Nullable String container;
   private final int arity;
@@ -52,6 +55,7 @@ public final class Command {
     int blank = columns[0].indexOf(' ');
     fullName = columns[0].replace(' ', '|');
     name = columns[0].substring(blank + 1);
+    nameBytes = name.getBytes(ISO_8859_1);
     container = blank < 0 ? null : columns[0].substring(0, blank);
     arity = Integer.parseInt(columns[1]);
     flags =
@@ -207,8 +211,10 @@ public final class Command {
 
   public @Nullable Command subcommand(Args args) {
     if (args.count() > 1) {
+      int length = args.length(1);
       for (Command sub : inOrder) { // A linear search is fast: most names differ in length.
-        if (args.is(1, sub.name)) {
+        if (sub.nameBytes.length == length
+            && CommandTable.isNamed(sub.nameBytes, args.buffer(), args.start(1), length)) {
           return sub;
         }
       }

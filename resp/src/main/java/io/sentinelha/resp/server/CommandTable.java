@@ -226,7 +226,7 @@ public final class CommandTable {
     return hash ^ (hash >>> 7);
   }
 
-  private static boolean isNamed(byte[] lower, byte[] bytes, int from, int length) {
+  static boolean isNamed(byte[] lower, byte[] bytes, int from, int length) {
     if (lower.length != length) {
       return false;
     }
