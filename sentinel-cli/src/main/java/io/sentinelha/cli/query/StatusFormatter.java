@@ -94,10 +94,10 @@ final class StatusFormatter {
             String.format(
                 "%s: quorum %s, %s of %s supervisors can vote, epoch %s, write-safety %s",
                 master.path("name").asText(),
-                master.at("/settings/quorum"),
-                master.path("usable"),
-                master.path("voters"),
-                master.path("epoch"),
+                master.at("/settings/quorum").asText(),
+                master.path("usable").asText(),
+                master.path("voters").asText(),
+                master.path("epoch").asText(),
                 master.at("/settings/write-safety").asText())));
     master.path("nodes").forEach(this::node);
     for (SupervisorMasterView view : views) {
@@ -154,7 +154,8 @@ final class StatusFormatter {
       case "down" -> row(role, address, RED, "DOWN" + zone);
       case "unlinked" -> row(role, address, YELLOW, "not replicating" + zone);
       default -> {
-        String details = ", lag " + lag + " bytes, priority " + node.path("priority");
+        String details =
+            ", lag " + lag.asText() + " bytes, priority " + node.path("priority").asText();
         row(role, address, GREEN, "up" + (lag.isNumber() ? details : "") + zone);
       }
     }
