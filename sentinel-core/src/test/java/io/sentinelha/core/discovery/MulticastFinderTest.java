@@ -167,20 +167,25 @@ final class MulticastFinderTest {
                 new DiscoveryDatagram.Nonce(1, 2),
                 NodeName.parse("s2@10.0.0.2")));
     try (MulticastSocket stranger = stranger()) {
-      for (int i = 0; i < 1_000; i++) {
-        stranger.send(new DatagramPacket(question, question.length, to()));
-      }
+      queryRepeatedly(stranger, codec, question, 100);
+
       stranger.setSoTimeout(500);
-      int answers = 0;
-      try {
-        while (true) {
-          DatagramPacket heard = receive(stranger);
-          byte[] bytes = Arrays.copyOf(heard.getData(), heard.getLength());
-          answers += codec.read(bytes).kind() == DiscoveryDatagram.Kind.REPLY ? 1 : 0;
-        }
-      } catch (SocketTimeoutException e) {
-        assertThat(answers).isBetween(1, 300); // In up to three seconds, on a slow machine.
-      }
+      assertThatThrownBy(() -> queryRepeatedly(stranger, codec, question, 5_000))
+          .isInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  /** Awaits each reply: the socket also receives its own queries, which would fill its buffer. */
+  private void queryRepeatedly(
+      MulticastSocket socket, DiscoveryDatagram.Codec codec, byte[] query, int times)
+      throws IOException {
+    for (int i = 0; i < times; i++) {
+      socket.send(new DatagramPacket(query, query.length, to()));
+      DiscoveryDatagram received;
+      do {
+        DatagramPacket packet = receive(socket);
+        received = codec.read(Arrays.copyOf(packet.getData(), packet.getLength()));
+      } while (received.kind() != DiscoveryDatagram.Kind.REPLY);
     }
   }
 
