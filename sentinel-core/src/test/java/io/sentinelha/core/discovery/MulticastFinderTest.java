@@ -105,16 +105,16 @@ final class MulticastFinderTest {
     MulticastFinder first = start("s1@10.0.0.1");
     MulticastFinder second = start("s2@10.0.0.2");
     assertFinds(first, "s1@10.0.0.1", "s2@10.0.0.2");
-    try (MulticastSocket stranger = stranger()) {
+    try (MulticastSocket peer = joinGroup()) {
       first.find();
-      DatagramPacket question = receive(stranger);
-      DatagramPacket answer = receive(stranger);
+      DatagramPacket question = receive(peer);
+      DatagramPacket answer = receive(peer);
       second.close();
       for (int length = 0; length <= answer.getLength(); length++) {
-        stranger.send(new DatagramPacket(answer.getData(), length, to()));
+        peer.send(new DatagramPacket(answer.getData(), length, to()));
       }
-      stranger.send(new DatagramPacket(new byte[5_000], 5_000, to()));
-      stranger.send(new DatagramPacket(question.getData(), question.getLength(), to()));
+      peer.send(new DatagramPacket(new byte[5_000], 5_000, to()));
+      peer.send(new DatagramPacket(question.getData(), question.getLength(), to()));
 
       assertThat(first.find()).hasToString("[s1@10.0.0.1]");
       start("s3@10.0.0.3");
@@ -122,7 +122,7 @@ final class MulticastFinderTest {
     }
   }
 
-  private MulticastSocket stranger() throws IOException {
+  private MulticastSocket joinGroup() throws IOException {
     MulticastSocket socket = new MulticastSocket(port);
     NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress());
     socket.setOption(StandardSocketOptions.IP_MULTICAST_IF, loopback);
@@ -166,11 +166,11 @@ final class MulticastFinderTest {
                 DiscoveryDatagram.Kind.QUERY,
                 new DiscoveryDatagram.Nonce(1, 2),
                 NodeName.parse("s2@10.0.0.2")));
-    try (MulticastSocket stranger = stranger()) {
-      queryRepeatedly(stranger, codec, question, 100);
+    try (MulticastSocket peer = joinGroup()) {
+      queryRepeatedly(peer, codec, question, 100);
 
-      stranger.setSoTimeout(500);
-      assertThatThrownBy(() -> queryRepeatedly(stranger, codec, question, 5_000))
+      peer.setSoTimeout(500);
+      assertThatThrownBy(() -> queryRepeatedly(peer, codec, question, 5_000))
           .isInstanceOf(SocketTimeoutException.class);
     }
   }
