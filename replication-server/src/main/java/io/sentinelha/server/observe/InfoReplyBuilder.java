@@ -34,9 +34,13 @@ public final class InfoReplyBuilder {
 
   private final Map<String, List<InfoFieldProvider>> sections = new LinkedHashMap<>();
   private final InfoText text = new InfoText();
+  private InfoFieldProvider[] byDefault;
 
   public InfoReplyBuilder() {
-    ALL.forEach(name -> sections.put(name, new ArrayList<>()));
+    for (String name : ALL) {
+      sections.put(name, new ArrayList<>(List.of(line -> line.beginSection(name))));
+    }
+    byDefault = providers(DEFAULT);
   }
 
   public void add(String section, InfoFieldProvider lines) {
@@ -45,6 +49,7 @@ public final class InfoReplyBuilder {
       throw new IllegalArgumentException("INFO has no section " + section);
     }
     all.add(lines);
+    byDefault = providers(DEFAULT);
   }
 
   /**
@@ -55,13 +60,18 @@ public final class InfoReplyBuilder {
    */
   public void write(List<String> names, ReplyBuffer reply) {
     text.clear();
-    for (String section : names.isEmpty() ? DEFAULT : select(names)) {
-      text.beginSection(section);
-      for (InfoFieldProvider lines : sections.getOrDefault(section, List.of())) {
-        lines.write(text);
-      }
+    for (InfoFieldProvider lines : names.isEmpty() ? byDefault : providers(select(names))) {
+      lines.write(text);
     }
     text.writeTo(reply);
+  }
+
+  private InfoFieldProvider[] providers(List<String> names) {
+    List<InfoFieldProvider> all = new ArrayList<>();
+    for (String name : names) {
+      all.addAll(sections.getOrDefault(name, List.of()));
+    }
+    return all.toArray(new InfoFieldProvider[0]);
   }
 
   private static List<String> select(List<String> names) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.ReplyBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.LongFunction;
 
 /**
@@ -36,7 +37,7 @@ public final class InfoText {
   void beginSection(String name) {
     String prefix = length == 0 ? "#" : "\r\n#";
     if (!skip(prefix, 0, name)) {
-      write(prefix, 0, name, ' ', name);
+      write(prefix, 0, name, " ", name);
     }
   }
 
@@ -47,14 +48,21 @@ public final class InfoText {
   /** The format's result must depend only on the value. */
   public void accept(String field, long value, LongFunction<String> format) {
     if (!skip(field, value, format)) {
-      write(field, value, format, ':', format.apply(value));
+      write(field, value, format, ":", format.apply(value));
     }
   }
 
   public void accept(String field, Object value) {
     String text = value.toString();
     if (!skip(field, 0, text)) {
-      write(field, 0, text, ':', text);
+      write(field, 0, text, ":", text);
+    }
+  }
+
+  /** Adds {@code field:value} lines that never change, which are then skipped as one. */
+  public void constants(String block) {
+    if (!skip("", 0, block)) {
+      write("", 0, block, "", block.strip().replace("\n", "\r\n"));
     }
   }
 
@@ -65,8 +73,8 @@ public final class InfoText {
     Line old = lines[count];
     if (old.start != length
         || old.number != number
-        || !old.field.equals(field)
-        || !old.source.equals(source)) {
+        || !Objects.equals(old.field, field)
+        || !Objects.equals(old.source, source)) {
       return false;
     }
     length = old.end;
@@ -74,10 +82,10 @@ public final class InfoText {
     return true;
   }
 
-  private void write(String field, long number, Object source, char separator, String text) {
-    byte[] name = field.getBytes(ISO_8859_1);
+  private void write(String field, long number, Object source, String separator, String text) {
+    byte[] name = field.concat(separator).getBytes(ISO_8859_1);
     byte[] value = text.getBytes(UTF_8);
-    int end = length + name.length + value.length + 3;
+    int end = length + name.length + value.length + 2;
     if (end > bytes.length) {
       bytes = Arrays.copyOf(bytes, 2 * end);
     }
@@ -85,8 +93,7 @@ public final class InfoText {
       lines = Arrays.copyOf(lines, 2 * count + 1);
     }
     System.arraycopy(name, 0, bytes, length, name.length);
-    bytes[length + name.length] = (byte) separator;
-    System.arraycopy(value, 0, bytes, length + name.length + 1, value.length);
+    System.arraycopy(value, 0, bytes, length + name.length, value.length);
     bytes[end - 2] = '\r';
     bytes[end - 1] = '\n';
     lines[count] = new Line(field, number, source, length, end);

@@ -18,6 +18,7 @@ public final class InstantaneousRates {
   private static final class Rate {
     private final double[] perSecond = new double[SAMPLES];
     private long last;
+    private double mean;
   }
 
   private final Map<Counter, Rate> rates = new EnumMap<>(Counter.class);
@@ -39,17 +40,15 @@ public final class InstantaneousRates {
     Rate rate = rates.computeIfAbsent(counter, unused -> new Rate());
     rate.perSecond[slot] = seconds > 0 ? Math.max(0, value - rate.last) / seconds : 0;
     rate.last = value;
-  }
-
-  public double perSecond(Counter counter) {
-    Rate rate = rates.get(counter);
-    if (rate == null) {
-      return 0;
-    }
     double sum = 0;
     for (double sample : rate.perSecond) {
       sum += sample;
     }
-    return sum / SAMPLES;
+    rate.mean = sum / SAMPLES;
+  }
+
+  public double perSecond(Counter counter) {
+    Rate rate = rates.get(counter);
+    return rate == null ? 0 : rate.mean;
   }
 }

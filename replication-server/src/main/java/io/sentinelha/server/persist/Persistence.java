@@ -450,10 +450,13 @@ public final class Persistence implements CommandFamily {
     boolean isAsyncLoading = running != null && running.isActive();
     line.accept("loading", all.recoveries().isLoading() ? 1 : 0);
     line.accept("async_loading", isAsyncLoading ? 1 : 0);
-    line.accept("current_cow_peak", 0);
-    line.accept("current_cow_size", 0);
-    line.accept("current_cow_size_age", 0);
-    line.accept("current_fork_perc", "0.00");
+    line.constants(
+        """
+        current_cow_peak:0
+        current_cow_size:0
+        current_cow_size_age:0
+        current_fork_perc:0.00
+        """);
     line.accept("current_save_keys_processed", all.snapshots().keysWritten());
     line.accept("current_save_keys_total", all.snapshots().keysTotal());
     all.saves().info(line);

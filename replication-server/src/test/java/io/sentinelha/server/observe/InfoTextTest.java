@@ -22,7 +22,7 @@ final class InfoTextTest {
       for (int lines = random.nextInt(6); lines > 0; lines--) {
         String field = random.nextBoolean() ? "a" : "b";
         long value = random.nextBoolean() ? 0 : 10;
-        switch (random.nextInt(4)) {
+        switch (random.nextInt(5)) {
           case 0 -> {
             text.beginSection(field);
             expected.append(expected.isEmpty() ? "# " : "\r\n# ").append(field);
@@ -34,6 +34,10 @@ final class InfoTextTest {
           case 2 -> {
             text.accept(field, value, Long::toHexString);
             expected.append(field + ":" + Long.toHexString(value));
+          }
+          case 3 -> {
+            text.constants(field + ":" + value + "\nc:1\n");
+            expected.append(field + ":" + value + "\r\nc:1");
           }
           default -> {
             text.accept(field, "é" + value);

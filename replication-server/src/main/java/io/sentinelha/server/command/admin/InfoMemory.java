@@ -42,8 +42,13 @@ final class InfoMemory implements InfoFieldProvider {
         "total_system_memory",
         "total_system_memory_human",
         engine.diagnostics().hostUsage().totalBytes());
-    bytes(line, "used_memory_lua", "used_memory_lua_human", 0);
-    bytes(line, "used_memory_scripts", "used_memory_scripts_human", 0);
+    line.constants(
+        """
+        used_memory_lua:0
+        used_memory_lua_human:0B
+        used_memory_scripts:0
+        used_memory_scripts_human:0B
+        """);
     line.accept("number_of_libraries", engine.databases().libraries().size());
     bytes(line, "maxmemory", "maxmemory_human", engine.eviction().limit());
     line.accept("maxmemory_policy", engine.eviction().policy().configName());
@@ -60,9 +65,12 @@ final class InfoMemory implements InfoFieldProvider {
     line.accept("mem_cluster_links", 0);
     line.accept("mem_allocator", "jvm");
     line.accept("java_heap_max", heap.maxMemory());
-    line.accept("active_defrag_running", 0);
-    line.accept("lazyfree_pending_objects", 0);
-    line.accept("lazyfreed_objects", 0);
+    line.constants(
+        """
+        active_defrag_running:0
+        lazyfree_pending_objects:0
+        lazyfreed_objects:0
+        """);
   }
 
   private static void bytes(InfoText line, String field, String humanField, long bytes) {

@@ -59,16 +59,22 @@ final class InfoSections {
     return line -> {
       long uptime = (engine.now() - engine.startedMillis()) / 1000;
       line.accept("redis_version", DataEngine.REDIS_VERSION);
-      line.accept("redis_git_sha1", "00000000");
-      line.accept("redis_git_dirty", 0);
-      line.accept("redis_build_id", "0");
-      line.accept("redis_mode", "standalone");
+      line.constants(
+          """
+        redis_git_sha1:00000000
+        redis_git_dirty:0
+        redis_build_id:0
+        redis_mode:standalone
+        """);
       line.accept("os", os);
-      line.accept("arch_bits", 64);
-      line.accept("monotonic_clock", "System.nanoTime");
-      line.accept("multiplexing_api", "epoll");
-      line.accept("atomicvar_api", "java");
-      line.accept("gcc_version", "0.0.0");
+      line.constants(
+          """
+        arch_bits:64
+        monotonic_clock:System.nanoTime
+        multiplexing_api:epoll
+        atomicvar_api:java
+        gcc_version:0.0.0
+        """);
       line.accept("process_id", pid);
       line.accept("process_supervised", "no");
       line.accept("run_id", engine.runId());

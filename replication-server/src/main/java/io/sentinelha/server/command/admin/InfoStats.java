@@ -6,30 +6,30 @@ import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.observe.InstantaneousRates;
 import io.sentinelha.server.observe.InstantaneousRates.Counter;
-import java.util.List;
 
 /** Writes the Stats section of INFO. */
 final class InfoStats implements InfoFieldProvider {
 
   /** Redis counters that are always 0 here. Monitoring tools still expect them. */
-  private static final List<String> ALWAYS_ZERO =
-      List.of(
-          "total_eviction_exceeded_time",
-          "current_eviction_exceeded_time",
-          "migrate_cached_sockets",
-          "latest_fork_usec",
-          "total_forks",
-          "active_defrag_hits",
-          "active_defrag_misses",
-          "active_defrag_key_hits",
-          "active_defrag_key_misses",
-          "total_active_defrag_time",
-          "current_active_defrag_time",
-          "dump_payload_sanitizations",
-          "io_threaded_reads_processed",
-          "io_threaded_writes_processed",
-          "reply_buffer_shrinks",
-          "reply_buffer_expands");
+  private static final String ALWAYS_ZERO =
+      """
+      total_eviction_exceeded_time:0
+      current_eviction_exceeded_time:0
+      migrate_cached_sockets:0
+      latest_fork_usec:0
+      total_forks:0
+      active_defrag_hits:0
+      active_defrag_misses:0
+      active_defrag_key_hits:0
+      active_defrag_key_misses:0
+      total_active_defrag_time:0
+      current_active_defrag_time:0
+      dump_payload_sanitizations:0
+      io_threaded_reads_processed:0
+      io_threaded_writes_processed:0
+      reply_buffer_shrinks:0
+      reply_buffer_expands:0
+      """;
 
   private final DataEngine engine;
 
@@ -70,7 +70,7 @@ final class InfoStats implements InfoFieldProvider {
     line.accept("total_error_replies", stats.errors);
     line.accept("total_reads_processed", stats.reads);
     line.accept("total_writes_processed", stats.writes);
-    ALWAYS_ZERO.forEach(field -> line.accept(field, 0));
+    line.constants(ALWAYS_ZERO);
   }
 
   private static void kilobytes(InfoText line, String field, double bytes) {
