@@ -116,6 +116,7 @@ final class Main implements Runnable {
   private Main() {}
 
   public static void main(String[] args) {
+    HeapSoftLimit.start(); // First, because startup outgrows the initial limit.
     List<String> arguments = withRun(List.of(args));
     if (isDaemon(arguments)) {
       // Disable the DNS cache: a host may come back with a different address.

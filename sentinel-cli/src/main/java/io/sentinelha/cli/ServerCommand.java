@@ -116,7 +116,6 @@ final class ServerCommand implements Callable<Integer> {
   }
 
   private static DataServer start(ServerConfig config, CountDownLatch end, AtomicInteger status) {
-    HeapSoftLimit.start();
     try {
       return DataServer.start(
           config,
