@@ -58,6 +58,27 @@ final class FormerMasterTest {
   }
 
   @Test
+  void aMasterThatIsReplacedWhileItLoadsIsFencedBeforeItServes() {
+    SimulationRun group =
+        SimulationRun.of(
+            7, 3, 1, SETTINGS.withDownAfterMillis(30_000).withRebootDownAfterMillis(500));
+    SimulatedDataServer restarted = group.data(1);
+    group.run(15_000);
+    restarted.kill();
+    restarted.restart();
+    restarted.loadFor(5_000);
+    group.runUntil("the replica is master", () -> group.allAgreeOn(group.data(2)), 3_000);
+
+    group.runUntil("it has loaded", () -> !restarted.isLoading(), 5_000);
+
+    assertThat(group.supervisors())
+        .flatExtracting(supervisor -> supervisor.notices)
+        .extracting(Notice::event)
+        .contains("+fence");
+    group.runUntil("it is a replica", () -> !restarted.isMaster(), 2_000);
+  }
+
+  @Test
   void aDelayedReplyThatTheFormerMasterIsDownDoesNotCountAgainstItsSuccessor() {
     SimulatedSupervisor asker = world.supervisor(1);
     SimulatedSupervisor peer = world.supervisor(2);

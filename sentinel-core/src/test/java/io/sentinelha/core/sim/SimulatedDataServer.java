@@ -363,7 +363,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       return;
     }
     if (request instanceof LinkRequest.Ping) {
-      PingReply reply = replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
+      PingReply reply = isLoading() || replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
       reply = cannotSave ? PingReply.OTHER : reply;
       from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
     } else if (request instanceof LinkRequest.Info) {

@@ -355,9 +355,9 @@ public final class DataNode {
   }
 
   /** Drops the state that referred to the previous master. */
-  void clearTasks() {
+  void clearTasks(long now) {
     info = info.afterSwitch();
-    health = health.afterSwitch();
+    health = health.afterSwitch(now);
 
     task = NodeTask.NONE.withPointedAt(task.replicaOfTarget());
     roleRetry.reset();

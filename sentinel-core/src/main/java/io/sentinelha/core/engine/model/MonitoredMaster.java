@@ -492,7 +492,7 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   private void resetFailureState() {
-    nodes().forEach(DataNode::clearTasks);
+    nodes().forEach(n -> n.clearTasks(ctx.now));
     peerStates.values().forEach(PeerState::masterMoved);
     failover = new Failover.Idle(failover.switchover());
     objectivelyDownSince = EngineTime.NEVER;

@@ -31,7 +31,12 @@ public record NodeHealth(
     return new NodeHealth(downSince, lastDownAt, upSince, restartedAt, true);
   }
 
-  NodeHealth afterSwitch() {
-    return new NodeHealth(EngineTime.NEVER, EngineTime.NEVER, upSince, EngineTime.NEVER, false);
+  /**
+   * Restarts failure detection, but remembers an ongoing outage. Some failures count only for a
+   * master, so the switch ends them, and the node must then be fenced like any that returns.
+   */
+  NodeHealth afterSwitch(long now) {
+    long outage = downSince == EngineTime.NEVER ? EngineTime.NEVER : now;
+    return new NodeHealth(EngineTime.NEVER, outage, upSince, EngineTime.NEVER, false);
   }
 }

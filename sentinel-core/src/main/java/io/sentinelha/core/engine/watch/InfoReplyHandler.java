@@ -160,7 +160,9 @@ public final class InfoReplyHandler {
       return;
     }
     boolean returned =
-        node.isDown() || !EngineTime.passed(ctx.now, node.health().upSince(), RETURNED_MILLIS);
+        node.isDown()
+            || !node.noDownFor(ctx.now, RETURNED_MILLIS)
+            || !EngineTime.passed(ctx.now, node.health().upSince(), RETURNED_MILLIS);
     node.changedRole(role, returned, ctx.now);
     Role assumed = node == master.node() ? Role.PRIMARY : Role.REPLICA;
     String event = role == assumed ? "+role-change" : "-role-change";
