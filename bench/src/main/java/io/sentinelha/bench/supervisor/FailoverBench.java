@@ -232,7 +232,7 @@ public final class FailoverBench implements Callable<Integer> {
     out.println(
         "  return to replica again      "
             + (back.isEmpty() ? "never" : SummaryStatistics.of(back)));
-    out.println("  never taken back             " + (all.size() - back.size()));
+    out.println("  never rejoined               " + (all.size() - back.size()));
     out.println(
         "  acknowledged writes lost     " + all.stream().mapToLong(r -> Math.max(0, r.lost)).sum());
     out.println(

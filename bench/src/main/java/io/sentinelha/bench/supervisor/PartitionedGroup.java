@@ -139,7 +139,7 @@ final class PartitionedGroup implements AutoCloseable {
         throw new IllegalStateException(process.name() + " has ended: " + process.output());
       }
     }
-    Host master = masterNamedBy(hosts.get(0)).orElseThrow(() -> new IOException("no primary"));
+    Host master = masterNamedBy(hosts.get(0)).orElseThrow(() -> new IOException("no master"));
     for (Host host : hosts) {
       if (!masterNamedBy(host).equals(Optional.of(master)) || !knowsAll(host)) {
         throw new IOException("the supervisor at " + host.inside() + " does not agree");

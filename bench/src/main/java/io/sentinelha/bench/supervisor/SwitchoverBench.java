@@ -133,18 +133,18 @@ public final class SwitchoverBench implements Callable<Integer> {
         "%n%s: %d rounds of %s, %d writers, data nodes: %s%n",
         contender.label(), all.size(), planned.command(contender), writers, groups.dataNodes());
     out.println("  longest pause of writes      " + SummaryStatistics.of(moved, Round::pause));
-    out.println("  the same before the order    " + SummaryStatistics.of(all, Round::quiet));
-    out.println("  order to last client moved   " + SummaryStatistics.of(moved, Round::moved));
+    out.println("  the same before the command  " + SummaryStatistics.of(all, Round::quiet));
+    out.println("  command to last client moved " + SummaryStatistics.of(moved, Round::moved));
     List<Round> followed = moved.stream().filter(r -> r.follows >= 0).toList();
-    out.println("  order to former one follows  " + SummaryStatistics.of(followed, Round::follows));
-    out.println("  never followed               " + (moved.size() - followed.size()));
+    out.println("  until old master replicates  " + SummaryStatistics.of(followed, Round::follows));
+    out.println("  never rejoined               " + (moved.size() - followed.size()));
     out.printf(
         "  acknowledged writes lost     %d of %d%n",
         all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
     out.println(
         "  errors that clients saw      "
             + WriterPool.sum(all.stream().map(Round::errors).toList()));
-    out.println("  rounds without a new primary " + (all.size() - moved.size()));
+    out.println("  rounds without a new master  " + (all.size() - moved.size()));
     out.flush();
   }
 }
