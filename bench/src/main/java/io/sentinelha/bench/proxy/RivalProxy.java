@@ -41,7 +41,12 @@ final class RivalProxy {
             - 127.0.0.1:%s:1
         """
             .formatted(ports.get(0), server);
-    List<String> options = List.of("--stats-addr=127.0.0.1", "--stats-port=" + ports.get(1), "-c");
+    List<String> options =
+        List.of(
+            "--output=" + directory.resolve("twemproxy.log"),
+            "--stats-addr=127.0.0.1",
+            "--stats-port=" + ports.get(1),
+            "-c");
     return start("nutcracker", options, config, directory, ports.get(0));
   }
 
