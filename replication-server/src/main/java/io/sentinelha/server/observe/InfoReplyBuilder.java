@@ -79,8 +79,7 @@ public final class InfoReplyBuilder {
     for (String name : names) {
       switch (name.toLowerCase(Locale.ROOT)) {
         case "default" -> wanted.addAll(DEFAULT);
-        case "all" -> ALL.stream().filter(s -> !s.equals("Modules")).forEach(wanted::add);
-        case "everything" -> wanted.addAll(ALL);
+        case "all", "everything" -> wanted.addAll(ALL);
         default -> ALL.stream().filter(name::equalsIgnoreCase).forEach(wanted::add);
       }
     }

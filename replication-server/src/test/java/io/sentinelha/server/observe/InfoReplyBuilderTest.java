@@ -14,6 +14,17 @@ import org.junit.jupiter.api.Test;
 final class InfoReplyBuilderTest {
 
   @Test
+  void allIncludesTheModulesSection() {
+    ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool());
+
+    new InfoReplyBuilder().write(List.of("all"), reply);
+    reply.drain();
+
+    assertThat(sent.toString(UTF_8)).contains("# CPU\r\n\r\n# Modules\r\n\r\n# Commandstats\r\n");
+  }
+
+  @Test
   void successiveRepliesOfAnyLengthAreEncodedInBothProtocols() {
     Random random = new Random(1);
     AtomicLong mutable = new AtomicLong();
