@@ -73,8 +73,7 @@ final class GracefulShutdown {
       if (ended.getCount() == 0 || requestAndAwait()) {
         Runtime.getRuntime().halt(status);
       }
-      LoggerFactory.getLogger("shutdown timed out; exiting anyway")
-          .warn("not everything ended in time");
+      LoggerFactory.getLogger("sentinel").warn("shutdown timed out; exiting anyway");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The process ends anyway.
     }
