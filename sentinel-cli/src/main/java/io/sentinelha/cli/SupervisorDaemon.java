@@ -13,11 +13,19 @@ import io.sentinelha.metrics.HttpEndpoint;
 import io.sentinelha.metrics.SupervisorMetrics;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running supervisor with its HTTP endpoint, metrics, pid file and systemd notifications. */
 final class SupervisorDaemon implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  /** Shorter than the shutdown hook's timeout, so that the exit status stays 0. */
+  private static final int STOP_TIMEOUT_SECONDS = 5;
 
   private final Supervisor supervisor;
   private final Optional<SupervisorMetrics> metrics;
@@ -79,7 +87,7 @@ final class SupervisorDaemon implements AutoCloseable {
           () -> health(supervisor),
           new HttpApi(supervisor.overview(), supervisor.controls(), access));
     } catch (IOException e) {
-      supervisor.close();
+      stop(supervisor);
       throw e;
     }
   }
@@ -125,7 +133,24 @@ final class SupervisorDaemon implements AutoCloseable {
   public void close() {
     pidFile.close();
     http.ifPresent(HttpEndpoint::close);
-    supervisor.close();
+    stop(supervisor);
     metrics.ifPresent(SupervisorMetrics::close);
+  }
+
+  /** A pending write may be abandoned here: it was not announced, and it ends with the process. */
+  private static void stop(Supervisor supervisor) {
+    Thread closer = new Thread(supervisor::close, "shutdown");
+    closer.start();
+    try {
+      TimeUnit.SECONDS.timedJoin(closer, STOP_TIMEOUT_SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (closer.isAlive()) {
+      log.warn(
+          "the supervisor did not stop within {} s; exiting anyway. Check the disks that hold its"
+              + " state and recording",
+          STOP_TIMEOUT_SECONDS);
+    }
   }
 }

@@ -9,11 +9,14 @@ import io.sentinelha.testkit.NeedsRedis;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,6 +161,36 @@ final class SupervisorDaemonTest {
         OutputStream unfinished = Files.newOutputStream(pipe)) { // Opens when it is being read.
       unfinished.write('#');
       assertThat(daemon.terminate()).as(daemon.output()).isZero();
+    }
+  }
+
+  /** A save reads the configuration file first, so a pipe in its place acts as a hung disk. */
+  @Test
+  void aHungDiskDoesNotPreventShutdown() throws Exception {
+    int port = FreePorts.next();
+    Path config =
+        Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\nport " + port + "\n");
+    Path pipe = folder.resolve("pipe");
+    new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await()
+          .atMost(PATIENCE)
+          .until(() -> DaemonProcess.cli("-p", "" + port, "sentinel", "flushconfig").equals("OK"));
+      Files.move(pipe, config, StandardCopyOption.ATOMIC_MOVE);
+      try (Socket client = new Socket("127.0.0.1", port)) {
+        client
+            .getOutputStream()
+            .write("SENTINEL FLUSHCONFIG\r\n".getBytes(StandardCharsets.US_ASCII));
+        try (OutputStream unfinished =
+            Files.newOutputStream(config)) { // Opens when it is being read.
+          unfinished.write('#');
+
+          DaemonProcess.cli("-p", "" + port, "shutdown");
+
+          assertThat(daemon.await()).as(daemon.output()).isZero();
+          assertThat(daemon.output()).contains("did not stop within");
+        }
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.resp.file.WriterThreads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,7 +45,6 @@ public final class FailoverHistory implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
   private static final long WRITE_DELAY_MILLIS = 500;
-  private static final long CLOSE_TIMEOUT_MILLIS = 200;
 
   /** Limited because readers run on threads that also serve other clients. */
   private static final int MAX_RENDERED_BY_READER = 20;
@@ -300,17 +300,13 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  /** Writes pending records and stops the thread; waits at most 200 ms. */
+  /** Writes pending records and stops the thread. */
   @Override
   public void close() {
     synchronized (this) {
       closed = true;
       notifyAll();
     }
-    try {
-      thread.join(CLOSE_TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The thread ends with the process.
-    }
+    WriterThreads.awaitEnd(thread);
   }
 }

@@ -1,7 +1,10 @@
 package io.sentinelha.core.membership;
 
 import io.sentinelha.quorum.roster.DurableClusterState;
+import io.sentinelha.resp.file.WriterThreads;
 import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterFileWriter implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 1_000;
-  private static final long LAST_SAVE_MILLIS = 500;
 
   private record PendingWrite(long version, DurableClusterState state) {}
 
@@ -18,7 +20,7 @@ final class ClusterFileWriter implements AutoCloseable {
   private final BiConsumer<Long, String> outcome;
   private final AtomicReference<PendingWrite> waiting = new AtomicReference<>();
   private final Thread thread = new Thread(this::run, "cluster-state");
-  private volatile boolean closed;
+  private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
    * @param outcome receives the version and an error message, which is empty on success; a failed
@@ -48,8 +50,7 @@ final class ClusterFileWriter implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
           outcome.accept(order.version(), String.valueOf(e.getMessage()));
           waiting.compareAndSet(null, order);
-          Thread.sleep(closed ? 0 : RETRY_MILLIS);
-          if (closed) {
+          if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
             return;
           }
         }
@@ -60,23 +61,19 @@ final class ClusterFileWriter implements AutoCloseable {
   }
 
   private synchronized @Nullable PendingWrite next() throws InterruptedException {
-    while (waiting.get() == null && !closed) {
+    while (waiting.get() == null && closed.getCount() > 0) {
       wait();
     }
     return waiting.getAndSet(null);
   }
 
-  /** Writes the pending state and stops; waits at most half a second. */
+  /** Writes the pending state and stops. */
   @Override
   public void close() {
     synchronized (this) {
-      closed = true;
+      closed.countDown();
       notifyAll();
     }
-    try {
-      thread.join(LAST_SAVE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    WriterThreads.awaitEnd(thread);
   }
 }

@@ -63,6 +63,7 @@ public final class Recorder implements AutoCloseable {
   }
 
   private static final Logger log = LoggerFactory.getLogger(Recorder.class);
+  private static final long EXIT_TIMEOUT_MILLIS = 500;
 
   private static final int KEY_BYTES = 16;
   private static final long MAX_BUFFERED_BYTES = 8L << 20;
@@ -283,9 +284,26 @@ public final class Recorder implements AutoCloseable {
     log.atError().setCause(error).log("the recorder has stopped; the supervisor keeps running");
   }
 
-  /** Flushes and stops; waits at most half a second. */
+  /** Stops recording, and waits until the remaining records are written. */
   @Override
   public void close() {
+    endRecording();
+    writer.awaitEnd();
+  }
+
+  /**
+   * Like {@link #close}, but with a timeout, so that a hung disk cannot delay an emergency exit.
+   */
+  public void closeBeforeExit() {
+    endRecording();
+    try {
+      writer.awaitEnd(EXIT_TIMEOUT_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void endRecording() {
     if (segments.get() > 0) {
       RecordOutput end = new RecordOutput(Redaction.done());
       RecordOutput record = new RecordOutput(Redaction.done());
@@ -295,10 +313,5 @@ public final class Recorder implements AutoCloseable {
       buffer.offer(new RecordBuffer.Part(false, record.copy()));
     }
     buffer.close();
-    try {
-      writer.awaitEnd();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

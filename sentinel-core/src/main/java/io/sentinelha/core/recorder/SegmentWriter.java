@@ -1,5 +1,6 @@
 package io.sentinelha.core.recorder;
 
+import io.sentinelha.resp.file.WriterThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.slf4j.LoggerFactory;
 final class SegmentWriter {
 
   private static final Logger log = LoggerFactory.getLogger(Recorder.class);
-  private static final long LONGEST_END_MILLIS = 500;
 
   private final RecordBuffer buffer;
   private final SegmentDirectory directory;
@@ -68,8 +68,11 @@ final class SegmentWriter {
     }
   }
 
-  /** Waits at most half a second for the remaining writes. */
-  void awaitEnd() throws InterruptedException {
-    thread.join(LONGEST_END_MILLIS);
+  void awaitEnd() {
+    WriterThreads.awaitEnd(thread);
+  }
+
+  void awaitEnd(long timeoutMillis) throws InterruptedException {
+    thread.join(timeoutMillis);
   }
 }

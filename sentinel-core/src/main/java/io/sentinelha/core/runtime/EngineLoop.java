@@ -240,10 +240,15 @@ final class EngineLoop {
     longestHold = Math.max(SHORTEST_HOLD_NANOS, VIEWS_PER_HOLD * cost);
   }
 
-  void stop() throws InterruptedException {
+  /** The wait has a timeout, because the engine thread may be in the owner's exit handler. */
+  void stop() {
     stopped = true;
     thread.interrupt();
-    thread.join(500);
+    try {
+      thread.join(500);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Whether the thread is running and has recently published a view. */

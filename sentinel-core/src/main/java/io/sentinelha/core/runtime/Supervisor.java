@@ -392,7 +392,7 @@ public final class Supervisor implements AutoCloseable {
     } else if (effect instanceof Effect.LookUp name) {
       links.lookUp(name);
     } else if (effect instanceof Effect.Exit exit) {
-      recorder.ifPresent(Recorder::close); // The exit skips the normal shutdown.
+      recorder.ifPresent(Recorder::closeBeforeExit); // The exit skips the normal shutdown.
       owner.exit().accept(exit.status());
     } else {
       throw new AssertionError("no handler for " + effect);
@@ -414,11 +414,14 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void broken(Throwable failure) {
-    recorder.ifPresent(Recorder::close);
+    recorder.ifPresent(Recorder::closeBeforeExit);
     owner.exit().accept(BROKEN_STATUS);
   }
 
-  /** Stops listening, monitoring and saving, in this order; takes less than a second. */
+  /**
+   * Stops listening, monitoring and saving, in this order. Waits for pending writes however slow
+   * the disk is, so the caller may then reopen or delete the files.
+   */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
@@ -430,15 +433,11 @@ public final class Supervisor implements AutoCloseable {
     labeller.ifPresent(PodLabeller::close);
     demotedMasters.close();
     scripts.close();
-    try {
-      loop.stop();
-      links.close();
-      saver.close();
-      history.close();
-      recorder.ifPresent(Recorder::close);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    loop.stop();
+    links.close();
+    saver.close();
+    history.close();
+    recorder.ifPresent(Recorder::close);
     group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS).awaitUninterruptibly(200);
   }
 

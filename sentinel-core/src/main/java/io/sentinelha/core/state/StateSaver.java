@@ -2,6 +2,7 @@ package io.sentinelha.core.state;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.resp.file.WriterThreads;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,7 +22,6 @@ public final class StateSaver implements AutoCloseable {
     void onSave(boolean ok, long nanos);
   }
 
-  private static final long CLOSE_TIMEOUT_MILLIS = 500;
   private static final long SHORT_SAVE_NANOS = 30_000_000;
   private static final long MAX_PAUSE_NANOS = 150_000_000;
 
@@ -109,17 +109,13 @@ public final class StateSaver implements AutoCloseable {
     }
   }
 
-  /** Finishes the pending save, if any, and stops. Waits at most 500 ms. */
+  /** Finishes the pending save, if any, and stops. */
   @Override
   public void close() {
     synchronized (this) {
       closed = true;
       notifyAll();
     }
-    try {
-      thread.join(CLOSE_TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The thread ends with the process.
-    }
+    WriterThreads.awaitEnd(thread);
   }
 }

@@ -3,7 +3,11 @@ package io.sentinelha.core.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.core.SlowWrite;
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.machine.SupervisorEngine;
+import io.sentinelha.quorum.Epoch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -167,5 +171,24 @@ final class RecorderTest {
         .contains(
             "1 events before it were not recorded (the disk was slow, or they were too large: the"
                 + " log says which)");
+  }
+
+  @Test
+  void closeWaitsForASlowWriteButAnEmergencyExitDoesNot() throws Exception {
+    SlowWrite write = new SlowWrite();
+    Recorder.Observer slow =
+        new Recorder.Observer() {
+          @Override
+          public void onWritten(long bytes) {
+            write.block();
+          }
+        };
+    Recorder recorder = Recorder.open(new Recorder.Settings(folder, 1), "1.2.3", slow);
+    DurableState state =
+        new DurableState("a".repeat(40), Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
+    recorder.step(new SupervisorEngine(state, 26379, recorder.random(), 0), 0, new Event.Started());
+
+    recorder.closeBeforeExit();
+    write.assertAwaitedBy(recorder::close);
   }
 }

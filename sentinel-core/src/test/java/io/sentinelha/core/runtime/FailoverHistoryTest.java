@@ -3,12 +3,15 @@ package io.sentinelha.core.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.core.SlowWrite;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.history.FailoverHistory.Bounds;
+import io.sentinelha.core.history.HistoryFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,18 +105,6 @@ final class FailoverHistoryTest {
     try (FailoverHistory history = open()) {
       List.of(accounts).forEach(history::submit);
     }
-    awaitWriter();
-  }
-
-  /** Closing waits only a moment for a slow disk. */
-  @AfterEach
-  void awaitWriter() {
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("failover-history")));
   }
 
   @Test
@@ -148,7 +138,6 @@ final class FailoverHistoryTest {
           .extracting(fields -> fields.get("master") + " " + fields.get("epoch"))
           .containsExactly("orders 3", "users 2");
     }
-    awaitWriter();
   }
 
   @Test
@@ -159,7 +148,6 @@ final class FailoverHistoryTest {
       history.submit(account("orders", 2));
       assertThat(ids(history, "orders")).containsExactly("orders:2", "orders:1");
     }
-    awaitWriter();
 
     try (FailoverHistory again = open()) {
       assertThat(ids(again, "orders")).containsExactly("orders:2", "orders:1");
@@ -242,7 +230,6 @@ final class FailoverHistoryTest {
       await().atMost(PATIENCE).until(() -> ids(history, "orders").contains("orders:50"));
       assertThat(ids(history, "orders")).isNotEmpty().hasSizeLessThan(10);
     }
-    awaitWriter();
     assertThat(Files.size(file())).isLessThan(6_000);
   }
 
@@ -264,7 +251,6 @@ final class FailoverHistoryTest {
         again.submit(account("orders", 2));
         await().atMost(PATIENCE).until(() -> ids(again, "orders").contains("orders:2"));
       }
-      awaitWriter();
       assertThat(Files.readString(folder.resolve("s.conf.history.json.damaged")))
           .isEqualTo(damaged);
     }
@@ -308,5 +294,35 @@ final class FailoverHistoryTest {
       history.submit(account("orders", 1));
       await().atMost(PATIENCE).until(() -> ids(history, "orders").contains("orders:1"));
     }
+  }
+
+  @Test
+  void closeWaitsForASlowWrite() throws Exception {
+    SlowWrite write = new SlowWrite();
+    HistoryFile slow =
+        new HistoryFile() {
+          @Override
+          public Optional<byte[]> read() {
+            return Optional.empty();
+          }
+
+          @Override
+          public void write(byte[] content) throws IOException {
+            write.block();
+            Files.write(file(), content);
+          }
+
+          @Override
+          public String setAside() {
+            throw new AssertionError("there is no damaged file");
+          }
+        };
+    FailoverHistory history = new FailoverHistory(slow, () -> OFFSET, Bounds.DEFAULT);
+    history.start();
+    history.submit(account("orders", 1));
+
+    write.assertAwaitedBy(history::close);
+
+    assertThat(file()).content().contains("orders:1");
   }
 }

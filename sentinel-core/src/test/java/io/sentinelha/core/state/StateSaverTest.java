@@ -2,6 +2,7 @@ package io.sentinelha.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.SlowWrite;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
@@ -17,11 +18,12 @@ final class StateSaverTest {
 
   private static final long PATIENCE_SECONDS = 30;
 
+  private final DurableState state =
+      new DurableState("a".repeat(40), Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
+  private final BlockingQueue<Event> outcomes = new LinkedBlockingQueue<>();
+
   @Test
   void anUnexpectedFailureIsReportedAndTheNextSaveRuns() throws Exception {
-    DurableState state =
-        new DurableState("a".repeat(40), Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
-    BlockingQueue<Event> outcomes = new LinkedBlockingQueue<>();
     AtomicBoolean isFirst = new AtomicBoolean(true);
     StateStore store =
         any -> {
@@ -38,5 +40,18 @@ final class StateSaverTest {
       saver.save(new Effect.Save(2, state));
       assertThat(outcomes.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(new Event.Saved(2));
     }
+  }
+
+  @Test
+  void closeWaitsForASlowSave() throws Exception {
+    SlowWrite write = new SlowWrite();
+    StateSaver saver =
+        new StateSaver(any -> write.block(), outcomes::add, StateSaver.Observer.NONE);
+    saver.start();
+    saver.save(new Effect.Save(1, state));
+
+    write.assertAwaitedBy(saver::close);
+
+    assertThat(outcomes).containsExactly(new Event.Saved(1));
   }
 }
