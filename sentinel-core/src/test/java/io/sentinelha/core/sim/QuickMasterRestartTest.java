@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.core.sim.check.ReplicationHistoryChecker;
 import io.sentinelha.testkit.Slow;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -133,5 +134,43 @@ final class QuickMasterRestartTest {
     world.run(40_000);
 
     assertThat(world.allAgreeOn(world.data(3))).isTrue();
+  }
+
+  /** The promotion gives the replica a new replication ID, but it still has the lost data. */
+  @Test
+  void aManuallyPromotedReplicaWithTheLostDataIsPreferredToACopyOfTheEmptiedMaster() {
+    SimulationRun run = SimulationRun.of(1, 3, 2, SETTINGS.withDownAfterMillis(1_000));
+    run.observe(new ReplicationHistoryChecker(run));
+    run.configureReplication(6_000, 100, 1_000);
+    run.addClient(MASTER, true, 100);
+    run.run(25_000);
+    SimulatedDataServer master = run.data(1);
+    SimulatedDataServer holder = run.data(2);
+    long written = holder.data().writes();
+    // Without a quorum, the supervisors cannot act before the other replica has synchronized.
+    run.network.cut(run.supervisor(1), run.supervisor(2));
+    run.network.cut(run.supervisor(1), run.supervisor(3));
+    run.network.cut(run.supervisor(2), run.supervisor(3));
+    run.network.cut(master, holder);
+    run.network.cut(master, run.data(3));
+    master.kill();
+    run.run(1_200);
+    master.restart(StartupData.EMPTY);
+    run.run(1_500);
+    master.kill();
+    master.restart(StartupData.DATA);
+    run.run(1_000);
+    run.network.restore(master, run.data(3));
+    run.runUntil(
+        "the other replica is emptied", () -> run.data(3).data().writes() < written, 10_000);
+    run.run(500);
+
+    master.kill();
+    holder.promoteByHand();
+    run.run(1_100);
+    run.network.heal();
+
+    run.runUntil("the replica with the data is the master", () -> run.allAgreeOn(holder), 60_000);
+    assertThat(holder.data().writes()).isGreaterThanOrEqualTo(written);
   }
 }

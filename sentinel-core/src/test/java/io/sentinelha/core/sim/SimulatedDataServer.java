@@ -192,8 +192,8 @@ public final class SimulatedDataServer extends SimulatedHost {
   }
 
   /** Whether it lost part of this replication history in a restart. */
-  public boolean hasForgotten(History stream) {
-    return forgottenStreams.contains(stream.id());
+  public boolean hasForgotten(String replicationId) {
+    return forgottenStreams.contains(replicationId);
   }
 
   public boolean hasEverLostData() {

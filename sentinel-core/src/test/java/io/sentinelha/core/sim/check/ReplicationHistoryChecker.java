@@ -57,7 +57,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     if (!kinship.equals(Optional.of(Kinship.SAME))
         && world
             .server(master.node().address())
-            .flatMap(node -> report.history().filter(node::hasForgotten))
+            .filter(node -> holdsLostData(report, node))
             .isPresent()) {
       return; // It differs only from the data that the master restarted with.
     }
@@ -97,6 +97,17 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
                 + ")");
       }
     }
+  }
+
+  /** A promoted replica keeps its data, but reports it under the previous replication ID. */
+  private static boolean holdsLostData(NodeInfo node, SimulatedDataServer master) {
+    boolean isPromoted = node.role().filter(role -> role != Role.REPLICA).isPresent();
+    return node.history()
+        .filter(
+            h ->
+                master.hasForgotten(h.id())
+                    || (isPromoted && h.forkedAt() >= 0 && master.hasForgotten(h.previousId())))
+        .isPresent();
   }
 
   private static boolean followsOn(PrimaryView master, Optional<History> lost, NodeInfo chosen) {
