@@ -84,7 +84,7 @@ public final class DemoCommand implements Callable<Integer> {
         paramLabel = "KIND",
         description =
             "Data server: 'ours' for the bundled one, or 'redis' for an installed"
-                + " redis-server (default: ${DEFAULT-VALUE}).")
+                + " redis-server (default: ours).")
     private DemoServer.Kind kind = DemoServer.Kind.OURS;
 
     @Option(
