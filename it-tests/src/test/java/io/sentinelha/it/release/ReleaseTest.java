@@ -98,6 +98,26 @@ final class ReleaseTest {
         .contains(WORKED, "writing through the proxy");
   }
 
+  /** The class archives were made in another directory than the one where they are used. */
+  @Test
+  void theArchiveReplaysItsOwnRecording() throws IOException {
+    assertThat(
+            onBareMachine(
+                "4711",
+                """
+        mkdir '/tmp/my programs'
+        cd '/tmp/my programs'
+        tar --strip-components=1 -xf /dist/*.tar.gz
+        echo 'sentinel monitor mymaster 127.0.0.1 6379 2' >sentinel.conf
+        bin/sentinel run sentinel.conf --record recording &
+        until bin/sentinel set mymaster quorum 1; do kill -0 $!; done
+        kill $!
+        wait $!
+        bin/sentinel replay recording
+        """))
+        .contains("+set", "the replay matches the recording");
+  }
+
   @Test
   void thePackageInstallsRunsAsItsUserAndIsPurged() throws IOException {
     assertThat(

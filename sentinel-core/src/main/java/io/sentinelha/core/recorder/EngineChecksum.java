@@ -4,10 +4,12 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.quorum.Epoch;
 import java.io.File;
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,18 +34,28 @@ final class EngineChecksum {
     Map<String, Long> checksums = new TreeMap<>();
     try {
       for (Class<?> member : members) {
-        CodeSource source = member.getProtectionDomain().getCodeSource();
-        if (source == null || source.getLocation() == null) {
-          return 0;
-        }
-        Path location = new File(source.getLocation().toURI()).toPath();
-        checksums.putAll(classFiles(location, member.getPackageName().replace('.', '/') + "/"));
+        checksums.putAll(
+            classFiles(location(member), member.getPackageName().replace('.', '/') + "/"));
       }
     } catch (IOException | URISyntaxException | IllegalArgumentException e) {
       LoggerFactory.getLogger(EngineChecksum.class).debug("cannot read the engine's classes", e);
       return 0;
     }
     return checksums.toString().hashCode();
+  }
+
+  /** Asks the class loader, because the code source is unusable under a relocated AOT cache. */
+  private static Path location(Class<?> member) throws IOException, URISyntaxException {
+    String name = member.getName().replace('.', '/') + ".class";
+    URL url = member.getResource("/" + name);
+    if (url == null) {
+      throw new NoSuchFileException(name);
+    }
+    if (url.openConnection() instanceof JarURLConnection jar) {
+      return new File(jar.getJarFileURL().toURI()).toPath();
+    }
+    String file = new File(url.toURI()).getPath();
+    return Path.of(file.substring(0, file.length() - name.length()));
   }
 
   /** The CRC-32 of each class file under a prefix, by name; the same for a jar and a directory. */
