@@ -39,14 +39,14 @@ abstract class PemReader extends SslContext {
       if (key.isPresent()) {
         return key.get();
       }
+      // As in OpenSSL, the passphrase is ignored if the key is not encrypted.
+      return toPrivateKey(file, text.contains("ENCRYPTED") ? password : null);
     } catch (InvalidKeySpecException | BadPaddingException e) {
       throw new InvalidKeyException(
           "the key in "
               + file
               + " does not belong to the certificate, is damaged, or needs a different passphrase");
     }
-    // As in OpenSSL, the passphrase is ignored if the key is not encrypted.
-    return toPrivateKey(file, text.contains("ENCRYPTED") ? password : null);
   }
 
   static KeyManagerFactory keyManagers(CertificateAndKey own)
