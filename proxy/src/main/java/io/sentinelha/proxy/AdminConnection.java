@@ -13,6 +13,7 @@ import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.ReplyLimits;
 import io.sentinelha.resp.RespReader;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.net.TcpListeners;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -68,7 +69,7 @@ final class AdminConnection extends ByteToMessageDecoder {
       attempt.addListener(
           done -> {
             if (!done.isSuccess()) {
-              fail(String.valueOf(done.cause().getMessage()));
+              fail(TcpListeners.reason(done.cause()));
             } else if (!closed) {
               open = true;
               listener.onOpened(address);
@@ -145,7 +146,7 @@ final class AdminConnection extends ByteToMessageDecoder {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    fail(String.valueOf(cause.getMessage()));
+    fail(TcpListeners.reason(cause));
   }
 
   void fail(String reason) {

@@ -8,10 +8,12 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketProtocolFamily;
+import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.net.BindAddress;
 import io.sentinelha.resp.net.EventLoops;
+import io.sentinelha.resp.net.TcpListeners;
 import io.sentinelha.resp.server.ListenException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -123,7 +125,10 @@ public final class ProxyServer implements AutoCloseable {
       if (attempt.isSuccess()) {
         listeners.add(attempt.channel());
         log.info(
-            "{} of {}: {}", port.name(), service.section.name, attempt.channel().localAddress());
+            "{} of {}: {}",
+            port.name(),
+            service.section.name,
+            new HostPort(host.getHostAddress(), (int) port.value()));
         return;
       }
       failure = attempt.cause();
@@ -132,7 +137,7 @@ public final class ProxyServer implements AutoCloseable {
     }
     if (!address.isOptional()) {
       throw new ListenException(
-          address.host(), (int) port.value(), String.valueOf(failure.getMessage()), failure);
+          address.host(), (int) port.value(), TcpListeners.reason(failure), failure);
     }
   }
 

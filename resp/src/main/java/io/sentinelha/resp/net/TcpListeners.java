@@ -107,7 +107,7 @@ public final class TcpListeners {
   }
 
   /** The operating system's error message. */
-  static String reason(Throwable failure) {
+  public static String reason(Throwable failure) {
     if (failure instanceof UnknownHostException) {
       return "unknown host";
     }
