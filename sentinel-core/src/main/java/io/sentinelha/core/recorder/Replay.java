@@ -391,8 +391,8 @@ public final class Replay {
         name ->
             notes.add(
                 name
-                    + ": the recording ends without an end mark; the process or the recorder was"
-                    + " stopped abruptly, so its last events are not recorded"));
+                    + ": the recording ends without an end mark; the supervisor is still"
+                    + " recording or stopped abruptly, so its last events may be missing"));
     unended = Optional.empty();
   }
 }
