@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 final class TlsOptions {
 
   private static final int HANDSHAKE_MILLIS = 5_000;
+  private static final String PASSPHRASE_VARIABLE = "SENTINEL_KEY_PASSPHRASE";
 
   @Option(names = "--tls", description = "Encrypt the connection; needs --cacert.")
   private boolean isEnabled;
@@ -27,7 +28,10 @@ final class TlsOptions {
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "Private key of the client certificate.")
+      description =
+          "Private key of the client certificate. If it is encrypted, set "
+              + PASSPHRASE_VARIABLE
+              + ".")
   private String key = "";
 
   private boolean isUsed() {
@@ -67,13 +71,16 @@ final class TlsOptions {
                   "tls-cert-file",
                   certificate,
                   "tls-key-file",
-                  key))
+                  key,
+                  "tls-key-file-pass",
+                  System.getenv().getOrDefault(PASSPHRASE_VARIABLE, "")))
           .toClient(builder);
       return ((JdkSslContext) builder.build()).context().getSocketFactory();
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(
           CommandFailedException.FAILED,
           String.valueOf(e.getMessage())
+              .replace("set its passphrase", "set " + PASSPHRASE_VARIABLE)
               .replace("tls-ca-cert-file", "--cacert")
               .replaceAll("tls-(cert|key)-file", "--$1"));
     }
