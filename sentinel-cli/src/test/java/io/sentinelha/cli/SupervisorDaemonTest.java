@@ -177,7 +177,7 @@ final class SupervisorDaemonTest {
           .atMost(PATIENCE)
           .until(() -> DaemonProcess.cli("-p", "" + port, "sentinel", "flushconfig").equals("OK"));
       Files.move(pipe, config, StandardCopyOption.ATOMIC_MOVE);
-      try (Socket client = new Socket("127.0.0.1", port)) {
+      try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
         client
             .getOutputStream()
             .write("SENTINEL FLUSHCONFIG\r\n".getBytes(StandardCharsets.US_ASCII));
