@@ -15,6 +15,8 @@ import java.security.KeyStore;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -32,6 +34,9 @@ public final class TestAuthority {
   private static final byte[] ECDSA_SHA256 = hex("300a06082a8648ce3d040302");
   private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
   private static final byte[] ALTERNATIVE_NAMES = hex("0603551d11");
+
+  private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00Z");
+  private static final Instant END = Instant.parse("9999-12-31T23:59:59Z");
 
   private final Path directory;
   private final String name;
@@ -52,7 +57,7 @@ public final class TestAuthority {
   public static TestAuthority root(Path directory, String name)
       throws IOException, GeneralSecurityException {
     KeyPair keys = newKeys();
-    return new TestAuthority(directory, name, keys, sign(name, keys, name, keys));
+    return new TestAuthority(directory, name, keys, sign(name, keys, name, keys, BEGIN, END));
   }
 
   /**
@@ -62,9 +67,15 @@ public final class TestAuthority {
    */
   public TestAuthority issue(String subject, String... alternativeNames)
       throws IOException, GeneralSecurityException {
+    return issue(subject, BEGIN, END, alternativeNames);
+  }
+
+  /** Issues a certificate that is valid in this period. */
+  public TestAuthority issue(String subject, Instant begin, Instant end, String... alternativeNames)
+      throws IOException, GeneralSecurityException {
     KeyPair own = newKeys();
     return new TestAuthority(
-        directory, subject, own, sign(subject, own, name, keys, alternativeNames));
+        directory, subject, own, sign(subject, own, name, keys, begin, end, alternativeNames));
   }
 
   public X509Certificate certificate() {
@@ -108,7 +119,13 @@ public final class TestAuthority {
   }
 
   private static X509Certificate sign(
-      String subject, KeyPair keys, String issuer, KeyPair issuerKeys, String... alternativeNames)
+      String subject,
+      KeyPair keys,
+      String issuer,
+      KeyPair issuerKeys,
+      Instant begin,
+      Instant end,
+      String... alternativeNames)
       throws IOException, GeneralSecurityException {
     ByteArrayOutputStream names = new ByteArrayOutputStream();
     for (String entry : alternativeNames) {
@@ -128,10 +145,7 @@ public final class TestAuthority {
             VERSION_AND_SERIAL,
             ECDSA_SHA256,
             new X500Principal("CN=" + issuer).getEncoded(),
-            der(
-                SEQUENCE,
-                der(0x17, "200101000000Z".getBytes(UTF_8)),
-                der(0x18, "99991231235959Z".getBytes(UTF_8))),
+            der(SEQUENCE, time(begin), time(end)),
             new X500Principal("CN=" + subject).getEncoded(),
             keys.getPublic().getEncoded(),
             der(0xa3, der(SEQUENCE, IS_CA, nameExtension)));
@@ -156,6 +170,13 @@ public final class TestAuthority {
     out.write(length);
     Arrays.stream(parts).forEach(out::writeBytes);
     return out.toByteArray();
+  }
+
+  /** RFC 5280 wants two digits for the years before 2050. */
+  private static byte[] time(Instant at) {
+    String digits = at.truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:T]", "");
+    boolean isShort = digits.compareTo("2050") < 0;
+    return der(isShort ? 0x17 : 0x18, digits.substring(isShort ? 2 : 0).getBytes(UTF_8));
   }
 
   private static byte[] hex(String digits) {

@@ -83,7 +83,7 @@ public record CertificateAndKey(PrivateKey key, List<X509Certificate> chain) {
     }
   }
 
-  private static boolean isIssuer(X509Certificate issuer, X509Certificate issued) {
+  static boolean isIssuer(X509Certificate issuer, X509Certificate issued) {
     if (!issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal())) {
       return false;
     }

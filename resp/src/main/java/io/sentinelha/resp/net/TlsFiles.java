@@ -17,9 +17,9 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +41,6 @@ public final class TlsFiles {
   static final int SESSION_CACHE_SIZE = 20_480;
   static final int SESSION_SECONDS = 300;
   static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
-
-  private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
   private final Map<String, String> values;
 
@@ -318,15 +316,60 @@ public final class TlsFiles {
 
   private static void warn(
       String which, X509Certificate certificate, Instant now, List<String> into) {
-    Instant end = certificate.getNotAfter().toInstant();
-    Instant begin = certificate.getNotBefore().toInstant();
-    String subject = which + ": the certificate of " + certificate.getSubjectX500Principal();
-    if (end.isBefore(now)) {
-      into.add(subject + " has expired at " + end + ": connections with it fail, replace it");
-    } else if (begin.isAfter(now)) {
-      into.add(subject + " is not valid before " + begin + ": connections with it fail until then");
-    } else if (end.isBefore(now.plus(EXPIRY_WARNING))) {
-      into.add(subject + " expires at " + end + ": replace it before then; no restart is needed");
+    CertificateValidity validity = CertificateValidity.of(certificate);
+    String advice =
+        switch (validity.stage(now)) {
+          case INVALID ->
+              now.isBefore(validity.begin())
+                  ? "connections with it fail until then"
+                  : "connections with it fail, replace it";
+          case OVERDUE, EXPIRING -> "replace it before then; no restart is needed";
+          case VALID -> "";
+        };
+    if (!advice.isEmpty()) {
+      into.add(which + ": " + validity.describe(now) + ": " + advice);
+    }
+  }
+
+  /** The {@link #path} of each of this process's own certificates, by its directive and file. */
+  public Map<String, List<X509Certificate>> ownPaths() {
+    Map<String, List<X509Certificate>> paths = new LinkedHashMap<>();
+    for (String name : List.of("tls-cert-file", "tls-client-cert-file")) {
+      if (!value(name).isEmpty()) {
+        paths.put(name + " " + value(name), path(certificates(Path.of(value(name)))));
+      }
+    }
+    return paths;
+  }
+
+  /**
+   * The certificates that must be valid for a chain to be accepted, from its first one to the root.
+   * A chain or a CA file may hold others, such as an expired predecessor of a CA.
+   */
+  public List<X509Certificate> path(List<X509Certificate> chain) {
+    List<X509Certificate> trusted = authoritiesOrNone();
+    List<X509Certificate> path = new ArrayList<>();
+    Optional<X509Certificate> next = chain.stream().findFirst();
+    while (next.isPresent() && !path.contains(next.get())) {
+      X509Certificate last = next.get();
+      path.add(last);
+      next = issuer(last, trusted).or(() -> issuer(last, chain));
+    }
+    return path;
+  }
+
+  private static Optional<X509Certificate> issuer(
+      X509Certificate issued, List<X509Certificate> candidates) {
+    return candidates.stream()
+        .filter(candidate -> CertificateAndKey.isIssuer(candidate, issued))
+        .max(Comparator.comparing(X509Certificate::getNotAfter));
+  }
+
+  private List<X509Certificate> authoritiesOrNone() {
+    try {
+      return authorities();
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      return List.of(); // Building the context reports the error.
     }
   }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:every master would be failed over, or a failover is in progress",
       ClientCommand.NO_SUCH_MASTER,
-      "5:a master would not be failed over"
+      "5:a master would not be failed over, or clients could not connect afterwards"
     },
     footer = {
       "  sentinel what-if -p 26379",
@@ -60,8 +60,13 @@ public final class WhatIfCommand extends ClientCommand {
     CurrentOutages outages = CurrentOutages.at(target, name, spec);
     PrintWriter text =
         new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
+    List<DiagnosticFinding> hidden = HiddenObstacles.at(target, name, spec);
     if (!target.wantsJson()) {
       outages.print(out(), hasColours());
+      if (!hidden.isEmpty()) {
+        new StatusFormatter(out(), hasColours()).problems(hidden, "");
+        out().println();
+      }
     }
     List<Map<String, Object>> forecasts = new ArrayList<>();
     try (SupervisorConnection session = target.open()) {
@@ -76,6 +81,7 @@ public final class WhatIfCommand extends ClientCommand {
           precheck.forEach(item -> text.println("    " + item.text()));
         }
         forecast.put("precheck", precheck);
+        forecast.put("findings", hidden.stream().filter(f -> f.master().equals(master)).toList());
         forecasts.add(forecast);
       }
     }
@@ -83,7 +89,7 @@ public final class WhatIfCommand extends ClientCommand {
       ResultPrinter.json(out(), "ForecastList", forecasts);
     }
     boolean good = forecasts.stream().allMatch(f -> GOOD.contains(text(f, "outcome")));
-    return good && !outages.isAnyStuck() ? 0 : NO_FAILOVER_STATUS;
+    return good && !outages.isAnyStuck() && hidden.isEmpty() ? 0 : NO_FAILOVER_STATUS;
   }
 
   /** Reads alternating names and values. A list value holds one such list per node. */

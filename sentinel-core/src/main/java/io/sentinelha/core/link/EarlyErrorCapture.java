@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.sentinelha.resp.net.HandshakeFailure;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
@@ -60,12 +61,7 @@ final class EarlyErrorCapture extends ChannelInboundHandlerAdapter {
       Throwable reason = done.cause();
       if (!(reason instanceof ClosedChannelException)) {
         receivedData = true; // The server is alive, but one side rejected the handshake.
-        Throwable root = reason.getCause() == null ? reason : reason.getCause();
-        error =
-            "TLS: "
-                + String.valueOf(root.getMessage())
-                    .replaceAll("[^ -~]+", " ")
-                    .replaceAll(": [0-9a-f]{16,}$", ": is that port without TLS?");
+        error = HandshakeFailure.describe(reason);
       }
     }
     ctx.fireUserEventTriggered(event);

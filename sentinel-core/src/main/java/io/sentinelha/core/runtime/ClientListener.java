@@ -12,6 +12,7 @@ import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.net.NetServer;
 import io.sentinelha.resp.net.RequestPrefetcher;
 import io.sentinelha.resp.net.TlsFiles;
+import io.sentinelha.resp.net.TlsSettings;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandObserver;
 import java.io.IOException;
@@ -176,6 +177,10 @@ final class ClientListener implements AutoCloseable {
   /** The TLS files, if outbound connections use TLS. */
   Optional<TlsFiles> tls() {
     return settings.tls().onLinks() ? Optional.of(net.settings().tls().files()) : Optional.empty();
+  }
+
+  TlsSettings tlsSettings() {
+    return net.settings().tls();
   }
 
   SslContext tlsContext() {

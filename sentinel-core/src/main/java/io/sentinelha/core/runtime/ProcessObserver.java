@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.membership.Membership;
+import io.sentinelha.core.status.CertificateFindings;
 import io.sentinelha.core.status.ClusterFindings;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Observations;
@@ -29,6 +30,7 @@ record ProcessObserver(
     FailoverHistory history,
     Supplier<AddressCheck> addresses,
     Supplier<LettuceLinks> links,
+    Supplier<Optional<CertificateWatcher>> certificates,
     Supplier<Optional<Membership>> membership) {
 
   /** Aborted attempts may follow the last switch. */
@@ -46,10 +48,12 @@ record ProcessObserver(
     boolean usesTls = settings.tls().onLinks();
     String connection =
         RemedyCommands.connection(addresses.get().ownAddress(view.identity()), usesTls);
+    Instant now = Instant.now();
     List<Finding> findings = selfCheck.faults(view, refusals);
     if (withAdvice) {
       findings.addAll(selfCheck.advice(view));
     }
+    certificates.get().ifPresent(c -> findings.addAll(CertificateFindings.ofOwn(c.own(), now)));
     addresses.get().finding().ifPresent(findings::add);
     membership
         .get()
@@ -58,7 +62,11 @@ record ProcessObserver(
                 findings.addAll(
                     ClusterFindings.of(
                         m.status(), m.unreachable(), m.discoveryError(), connection)));
-    return new Observations(connection, usesTls, refusals, minReplicas, this::lastSwitch, findings);
+    Observations.Network network =
+        new Observations.Network(
+            now, certificates.get().map(CertificateWatcher::handshakes).orElse(Map.of()));
+    return new Observations(
+        connection, usesTls, refusals, minReplicas, this::lastSwitch, findings, network);
   }
 
   private Optional<Observations.Switch> lastSwitch(String name) {

@@ -101,6 +101,7 @@ public final class Supervisor implements AutoCloseable {
   private final LiveOverview overview;
   private final Optional<PodLabeller> labeller;
   private final DemotedMasterWatcher demotedMasters;
+  private final Optional<CertificateWatcher> certificates;
   private final AtomicLong lastRequest = new AtomicLong();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -159,6 +160,11 @@ public final class Supervisor implements AutoCloseable {
         new EngineLoop(
             engine, stepper, clock, this::perform, links::ioBarrier, this::broken, observer);
     this.demotedMasters = new DemotedMasterWatcher(this::view, probe(), clock);
+    this.certificates =
+        settings.tls().isOn()
+            ? Optional.of(
+                new CertificateWatcher(this::view, settings, listener.tlsSettings(), links, clock))
+            : Optional.empty();
     this.membership =
         settings.cluster().isEmpty()
             ? Optional.empty()
@@ -249,6 +255,7 @@ public final class Supervisor implements AutoCloseable {
     loop.start();
     labeller.ifPresent(PodLabeller::start);
     demotedMasters.start();
+    certificates.ifPresent(CertificateWatcher::start);
     log.info("Sentinel ID is {}", config().state().myId());
     addresses.tryAnnounced(config().state().identity());
   }
@@ -337,6 +344,7 @@ public final class Supervisor implements AutoCloseable {
         history,
         () -> addresses,
         () -> links,
+        () -> certificates,
         () -> membership);
   }
 
@@ -432,6 +440,7 @@ public final class Supervisor implements AutoCloseable {
     overview.close();
     labeller.ifPresent(PodLabeller::close);
     demotedMasters.close();
+    certificates.ifPresent(CertificateWatcher::close);
     scripts.close();
     loop.stop();
     links.close();

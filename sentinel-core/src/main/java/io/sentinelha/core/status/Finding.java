@@ -66,7 +66,7 @@ public record Finding(
     return of(Severity.ADVICE, code, text, remedy);
   }
 
-  private static Finding of(Severity severity, String code, String text, String remedy) {
+  static Finding of(Severity severity, String code, String text, String remedy) {
     return new Finding(severity, Impact.NONE, code, "", text, -1, remedy, Optional.empty());
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.Function;
  * @param minReplicas {@code min-replicas-to-write} as configured on masters
  * @param lastSwitch the last change of master, by the master's name
  * @param findings about the process, its machine and its cluster
+ * @param network what new connections to the nodes and peers meet
  */
 public record Observations(
     String connection,
@@ -23,10 +25,31 @@ public record Observations(
     Map<Endpoint, String> refusals,
     Map<Endpoint, Integer> minReplicas,
     Function<String, Optional<Switch>> lastSwitch,
-    List<Finding> findings) {
+    List<Finding> findings,
+    Network network) {
 
   public static final Observations NONE =
       new Observations("", false, Map.of(), Map.of(), name -> Optional.empty(), List.of());
+
+  /** The released constructor. */
+  public Observations(
+      String connection,
+      boolean nodesUseTls,
+      Map<Endpoint, String> refusals,
+      Map<Endpoint, Integer> minReplicas,
+      Function<String, Optional<Switch>> lastSwitch,
+      List<Finding> findings) {
+    this(connection, nodesUseTls, refusals, minReplicas, lastSwitch, findings, Network.UNKNOWN);
+  }
+
+  /**
+   * What a new connection to a node or peer meets.
+   *
+   * @param at the time of day, by which certificates are judged
+   */
+  public record Network(Instant at, Map<Endpoint, Handshake> handshakes) {
+    static final Network UNKNOWN = new Network(Instant.EPOCH, Map.of());
+  }
 
   /** A failover or switchover that replaced the master at {@code former}. */
   public record Switch(String former, Duration age) {}

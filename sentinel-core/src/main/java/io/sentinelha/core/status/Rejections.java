@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.resp.net.HandshakeFailure;
 import io.sentinelha.resp.net.PeerNames;
 import java.util.Locale;
 import java.util.Optional;
@@ -78,6 +79,9 @@ public final class Rejections {
   public static String remedy(String refusal) {
     if (refusal.contains(PeerNames.MISMATCH)) {
       return "issue it a certificate with that name, or correct the name that is required";
+    }
+    if (refusal.contains(HandshakeFailure.OUT_OF_DATE)) {
+      return "renew its certificate, or correct the clock of this supervisor's machine";
     }
     if (refusal.startsWith("TLS")) {
       return "check that tls-replication matches its port, that each side trusts the other's"

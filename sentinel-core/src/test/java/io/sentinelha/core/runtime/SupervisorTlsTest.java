@@ -18,10 +18,16 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -190,6 +196,52 @@ final class SupervisorTlsTest {
         awaitPassword(master);
       }
     }
+  }
+
+  @Test
+  void newHandshakesShowWhatTheOpenLinksHide() throws Exception {
+    Instant now = Instant.now();
+    Instant lastYear = now.minus(Duration.ofDays(365));
+    own = root.issue("own", lastYear, now.plus(Duration.ofDays(2)));
+    AtomicReference<SSLContext> served = new AtomicReference<>(own.context(root));
+    try (ServerSocket master = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      inBackground(() -> acceptForever(master, served));
+      monitor(master, "sentinel down-after-milliseconds m 600000");
+      awaitStatus("uses tls-cert-file");
+      awaitStatus(master.getLocalPort() + ": the certificate of CN=own expires at");
+
+      served.set(root.issue("master", lastYear, now.minusSeconds(60)).context(root));
+
+      awaitStatus("accepts no new TLS connection: TLS: its certificate has expired");
+      assertThat(call("client", "SENTINEL STATUS")).contains("certificate-expired");
+    }
+  }
+
+  private void awaitStatus(String text) {
+    await()
+        .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
+        .until(() -> running.get(0).overview().status(Optional.empty()).join().contains(text));
+  }
+
+  /** Completes handshakes with the current context, and keeps the connections open. */
+  private static Void acceptForever(ServerSocket master, AtomicReference<SSLContext> context)
+      throws IOException {
+    while (true) {
+      Socket plain = master.accept();
+      Socket link = context.get().getSocketFactory().createSocket(plain, null, true);
+      inBackground(
+          () -> {
+            try (link) {
+              return link.getInputStream().readAllBytes();
+            }
+          });
+    }
+  }
+
+  private static void inBackground(Callable<?> work) {
+    Thread thread = new Thread(new FutureTask<>(work));
+    thread.setDaemon(true);
+    thread.start();
   }
 
   private static void awaitPassword(ServerSocket master) {

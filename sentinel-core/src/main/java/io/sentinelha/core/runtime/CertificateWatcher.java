@@ -1,0 +1,167 @@
+package io.sentinelha.core.runtime;
+
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.link.LettuceLinks;
+import io.sentinelha.core.status.Handshake;
+import io.sentinelha.resp.net.CertificateValidity;
+import io.sentinelha.resp.net.CertificateValidity.Stage;
+import io.sentinelha.resp.net.TlsSettings;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the current certificates of this supervisor, and of the nodes and peers that it is
+ * connected to. It makes new connections for that, because a link shows neither an expiry nor a
+ * renewal. It has its own thread, since it reads files and handshakes take CPU time.
+ */
+final class CertificateWatcher implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  private static final long TICK_MILLIS = 500;
+  private static final int HANDSHAKES_PER_TICK = 5;
+  private static final long ROUTINE_MILLIS = 300_000;
+
+  /** While a finding waits for a renewal, and for this supervisor's files. */
+  private static final long URGENT_MILLIS = 5_000;
+
+  private final Supplier<SupervisorView> view;
+  private final TlsSettings tls;
+  private final LettuceLinks links;
+  private final MonotonicClock clock;
+  private final boolean linksUseTls;
+  private final EventLoopGroup thread =
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("certificates", true), NioIoHandler.newFactory());
+  private final HandshakeProbe probe;
+  private final Map<Endpoint, Handshake> handshakes = new ConcurrentHashMap<>();
+  private final Map<Endpoint, Long> triedAt = new HashMap<>();
+  private final Map<Endpoint, String> logged = new HashMap<>();
+  private volatile Map<String, List<X509Certificate>> own = Map.of();
+
+  CertificateWatcher(
+      Supplier<SupervisorView> view,
+      ServerSettings settings,
+      TlsSettings tls,
+      LettuceLinks links,
+      MonotonicClock clock) {
+    this.view = view;
+    this.tls = tls;
+    this.links = links;
+    this.clock = clock;
+    this.linksUseTls = settings.tls().onLinks();
+    this.probe = new HandshakeProbe(thread, tls, settings.listen().sourceAddress());
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The timers end with their thread.
+  void start() {
+    thread.scheduleWithFixedDelay(
+        () -> own = tls.files().ownPaths(), 0, URGENT_MILLIS, TimeUnit.MILLISECONDS);
+    if (linksUseTls) {
+      thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** The last result for each node and peer that is connected. */
+  Map<Endpoint, Handshake> handshakes() {
+    return Map.copyOf(handshakes);
+  }
+
+  /** This supervisor's certificates with their issuers, by directive and file. */
+  Map<String, List<X509Certificate>> own() {
+    return own;
+  }
+
+  private void tick() {
+    // A server that was disconnected may return with another certificate.
+    Set<Endpoint> connected = connected(view.get());
+    handshakes.keySet().retainAll(connected);
+    triedAt.keySet().retainAll(connected);
+    logged.keySet().retainAll(connected);
+    List<Endpoint> due =
+        connected.stream()
+            .filter(this::isDue)
+            .sorted(Comparator.comparing(target -> triedAt.getOrDefault(target, Long.MIN_VALUE)))
+            .limit(HANDSHAKES_PER_TICK)
+            .toList();
+    for (Endpoint target : due) {
+      triedAt.put(target, clock.millis());
+      links.lookUp(
+          target.host(),
+          address -> address.ifPresent(ip -> probe.run(target, ip, found -> keep(target, found))));
+    }
+  }
+
+  private static Set<Endpoint> connected(SupervisorView view) {
+    Set<Endpoint> all = new HashSet<>();
+    for (PrimaryView master : view.primaries().values()) {
+      addIfConnected(all, master.node().address(), master.node().link());
+      master.replicas().forEach(node -> addIfConnected(all, node.address(), node.link()));
+      master.peers().forEach(peer -> addIfConnected(all, peer.address(), peer.link()));
+    }
+    return all;
+  }
+
+  private static void addIfConnected(Set<Endpoint> all, Endpoint address, LinkView link) {
+    if (link.connected()) {
+      all.add(address);
+    }
+  }
+
+  private boolean isDue(Endpoint target) {
+    Long last = triedAt.get(target);
+    if (last == null) {
+      return true;
+    }
+    long age = clock.millis() - last;
+    return age >= ROUTINE_MILLIS || (age >= URGENT_MILLIS && isUrgent(handshakes.get(target)));
+  }
+
+  private static boolean isUrgent(@Nullable Handshake last) {
+    Instant now = Instant.now();
+    return last == null
+        || last.failure().isPresent()
+        || CertificateValidity.worst(last.path(), now)
+            .filter(worst -> worst.stage(now) != Stage.EXPIRING)
+            .isPresent();
+  }
+
+  private void keep(Endpoint target, Handshake found) {
+    handshakes.put(target, found);
+    Optional<String> problem = found.problem(Instant.now()).filter(any -> isUrgent(found));
+    if (problem.isEmpty()) {
+      logged.remove(target);
+    } else if (!problem.get().equals(logged.put(target, problem.get()))) {
+      log.atWarn()
+          .addKeyValue("node", target)
+          .addKeyValue("reason", problem.get())
+          .log("new TLS connections to a node fail, or soon will; see 'sentinel status'");
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS).awaitUninterruptibly(200);
+  }
+}

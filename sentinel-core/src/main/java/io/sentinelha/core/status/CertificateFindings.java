@@ -1,0 +1,117 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.core.status.Finding.Severity;
+import io.sentinelha.resp.net.CertificateValidity;
+import io.sentinelha.resp.net.CertificateValidity.Stage;
+import io.sentinelha.resp.net.HandshakeFailure;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds certificates that keep new connections from being made, now or soon. */
+public final class CertificateFindings {
+
+  /** The code of a certificate that has expired or is not valid yet. */
+  public static final String EXPIRED = "certificate-expired";
+
+  private static final String REPLACE_FILES =
+      "replace the certificate's files; they are read again within 10 s";
+
+  private final MasterFacts facts;
+  private final Instant now;
+  private final List<Finding> found = new ArrayList<>();
+
+  private CertificateFindings(MasterFacts facts, Instant now) {
+    this.facts = facts;
+    this.now = now;
+  }
+
+  /** For the nodes and peers of a master. */
+  static List<Finding> of(MasterFacts facts, Instant now) {
+    if (facts.observed().network().handshakes().isEmpty()) {
+      return List.of();
+    }
+    CertificateFindings all = new CertificateFindings(facts, now);
+    PrimaryView master = facts.master();
+    all.node(master, master.node());
+    master.replicas().forEach(replica -> all.node(master, replica));
+    master.peers().stream()
+        .filter(peer -> !peer.isDown())
+        .forEach(peer -> all.check("supervisor", peer.address(), Impact.NONE, REPLACE_FILES));
+    return all.found;
+  }
+
+  /** For this supervisor's certificates, by their directive and file. */
+  public static List<Finding> ofOwn(Map<String, List<X509Certificate>> paths, Instant now) {
+    List<Finding> found = new ArrayList<>();
+    paths.forEach(
+        (file, path) ->
+            CertificateValidity.worst(path, now)
+                .map(
+                    worst ->
+                        dated(
+                            worst.stage(now),
+                            Severity.CRITICAL,
+                            "uses " + file + ": " + TextValidator.visible(worst.describe(now)),
+                            REPLACE_FILES))
+                .ifPresent(finding -> found.add(finding.about(file))));
+    return found;
+  }
+
+  private void node(PrimaryView master, NodeView node) {
+    if (node.isDown()) {
+      return;
+    }
+    Endpoint at = node.address();
+    String remedy =
+        "replace the certificate's files there, and load them with CONFIG SET tls-cert-file on a"
+            + " connection that is open, or with a restart";
+    if (at.equals(master.address())) {
+      check("master", at, Impact.WRITES, remedy);
+    } else {
+      // A failover could promote it, and clients could then not connect.
+      boolean isEligible = master.eligibilityOf(node).exclusion().isEmpty();
+      check("replica", at, isEligible ? Impact.FAILOVER : Impact.NONE, remedy);
+    }
+  }
+
+  private void check(String role, Endpoint at, Impact ifInvalid, String remedy) {
+    Handshake last = facts.observed().network().handshakes().get(at);
+    Optional<String> problem = last == null ? Optional.empty() : last.problem(now);
+    if (last == null || problem.isEmpty()) {
+      return;
+    }
+    String who = role + " " + at;
+    String why = TextValidator.visible(problem.get());
+    if (last.failure().filter(text -> !text.contains(HandshakeFailure.OUT_OF_DATE)).isPresent()) {
+      String text = "the supervisors could not connect to " + who + " again (" + why + ")";
+      found.add(Finding.warning("tls-handshake", text, Rejections.remedy(why)).about(at));
+      return;
+    }
+    Stage stage =
+        CertificateValidity.worst(last.path(), now).map(c -> c.stage(now)).orElse(Stage.INVALID);
+    boolean isInvalid = stage == Stage.INVALID;
+    String text = who + (isInvalid ? " accepts no new TLS connection: " : ": ") + why;
+    Severity severity = ifInvalid == Impact.NONE ? Severity.WARNING : Severity.CRITICAL;
+    found.add(
+        dated(stage, severity, text, remedy)
+            .causing(isInvalid ? ifInvalid : Impact.NONE)
+            .about(at));
+  }
+
+  private static Finding dated(Stage stage, Severity ifInvalid, String text, String remedy) {
+    if (stage == Stage.INVALID) {
+      return Finding.of(ifInvalid, EXPIRED, text, remedy);
+    }
+    Severity severity = stage == Stage.OVERDUE ? Severity.WARNING : Severity.ADVICE;
+    return Finding.of(severity, "certificate-expiring", text, remedy);
+  }
+}
