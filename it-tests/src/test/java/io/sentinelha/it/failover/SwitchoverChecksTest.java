@@ -34,7 +34,11 @@ final class SwitchoverChecksTest {
         master.call("CONFIG", "SET", "masterauth", "");
       }
 
-      expect(group, "doctor", 6, "-p " + first.port + " CONFIG SET masterauth PASSWORD");
+      expect(
+          group,
+          "doctor",
+          6,
+          "-p " + first.port + " CONFIG SET masterauth \"${REPLICATION_PASSWORD:?}\"");
       expect(group, "what-if --json", 0, "it has no masterauth");
       expect(group, "switchover mymaster", 1, "it has no masterauth");
       assertThat(group.master()).isEqualTo(first);

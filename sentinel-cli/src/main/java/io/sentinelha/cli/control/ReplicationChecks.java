@@ -5,10 +5,12 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.JsonReplies;
 import io.sentinelha.cli.base.PrecheckItem;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.SupervisorConnection;
 import io.sentinelha.cli.base.SupervisorReply;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.status.RemedyCommands;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -35,13 +37,16 @@ final class ReplicationChecks {
   private static final long MIN_WAIT_MILLIS = 3_000;
 
   private final ConnectionOptions target;
+  private final RemedyConnection connection;
   private final String name;
   private final Waiver waiver;
   private final JsonNode before;
   private final String oldMaster;
   private final List<PrecheckItem> items;
 
-  ReplicationChecks(ConnectionOptions target, String name, Waiver waiver) {
+  ReplicationChecks(
+      ConnectionOptions target, RemedyConnection connection, String name, Waiver waiver) {
+    this.connection = connection;
     this.target = target;
     this.name = name;
     this.waiver = waiver;
@@ -107,23 +112,36 @@ final class ReplicationChecks {
   }
 
   private String rejectionText(List<PrecheckItem> blocking, List<String> replicas) {
-    String command = "sentinel switchover " + name;
+    String command = "sentinel switchover " + RemedyCommands.quote(name) + " " + reach();
     StringBuilder text =
         new StringBuilder("switchover refused; " + oldMaster + " stays the master:");
     for (PrecheckItem item : blocking) {
       text.append("\n  ").append(TextValidator.visible(item.text()));
-      text.append("\n    to do: ").append(TextValidator.visible(item.remedy()));
+      text.append("\n    to do: ").append(TextValidator.visible(remedy(item)));
     }
     replicas.stream()
         .filter(replica -> items.stream().noneMatch(i -> i.blocks() && i.master().equals(replica)))
         .filter(this::isPromotable)
         .findFirst()
         .ifPresent(
-            replica -> text.append("\nAnother replica passes: " + command + " --to " + replica));
+            replica ->
+                text.append(
+                    "\nAnother replica passes: "
+                        + command
+                        + " --to "
+                        + RemedyCommands.quote(replica)));
     if (blocking.stream().allMatch(this::isOldMastersFormat)) {
       text.append("\nIf you upgrade " + oldMaster + " next, add --upgrade.");
     }
     return text + "\nTo switch regardless, add --force.";
+  }
+
+  private String reach() {
+    return connection.to(target.address());
+  }
+
+  private String remedy(PrecheckItem item) {
+    return connection.complete(item.remedy(), "", target.address());
   }
 
   private boolean isPromotable(String replica) {
@@ -160,8 +178,9 @@ final class ReplicationChecks {
       if (System.nanoTime() - progress > timeout) {
         throw new CommandFailedException(
             CommandFailedException.NOT_REPLICATING,
-            "%s is the master now, but replication from it has not started on %s. See the log there, and run: sentinel doctor %s"
-                .formatted(master, String.join(" and ", missing), name));
+            "%s is the master now, but replication from it has not started on %s. See the log there, and run: sentinel doctor %s %s"
+                .formatted(
+                    master, String.join(" and ", missing), RemedyCommands.quote(name), reach()));
       }
       LockSupport.parkNanos(POLL.toNanos());
     }

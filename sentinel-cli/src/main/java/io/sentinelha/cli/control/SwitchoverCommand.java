@@ -4,6 +4,7 @@ import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.Durations;
 import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.control.ReplicationChecks.Waiver;
 import io.sentinelha.core.engine.Endpoint;
 import java.time.Duration;
@@ -98,7 +99,10 @@ public final class SwitchoverCommand extends ClientCommand {
     ManualMasterChange change = new ManualMasterChange(target, name, out());
     ReplicationChecks checks =
         new ReplicationChecks(
-            target, name, force ? Waiver.ALL : upgrade ? Waiver.UPGRADE : Waiver.NONE);
+            target,
+            RemedyConnection.of(spec),
+            name,
+            force ? Waiver.ALL : upgrade ? Waiver.UPGRADE : Waiver.NONE);
     Optional<Endpoint> replica = checks.approve(wanted, spec.commandLine().getErr());
     List<String> request = new ArrayList<>(List.of("SWITCHOVER", name));
     replica.ifPresent(r -> request.addAll(List.of("TO", r.host(), Integer.toString(r.port()))));

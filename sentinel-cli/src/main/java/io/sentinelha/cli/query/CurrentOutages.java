@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ record CurrentOutages(List<JsonNode> masters, List<DiagnosticFinding> problems) 
         down,
         down.stream()
             .map(
-                m -> connection.finding(reply, m.path("name").asText(), m.path("findings").path(0)))
+                m -> reply.finding(connection, m.path("name").asText(), m.path("findings").path(0)))
             .sorted(Comparator.comparing(problem -> !problem.code().equals("outage")))
             .toList());
   }

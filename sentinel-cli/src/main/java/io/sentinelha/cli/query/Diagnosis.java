@@ -2,6 +2,7 @@ package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.query.GroupStatusReplies.SupervisorMasterView;
 import io.sentinelha.core.status.RemedyCommands;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ final class Diagnosis {
         String key = finding.path("code").asText() + " " + finding.path("subject").asText();
         byKey
             .computeIfAbsent(key, k -> new LinkedHashMap<>())
-            .put(view.supervisor(), connection.finding(view.reply(), name, finding));
+            .put(view.supervisor(), view.reply().finding(connection, name, finding));
       }
     }
     for (Map<String, DiagnosticFinding> bySupervisor : byKey.values()) {
@@ -144,7 +145,7 @@ final class Diagnosis {
     report
         .status()
         .path("findings")
-        .forEach(finding -> found.add(connection.finding(report, "", finding).withPrefix(who)));
+        .forEach(finding -> found.add(report.finding(connection, "", finding).withPrefix(who)));
     long ahead = report.clockAheadMillis();
     if (Math.abs(ahead) > CLOCK_TOLERANCE_MILLIS) {
       String gap =

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,26 +58,16 @@ record DiagnosticFinding(
         severity, code, master, before + text, forMillis, remedy, command, rank);
   }
 
-  /** Replaces the connection options in its commands. */
-  DiagnosticFinding withConnection(String reported, String actual) {
-    if (reported.isEmpty()) {
-      return this;
-    }
-    // The look-ahead keeps port 2637 from matching a node's port 26379.
-    Pattern options = Pattern.compile(Pattern.quote(reported) + "(?!\\d)");
-    return withReplaced(options, Matcher.quoteReplacement(actual));
-  }
-
-  /** Edits its commands as {@link Matcher#replaceAll(String)} does. */
-  DiagnosticFinding withReplaced(Pattern options, String replacement) {
+  /** Edits its remedy and its command alike. */
+  DiagnosticFinding withCommands(UnaryOperator<String> edit) {
     return new DiagnosticFinding(
         severity,
         code,
         master,
         text,
         forMillis,
-        options.matcher(remedy).replaceAll(replacement),
-        command == null ? null : options.matcher(command).replaceAll(replacement),
+        edit.apply(remedy),
+        command == null ? null : edit.apply(command),
         rank);
   }
 

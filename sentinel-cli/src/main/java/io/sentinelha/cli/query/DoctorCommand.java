@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.PrecheckItem;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorConnection;
 import java.util.ArrayList;
@@ -64,8 +65,9 @@ public final class DoctorCommand extends ClientCommand {
           boolean isNow = item.blocks() && item.master().equals(group.path("address").asText());
           if (seen.add(item.code() + item.node() + item.remedy())) {
             String severity = isNow ? DiagnosticFinding.WARNING : DiagnosticFinding.ADVICE;
-            found.add(
-                new DiagnosticFinding(severity, item.code(), name, item.text(), item.remedy()));
+            String remedy =
+                survey.reports().get(0).complete(RemedyConnection.of(spec), item.remedy());
+            found.add(new DiagnosticFinding(severity, item.code(), name, item.text(), remedy));
           }
         }
       }

@@ -2,6 +2,7 @@ package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.core.status.CertificateFindings;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class HiddenObstacles {
     List<DiagnosticFinding> all = new ArrayList<>();
     for (var master : reply.masters()) {
       String masterName = master.path("name").asText();
-      master.path("findings").forEach(f -> all.add(connection.finding(reply, masterName, f)));
+      master.path("findings").forEach(f -> all.add(reply.finding(connection, masterName, f)));
     }
     return all.stream()
         .filter(f -> CODES.contains(f.code()) && f.severity().equals(DiagnosticFinding.CRITICAL))

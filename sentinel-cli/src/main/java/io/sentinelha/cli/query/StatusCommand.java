@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.JsonReplies;
+import io.sentinelha.cli.base.RemedyConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,5 +46,15 @@ record SupervisorStatusReply(String address, JsonNode status, long clockAheadMil
 
   List<JsonNode> masters() {
     return status.path("masters").valueStream().toList();
+  }
+
+  /** Reads one of its findings. */
+  DiagnosticFinding finding(RemedyConnection connection, String master, JsonNode finding) {
+    return DiagnosticFinding.of(master, finding).withCommands(text -> complete(connection, text));
+  }
+
+  /** Completes the commands in a remedy of this supervisor. */
+  String complete(RemedyConnection connection, String remedy) {
+    return connection.complete(remedy, status.path("connection").asText(), address);
   }
 }

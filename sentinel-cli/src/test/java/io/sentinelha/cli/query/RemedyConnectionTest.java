@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.sentinelha.cli.base.RemedyConnection;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -20,8 +21,8 @@ final class RemedyConnectionTest {
         JsonNodeFactory.instance.objectNode().put("command", command).put("remedy", command);
 
     DiagnosticFinding finding =
-        RemedyConnection.of(line.getCommandSpec())
-            .finding(new SupervisorStatusReply("out:3", status, 0), "m", reported);
+        new SupervisorStatusReply("out:3", status, 0)
+            .finding(RemedyConnection.of(line.getCommandSpec()), "m", reported);
 
     assertThat(finding.command())
         .isEqualTo(finding.remedy())

@@ -166,7 +166,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<List<Precheck.Item>> precheck(PrimaryView master) {
-    return probe.get().precheck(master);
+    return probe.get().precheck(master, process.observe(view(), Map.of(), false));
   }
 
   private <T> CompletableFuture<T> afterInfo(Collection<String> names, Supplier<T> answer) {

@@ -5,7 +5,9 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.status.NodeConfig;
+import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
+import io.sentinelha.core.status.RemedyCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,14 +25,16 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
 
   private static final long TIMEOUT_MILLIS = 1_500;
 
-  CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary) {
+  CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary, Observations observed) {
     List<NodeView> nodes =
         Stream.concat(Stream.of(primary.node()), primary.replicas().stream()).toList();
     // During a failover, clients are already sent to a node that is still listed as a replica.
     boolean isPromoted = nodes.stream().anyMatch(n -> n.address().equals(primary.address()));
     Endpoint master = isPromoted ? primary.address() : primary.node().address();
+    RemedyCommands commands =
+        new RemedyCommands(primary.name(), primary.settings().auth(), observed);
     return all(nodes.stream().map(this::read).toList())
-        .thenApplyAsync(configs -> Precheck.of(primary.name(), master, configs));
+        .thenApplyAsync(configs -> Precheck.of(commands, master, configs));
   }
 
   private CompletableFuture<NodeConfig> read(NodeView node) {

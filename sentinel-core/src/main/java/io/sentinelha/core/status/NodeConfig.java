@@ -58,11 +58,6 @@ public final class NodeConfig {
     return reply.filter(pair -> pair.size() % 2 == 0).map(p -> p.isEmpty() ? "" : p.get(1));
   }
 
-  /** The start of a command line that reaches this node. */
-  String redisCli() {
-    return "redis-cli -h " + address.host() + " -p " + address.port();
-  }
-
   String withVersion() {
     return address + version.map(v -> " (" + v + ")").orElse("");
   }

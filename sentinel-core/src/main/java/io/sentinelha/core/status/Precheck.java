@@ -43,13 +43,19 @@ public final class Precheck {
     }
   }
 
+  private static final String TO_REPLICATE = " +psync +replconf +ping";
+
   private final List<Item> found = new ArrayList<>();
+  private final RemedyCommands commands;
 
-  private Precheck() {}
+  private Precheck(RemedyCommands commands) {
+    this.commands = commands;
+  }
 
-  /** Checks the group of this name; the master is one of all the nodes. */
-  public static List<Item> of(String name, Endpoint masterAddress, List<NodeConfig> all) {
-    Precheck check = new Precheck();
+  /** Checks a group; the master is one of all the nodes. */
+  public static List<Item> of(
+      RemedyCommands commands, Endpoint masterAddress, List<NodeConfig> all) {
+    Precheck check = new Precheck(commands);
     NodeConfig master =
         all.stream().filter(n -> n.address.equals(masterAddress)).findFirst().orElseThrow();
     List<NodeConfig> replicas = all.stream().filter(n -> !n.equals(master)).toList();
@@ -68,7 +74,7 @@ public final class Precheck {
     if (!replicas.isEmpty()) {
       all.forEach(check::unchecked);
     }
-    UpgradeOrder.of(name, master, replicas).ifPresent(check.found::add);
+    UpgradeOrder.of(commands, master, replicas).ifPresent(check.found::add);
     return check.found;
   }
 
@@ -120,30 +126,29 @@ public final class Precheck {
     boolean namesUser = !password.isEmpty() && !node.masterUser.get().isEmpty();
     String name = namesUser ? node.masterUser.get() : AclUser.DEFAULT;
     AclUser user = master.users.get().get(name);
-    String set = node.redisCli() + " CONFIG SET ";
+    String setUser = "ACL SETUSER " + RemedyCommands.quote(name);
+    String setPassword = "masterauth " + RemedyCommands.REPLICATION_PASSWORD;
     String why;
     String remedy;
     if (user == null || !user.isEnabled()) {
       why = "its masteruser '" + name + "' is missing or disabled there";
       remedy =
           namesUser
-              ? master.redisCli()
-                  + " ACL SETUSER "
-                  + name
-                  + " on '>PASSWORD' +psync +replconf +ping"
-              : set + "masteruser USER masterauth PASSWORD";
+              ? change(
+                  master, setUser + " on '>'" + RemedyCommands.REPLICATION_PASSWORD + TO_REPLICATE)
+              : change(node, "CONFIG SET masteruser \"${REPLICATION_USER:?}\" " + setPassword);
     } else if (password.isEmpty() && user.needsPassword()) {
       why = "it has no masterauth, and a password is required";
-      remedy = set + "masterauth PASSWORD";
+      remedy = change(node, "CONFIG SET " + setPassword);
     } else if (!password.isEmpty() && !namesUser && !user.needsPassword()) {
       why = "it has a masterauth, and AUTH fails where no password is set";
-      remedy = set + "masterauth ''";
+      remedy = change(node, "CONFIG SET masterauth ''");
     } else if (!user.accepts(password)) {
       why = "its masterauth is not a password of user '" + name + "' there";
-      remedy = set + "masterauth PASSWORD";
+      remedy = change(node, "CONFIG SET " + setPassword);
     } else if (!user.mayReplicate()) {
       why = "its masteruser '" + name + "' may not run PSYNC and REPLCONF there";
-      remedy = master.redisCli() + " ACL SETUSER " + name + " +psync +replconf +ping";
+      remedy = change(master, setUser + TO_REPLICATE);
     } else {
       return;
     }
@@ -152,7 +157,11 @@ public final class Precheck {
         node,
         master,
         node.address + " cannot replicate from " + master.address + ": " + why,
-        remedy + ", and the same in its configuration file");
+        remedy);
+  }
+
+  private String change(NodeConfig node, String command) {
+    return commands.lasting(node.address, command);
   }
 
   /** A replica announces its TLS port if it has tls-replication, and else its plain port. */
@@ -168,10 +177,7 @@ public final class Precheck {
               + " cannot replicate from "
               + candidate.address
               + ": tls-replication differs",
-          node.redisCli()
-              + " CONFIG SET tls-replication "
-              + (candidate.usesTls.get() ? "yes" : "no")
-              + ", and the same in its configuration file");
+          change(node, "CONFIG SET tls-replication " + (candidate.usesTls.get() ? "yes" : "no")));
     }
   }
 
@@ -216,8 +222,10 @@ public final class Precheck {
                       master.address,
                       String.join(
                           ", ", Stream.concat(blocking.stream(), harmless.stream()).toList())),
-              "compare %s ACL LIST with %s ACL LIST, and correct them with ACL SETUSER"
-                  .formatted(master.redisCli(), candidate.redisCli())));
+              "correct them with ACL SETUSER. To compare them: %s; %s"
+                  .formatted(
+                      commands.redis(master.address, "ACL LIST"),
+                      commands.redis(candidate.address, "ACL LIST"))));
     }
   }
 

@@ -12,13 +12,17 @@ public final class RemedyCommands {
   /** Makes the shell stop, and not send an empty password, if the variable is unset. */
   static final String PASSWORD = "\"${MASTER_PASSWORD:?}\"";
 
+  /** The same for the password with which replicas log in. */
+  static final String REPLICATION_PASSWORD = "\"${REPLICATION_PASSWORD:?}\"";
+
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
 
   private final String name;
   private final Credentials nodeLogin;
   private final Observations observed;
 
-  RemedyCommands(String masterName, Credentials nodeLogin, Observations observed) {
+  /** Builds the commands for one master's group. */
+  public RemedyCommands(String masterName, Credentials nodeLogin, Observations observed) {
     this.nodeLogin = nodeLogin;
     this.name = masterName;
     this.observed = observed;
@@ -55,5 +59,10 @@ public final class RemedyCommands {
     // Where nodes have ACL users, the default user is usually off.
     String user = nodeLogin.user().isPresent() ? " --user \"${MASTER_USER:?}\"" : "";
     return login + "redis-cli " + connection(node, observed.nodesUseTls()) + user + " " + command;
+  }
+
+  /** A remedy that changes a node now and, through its file, after a restart. */
+  String lasting(Endpoint node, String command) {
+    return "change its configuration file, and run: " + redis(node, command);
   }
 }

@@ -16,7 +16,8 @@ final class UpgradeOrder {
   private UpgradeOrder() {}
 
   /** Empty unless Redis or Valkey runs in more than one release series. */
-  static Optional<Precheck.Item> of(String name, NodeConfig master, List<NodeConfig> replicas) {
+  static Optional<Precheck.Item> of(
+      RemedyCommands commands, NodeConfig master, List<NodeConfig> replicas) {
     List<NodeConfig> stock =
         Stream.concat(Stream.of(master), replicas.stream())
             .filter(
@@ -37,11 +38,11 @@ final class UpgradeOrder {
             false,
             "the data nodes run different versions: "
                 + stock.stream().map(NodeConfig::withVersion).collect(Collectors.joining(", ")),
-            steps(name, master, replicas, older, newest.orElseThrow())));
+            steps(commands, master, replicas, older, newest.orElseThrow())));
   }
 
   private static String steps(
-      String name,
+      RemedyCommands commands,
       NodeConfig master,
       List<NodeConfig> replicas,
       List<NodeConfig> older,
@@ -60,9 +61,9 @@ final class UpgradeOrder {
           replicas.stream()
               .filter(r -> r.isPromotable)
               .min(Comparator.comparing(older::contains))
-              .map(r -> " --to " + r.address)
+              .map(r -> "--to " + RemedyCommands.quote(r.address.toString()) + " ")
               .orElse("");
-      steps.add("sentinel switchover " + name + to + " --upgrade");
+      steps.add(commands.sentinel("switchover", to + "--upgrade"));
       steps.add("upgrade " + master.address + " at once");
     }
     return "upgrade to " + newest + " in this order: " + String.join("; ", steps);

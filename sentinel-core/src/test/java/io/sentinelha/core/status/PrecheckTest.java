@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,10 @@ final class PrecheckTest {
       "#2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
 
   private static final String OPEN = "default on nopass ~* &* +@all";
+
+  private static final RemedyCommands COMMANDS =
+      new RemedyCommands(
+          "m", new Credentials(Optional.empty(), Optional.of("secret")), Observations.NONE);
 
   /** A node that answers every query. The master is on port 1. */
   private static final class Node {
@@ -70,7 +75,8 @@ final class PrecheckTest {
 
   private static List<Precheck.Item> check(Node... nodes) {
     List<Precheck.Item> items =
-        Precheck.of("m", new Endpoint("h", 1), List.of(nodes).stream().map(Node::config).toList());
+        Precheck.of(
+            COMMANDS, new Endpoint("h", 1), List.of(nodes).stream().map(Node::config).toList());
     assertThat(items.toString()).doesNotContain("secret", "wrong", HASH.substring(1, 9));
     return items;
   }
@@ -227,5 +233,15 @@ final class PrecheckTest {
     assertThat(check(master, replica))
         .singleElement()
         .matches(item -> item.code().equals("unchecked") && !item.blocks());
+  }
+
+  @Test
+  void aCommandLogsInAndTakesNewPasswordsFromTheEnvironment() {
+    replica.acl = "default on #H ~* &* +@all";
+
+    assertThat(check(master, replica))
+        .extracting(Precheck.Item::remedy)
+        .allMatch(remedy -> remedy.contains(": REDISCLI_AUTH=\"${MASTER_PASSWORD:?}\" redis-cli "))
+        .anyMatch(remedy -> remedy.endsWith("SET masterauth \"${REPLICATION_PASSWORD:?}\""));
   }
 }

@@ -1,6 +1,5 @@
-package io.sentinelha.cli.query;
+package io.sentinelha.cli.base;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.RemedyCommands;
 import java.util.List;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param options the user and TLS options that were given; never the password
  * @param certificates those of the options that also apply to data nodes
  */
-record RemedyConnection(String options, String certificates) {
+public record RemedyConnection(String options, String certificates) {
 
   private static final List<String> REPEATED =
       List.of("--user", "--tls", "--insecure", "--cacert", "--cert", "--key", "--sni");
@@ -24,7 +23,7 @@ record RemedyConnection(String options, String certificates) {
   private static final List<String> CERTIFICATES = List.of("--cacert", "--cert", "--key");
   private static final Pattern NODE_WITH_TLS = Pattern.compile("redis-cli -h \\S+ -p \\d+ --tls");
 
-  static RemedyConnection of(CommandSpec command) {
+  public static RemedyConnection of(CommandSpec command) {
     return new RemedyConnection(given(command, REPEATED), given(command, CERTIFICATES));
   }
 
@@ -43,15 +42,26 @@ record RemedyConnection(String options, String certificates) {
   }
 
   /** The options that reach the supervisor at HOST:PORT. */
-  String to(String address) {
+  public String to(String address) {
     return Endpoint.parse(address).map(at -> RemedyCommands.connection(at, false)).orElse("")
         + options;
   }
 
-  /** Reads a finding from a supervisor's reply. */
-  DiagnosticFinding finding(SupervisorStatusReply reply, String master, JsonNode finding) {
-    return DiagnosticFinding.of(master, finding)
-        .withConnection(reply.status().path("connection").asText(), to(reply.address()))
-        .withReplaced(NODE_WITH_TLS, "$0" + Matcher.quoteReplacement(certificates));
+  /**
+   * Completes the commands in a remedy.
+   *
+   * @param reported the options with which the supervisor believes that it is reached
+   * @param address where it was reached
+   */
+  public String complete(String remedy, String reported, String address) {
+    // The look-ahead keeps port 2637 from matching a node's port 26379.
+    String reaching =
+        reported.isEmpty()
+            ? remedy
+            : remedy.replaceAll(
+                Pattern.quote(reported) + "(?!\\d)", Matcher.quoteReplacement(to(address)));
+    return NODE_WITH_TLS
+        .matcher(reaching)
+        .replaceAll("$0" + Matcher.quoteReplacement(certificates));
   }
 }
