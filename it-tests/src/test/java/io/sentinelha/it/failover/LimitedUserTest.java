@@ -6,6 +6,7 @@ import io.sentinelha.group.Await;
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -70,6 +71,28 @@ final class LimitedUserTest {
               supervisor.output().contains("to=\"SLAVEOF\"")
                   && supervisor.output().contains("to=\"EXEC\""));
       group.awaitHealthy(WAIT_MILLIS); // Monitoring still works.
+    }
+  }
+
+  @Test
+  void doctorNamesWhatASwitchoverNeedsBeyondThemAndItsRemedyWorks(@TempDir Path directory)
+      throws Exception {
+    try (ProcessGroup group = ProcessGroup.start(setup(PERMITTED), directory)) {
+      ServerProcess master = group.primary();
+      String login = " --pass for-supervisors -p " + group.supervisors().get(0).port;
+      String[] switchover = ("switchover " + ProcessGroup.NAME + login).split(" ");
+
+      assertThat(Cli.run(directory, ("doctor" + login).split(" ")).toString())
+          .contains(master.port + " denies the supervisors CLIENT PAUSE");
+      Cli.Outcome refused = Cli.run(directory, switchover);
+      assertThat(refused.toString())
+          .contains("switchover refused", "SETUSER watcher '+client|pause' '+client|unpause'");
+
+      try (RespClient server = group.connect(master)) {
+        server.call("ACL", "SETUSER", "watcher", "+client|pause", "+client|unpause");
+      }
+      Cli.Outcome done = Cli.run(directory, switchover);
+      assertThat(done.status()).as(done.toString()).isZero();
     }
   }
 

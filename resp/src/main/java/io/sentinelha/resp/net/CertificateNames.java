@@ -11,7 +11,7 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /** Reads the names in a certificate. A field that cannot be parsed counts as absent. */
-final class CertificateNames {
+public final class CertificateNames {
 
   // The tags of GeneralName in RFC 5280.
   private static final int DNS = 2;
@@ -35,7 +35,7 @@ final class CertificateNames {
    *
    * @param field the value of {@code tls-auth-clients-user}
    */
-  static List<String> users(X509Certificate certificate, String field) {
+  public static List<String> users(X509Certificate certificate, String field) {
     return switch (field) {
       case "CN" -> commonNames(certificate).stream().limit(1).toList();
       case "URI" -> alternativeNames(certificate, URI);

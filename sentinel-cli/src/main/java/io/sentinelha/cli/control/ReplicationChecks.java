@@ -62,6 +62,7 @@ final class ReplicationChecks {
    * replicate from that replica.
    */
   Optional<Endpoint> approve(Optional<Endpoint> wanted, PrintWriter warnings) {
+    requirePermissions();
     List<String> replicas =
         linked(before).stream().filter(node -> !node.equals(oldMaster)).toList();
     boolean mustChoose =
@@ -82,6 +83,27 @@ final class ReplicationChecks {
     relevant.forEach(item -> warnings.println(TextValidator.visible("warning: " + item.text())));
     warnings.flush();
     return to;
+  }
+
+  /** The supervisor would abort the switchover, whichever replica it chose. */
+  private void requirePermissions() {
+    List<PrecheckItem> missing =
+        items.stream()
+            .filter(i -> i.code().equals("permission") && i.node().equals(oldMaster) && blocks(i))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new CommandFailedException(CommandFailedException.FAILED, refusal(missing).toString());
+    }
+  }
+
+  private StringBuilder refusal(List<PrecheckItem> blocking) {
+    StringBuilder text =
+        new StringBuilder("switchover refused; " + oldMaster + " stays the master:");
+    for (PrecheckItem item : blocking) {
+      text.append("\n  ").append(TextValidator.visible(item.text()));
+      text.append("\n    to do: ").append(TextValidator.visible(remedy(item)));
+    }
+    return text;
   }
 
   private boolean blocks(PrecheckItem item) {
@@ -113,12 +135,7 @@ final class ReplicationChecks {
 
   private String rejectionText(List<PrecheckItem> blocking, List<String> replicas) {
     String command = "sentinel switchover " + RemedyCommands.quote(name) + " " + reach();
-    StringBuilder text =
-        new StringBuilder("switchover refused; " + oldMaster + " stays the master:");
-    for (PrecheckItem item : blocking) {
-      text.append("\n  ").append(TextValidator.visible(item.text()));
-      text.append("\n    to do: ").append(TextValidator.visible(remedy(item)));
-    }
+    StringBuilder text = refusal(blocking);
     replicas.stream()
         .filter(replica -> items.stream().noneMatch(i -> i.blocks() && i.master().equals(replica)))
         .filter(this::isPromotable)

@@ -77,7 +77,7 @@ public final class WhatIfCommand extends ClientCommand {
         print(text, forecast);
         List<PrecheckItem> precheck = PrecheckItem.fetch(session, master);
         if (!precheck.isEmpty()) {
-          text.println("  replication after a switch:");
+          text.println("  checks of the data nodes:");
           precheck.forEach(item -> text.println("    " + item.text()));
         }
         forecast.put("precheck", precheck);

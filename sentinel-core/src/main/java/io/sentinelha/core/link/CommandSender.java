@@ -60,18 +60,21 @@ final class CommandSender {
     list(answer -> {}, name, arguments);
   }
 
-  /** Sends an optional command; an error gives an empty result and is not logged. */
-  void query(List<String> argv, Consumer<Optional<List<String>>> then) {
+  /** Sends an optional command; an error is not logged. */
+  void query(List<String> argv, Consumer<Answer<List<String>>> then) {
     String[] arguments = argv.stream().skip(1).toArray(String[]::new);
     AsyncCommand<String, String, List<String>> command =
         command(new StringListOutput(), argv.get(0), arguments);
     command.onComplete(
         (value, failure) -> {
-          if (failure instanceof RedisCommandExecutionException
-              && String.valueOf(failure.getMessage()).startsWith("ERR ")) {
+          Optional<String> error =
+              failure instanceof RedisCommandExecutionException
+                  ? Optional.of(withoutArguments(failure))
+                  : Optional.empty();
+          if (error.filter(text -> text.startsWith("ERR ")).isPresent()) {
             errorLog.permitted(permission(argv.get(0), arguments));
           }
-          then.accept(Optional.ofNullable(value));
+          then.accept(new Answer<>(Optional.ofNullable(value), error));
         });
     batcher.add(command);
   }
@@ -120,13 +123,17 @@ final class CommandSender {
       errorLog.permitted(permission);
       then.accept(new Answer<>(Optional.ofNullable(value), Optional.empty()));
     } else if (failure instanceof RedisCommandExecutionException) {
-      // Redis echoes the arguments of an unknown command, which may include a password.
-      String error = String.valueOf(failure.getMessage()).split(", with args beginning", 2)[0];
+      String error = withoutArguments(failure);
       if (NodeErrorLog.isDenial(error)) {
         errorLog.denied(permission, error);
       }
       errorLog.answered(name, error);
       then.accept(new Answer<>(Optional.empty(), Optional.of(error)));
     }
+  }
+
+  /** Redis echoes the arguments of an unknown command, which may include a password. */
+  private static String withoutArguments(Throwable errorReply) {
+    return String.valueOf(errorReply.getMessage()).split(", with args beginning", 2)[0];
   }
 }

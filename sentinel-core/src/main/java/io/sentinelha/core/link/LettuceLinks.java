@@ -21,6 +21,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.link.CommandSender.Answer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -272,6 +273,15 @@ public final class LettuceLinks implements AutoCloseable {
    * or is not connected.
    */
   public void query(Endpoint node, List<String> args, Consumer<Optional<List<String>>> then) {
+    ask(node, args, answer -> then.accept(answer.value()));
+  }
+
+  /** Like {@link #query}, but reports the error reply; empty if there is none. */
+  public void errorOf(Endpoint node, List<String> args, Consumer<Optional<String>> then) {
+    ask(node, args, answer -> then.accept(answer.error()));
+  }
+
+  private void ask(Endpoint node, List<String> args, Consumer<Answer<List<String>>> then) {
     for (LinkConnection conversation : connections.values()) {
       Effect.Open effect = conversation.effect();
       if (effect.kind() == ChannelKind.COMMAND
@@ -280,7 +290,7 @@ public final class LettuceLinks implements AutoCloseable {
         return;
       }
     }
-    then.accept(Optional.empty());
+    then.accept(new Answer<>(Optional.empty(), Optional.empty()));
   }
 
   public void lookUp(Effect.LookUp effect) {

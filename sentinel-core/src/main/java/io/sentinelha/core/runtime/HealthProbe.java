@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.NodePermission;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,9 +34,10 @@ final class HealthProbe {
   private static final List<String> MIN_REPLICAS =
       List.of("CONFIG", "GET", "min-replicas-to-write");
 
-  /** Invalid arguments: the error shows whether the command is permitted. */
   private static final List<List<String>> FAILOVER_COMMANDS =
-      List.of(List.of("SLAVEOF", "-", "-"), List.of("CLIENT", "KILL", "TYPE", "-"));
+      Stream.of(NodePermission.SLAVEOF, NodePermission.CLIENT_KILL, NodePermission.CLIENT_PAUSE)
+          .flatMap(permission -> permission.probe().stream())
+          .toList();
 
   private record Query(Endpoint to, List<String> command) {}
 

@@ -5,12 +5,17 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.status.NodeConfig;
+import io.sentinelha.core.status.NodePermission;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.RemedyCommands;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,24 +38,56 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
     Endpoint master = isPromoted ? primary.address() : primary.node().address();
     RemedyCommands commands =
         new RemedyCommands(primary.name(), primary.settings().auth(), observed);
-    return all(nodes.stream().map(this::read).toList())
-        .thenApplyAsync(configs -> Precheck.of(commands, master, configs));
+    return all(nodes.stream().map(node -> read(node, observed)).toList())
+        .thenApplyAsync(configs -> Precheck.of(primary.settings(), commands, master, configs));
   }
 
-  private CompletableFuture<NodeConfig> read(NodeView node) {
+  private CompletableFuture<NodeConfig> read(NodeView node, Observations observed) {
+    Optional<X509Certificate> certificate =
+        Optional.ofNullable(observed.network().handshakes().get(node.address()))
+            .flatMap(handshake -> handshake.path().stream().findFirst());
     return all(NodeConfig.QUERIES.stream().map(words -> query(node, words)).toList())
-        .thenApplyAsync(
-            replies ->
+        .thenCombineAsync(
+            probeErrors(node),
+            (replies, errors) ->
                 new NodeConfig(
-                    node.address(), node.isDown(), node.priority(), node.infoText(), replies));
+                    node.address(),
+                    node.isDown(),
+                    node.priority(),
+                    node.infoText(),
+                    replies,
+                    errors,
+                    certificate));
+  }
+
+  private CompletableFuture<Map<NodePermission, String>> probeErrors(NodeView node) {
+    Map<NodePermission, String> errors = new ConcurrentHashMap<>();
+    List<CompletableFuture<Void>> asked = new ArrayList<>();
+    for (NodePermission permission : NodePermission.values()) {
+      permission
+          .probe()
+          .map(words -> errorOf(node, words))
+          .map(reply -> reply.thenAccept(e -> e.ifPresent(text -> errors.put(permission, text))))
+          .ifPresent(asked::add);
+    }
+    return all(asked).thenApply(done -> errors);
   }
 
   private CompletableFuture<Optional<List<String>>> query(NodeView node, List<String> words) {
-    CompletableFuture<Optional<List<String>>> reply = new CompletableFuture<>();
+    return ask(node, then -> links.query(node.address(), words, then));
+  }
+
+  private CompletableFuture<Optional<String>> errorOf(NodeView node, List<String> words) {
+    return ask(node, then -> links.errorOf(node.address(), words, then));
+  }
+
+  private <T> CompletableFuture<Optional<T>> ask(
+      NodeView node, Consumer<Consumer<Optional<T>>> request) {
+    CompletableFuture<Optional<T>> reply = new CompletableFuture<>();
     if (node.isDown()) {
       reply.complete(Optional.empty());
     } else {
-      send(node.address(), words, reply::complete);
+      engineThread.execute(() -> request.accept(reply::complete));
     }
     return reply.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.status.NodePermission.Categories;
 import io.sentinelha.resp.ByteText;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,10 +16,6 @@ import java.util.stream.Collectors;
 final class AclUser {
 
   static final String DEFAULT = "default";
-
-  /** The ACL categories of both PSYNC and REPLCONF. */
-  private static final Set<String> REPLICATION_CATEGORIES =
-      Set.of("@all", "@admin", "@slow", "@dangerous");
 
   private final List<String> rules;
 
@@ -73,11 +70,11 @@ final class AclUser {
   }
 
   boolean mayReplicate() {
-    return mayRun("psync") && mayRun("replconf");
+    return mayRun("psync", Categories.ADMIN) && mayRun("replconf", Categories.ADMIN);
   }
 
   /** The last matching rule decides; a selector, in parentheses, can only add rights. */
-  private boolean mayRun(String command) {
+  boolean mayRun(String command, Set<String> categories) {
     boolean isAllowed = false;
     for (String rule : rules) {
       if (rule.startsWith("(") && isAllowed) {
@@ -86,7 +83,9 @@ final class AclUser {
       String bare = rule.replaceAll("^\\(|\\)$", "");
       if (bare.startsWith("+") || bare.startsWith("-")) {
         String subject = bare.substring(1);
-        if (subject.equals(command) || REPLICATION_CATEGORIES.contains(subject)) {
+        if ((command + "|").startsWith(subject + "|")
+            || subject.equals("@all")
+            || categories.contains(subject)) {
           isAllowed = bare.startsWith("+");
         }
       }

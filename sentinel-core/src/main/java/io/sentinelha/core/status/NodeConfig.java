@@ -1,14 +1,16 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The replication credentials, TLS setting, ACL users and version of a data node, for {@link
- * Precheck}. It holds secrets, so it lives for one check and never reaches the engine, the recorder
- * or the log. An empty value is unknown.
+ * The replication credentials, TLS settings, ACL users, permissions and version of a data node, for
+ * {@link Precheck}. It holds secrets, so it lives for one check and never reaches the engine, the
+ * recorder or the log. An empty value is unknown.
  */
 public final class NodeConfig {
 
@@ -18,7 +20,10 @@ public final class NodeConfig {
           List.of("CONFIG", "GET", "masterauth"),
           List.of("CONFIG", "GET", "masteruser"),
           List.of("CONFIG", "GET", "tls-replication"),
-          List.of("ACL", "LIST"));
+          List.of("ACL", "LIST"),
+          List.of("CONFIG", "GET", "tls-auth-clients"),
+          List.of("CONFIG", "GET", "tls-auth-clients-user"),
+          List.of("CONFIG", "GET", "tls-client-cert-file"));
 
   final Endpoint address;
   final boolean isDown;
@@ -28,19 +33,30 @@ public final class NodeConfig {
   final Optional<String> masterUser;
   final Optional<Boolean> usesTls;
   final Optional<Map<String, AclUser>> users;
+  final Map<NodePermission, String> probeErrors;
+
+  /** The field of a client's certificate that names its user; empty if certificates name none. */
+  final Optional<String> certificateField;
+
+  /** The certificate that it presents to a master, if that is the one which it serves. */
+  final Optional<X509Certificate> clientCertificate;
 
   /**
    * Reads a node's replies.
    *
    * @param info its last INFO
    * @param replies to {@link #QUERIES}; empty where the node refused or did not answer
+   * @param probeErrors its error replies to the probes of permissions
+   * @param certificate the one that it serves
    */
   public NodeConfig(
       Endpoint address,
       boolean isDown,
       int priority,
       String info,
-      List<Optional<List<String>>> replies) {
+      List<Optional<List<String>>> replies,
+      Map<NodePermission, String> probeErrors,
+      Optional<X509Certificate> certificate) {
     this.address = address;
     this.isDown = isDown;
     this.isPromotable = !isDown && priority != 0;
@@ -49,6 +65,14 @@ public final class NodeConfig {
     this.masterUser = setting(replies.get(1));
     this.usesTls = setting(replies.get(2)).map("yes"::equals);
     this.users = replies.get(3).map(AclUser::parse).filter(all -> all.containsKey(AclUser.DEFAULT));
+    this.probeErrors = probeErrors;
+    boolean asksForCertificate = !setting(replies.get(4)).equals(Optional.of("no"));
+    this.certificateField =
+        setting(replies.get(5))
+            .map(field -> field.toUpperCase(Locale.ROOT))
+            .filter(field -> asksForCertificate && !field.isEmpty() && !field.equals("OFF"));
+    this.clientCertificate =
+        certificate.filter(any -> setting(replies.get(6)).equals(Optional.of("")));
   }
 
   /**

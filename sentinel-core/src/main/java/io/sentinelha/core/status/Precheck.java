@@ -1,17 +1,21 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.resp.net.CertificateNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Checks, for the master and each replica that could replace it, whether the other nodes can
- * replicate from it and clients can log in to it. No result contains a password or its hash.
+ * replicate from it, clients can log in to it, and the supervisors may send it their commands. No
+ * result contains a password or its hash.
  */
 public final class Precheck {
 
@@ -54,7 +58,10 @@ public final class Precheck {
 
   /** Checks a group; the master is one of all the nodes. */
   public static List<Item> of(
-      RemedyCommands commands, Endpoint masterAddress, List<NodeConfig> all) {
+      PrimarySettings settings,
+      RemedyCommands commands,
+      Endpoint masterAddress,
+      List<NodeConfig> all) {
     Precheck check = new Precheck(commands);
     NodeConfig master =
         all.stream().filter(n -> n.address.equals(masterAddress)).findFirst().orElseThrow();
@@ -70,8 +77,11 @@ public final class Precheck {
         check.tls(node, candidate);
       }
       check.users(master, candidate);
+      check.certificateLogins(master, candidate);
     }
     if (!replicas.isEmpty()) {
+      PermissionCheck permissions = new PermissionCheck(settings, commands);
+      all.forEach(node -> check.found.addAll(permissions.of(node, node.equals(master))));
       all.forEach(check::unchecked);
     }
     UpgradeOrder.of(commands, master, replicas).ifPresent(check.found::add);
@@ -124,6 +134,9 @@ public final class Precheck {
     String password = node.masterAuth.get();
     // Without masterauth a replica sends no AUTH, whatever its masteruser is.
     boolean namesUser = !password.isEmpty() && !node.masterUser.get().isEmpty();
+    if (password.isEmpty() && logsInByCertificate(node, master, master.users.get())) {
+      return;
+    }
     String name = namesUser ? node.masterUser.get() : AclUser.DEFAULT;
     AclUser user = master.users.get().get(name);
     String setUser = "ACL SETUSER " + RemedyCommands.quote(name);
@@ -158,6 +171,36 @@ public final class Precheck {
         master,
         node.address + " cannot replicate from " + master.address + ": " + why,
         remedy);
+  }
+
+  /** Whether the node's certificate decides its login, and not the password of a user. */
+  private boolean logsInByCertificate(
+      NodeConfig node, NodeConfig master, Map<String, AclUser> users) {
+    if (master.certificateField.isEmpty() || !node.usesTls.orElse(true)) {
+      return false;
+    }
+    Predicate<String> isEnabled = name -> users.containsKey(name) && users.get(name).isEnabled();
+    Predicate<String> mayReplicate =
+        name -> Optional.ofNullable(users.get(name)).filter(AclUser::mayReplicate).isPresent();
+    if (node.clientCertificate.isEmpty()) { // It could name any user.
+      return users.keySet().stream().anyMatch(isEnabled.and(mayReplicate));
+    }
+    Optional<String> named =
+        CertificateNames.users(node.clientCertificate.get(), master.certificateField.get()).stream()
+            .filter(isEnabled)
+            .findFirst();
+    named
+        .filter(mayReplicate.negate())
+        .ifPresent(
+            name ->
+                cannotReplicate(
+                    "replication-login",
+                    node,
+                    master,
+                    "%s cannot replicate from %s: the user '%s' that its certificate names may not run PSYNC and REPLCONF there"
+                        .formatted(node.address, master.address, name),
+                    change(master, "ACL SETUSER " + RemedyCommands.quote(name) + TO_REPLICATE)));
+    return named.isPresent();
   }
 
   private String change(NodeConfig node, String command) {
@@ -226,6 +269,23 @@ public final class Precheck {
                   .formatted(
                       commands.redis(master.address, "ACL LIST"),
                       commands.redis(candidate.address, "ACL LIST"))));
+    }
+  }
+
+  private void certificateLogins(NodeConfig master, NodeConfig candidate) {
+    // A node that has no masterauth to report did not answer CONFIG GET.
+    if (master.certificateField.isPresent()
+        && candidate.masterAuth.isPresent()
+        && !master.certificateField.equals(candidate.certificateField)) {
+      found.add(
+          new Item(
+              "acl-users",
+              Optional.of(candidate.address),
+              Optional.of(candidate.address),
+              true,
+              "%s would not log clients in by their certificates, as the master %s does"
+                  .formatted(candidate.address, master.address),
+              "give it the master's tls-auth-clients and tls-auth-clients-user"));
     }
   }
 

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.testkit.TestAuthority;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +39,10 @@ final class PrecheckTest {
     int priority = 100;
     boolean isDown;
     boolean answers = true;
+    String certificateField = "off";
+    String clientCertificateFile = "";
+    Optional<X509Certificate> certificate = Optional.empty();
+    Map<NodePermission, String> probeErrors = Map.of();
 
     Node(int port) {
       this.port = port;
@@ -50,10 +60,15 @@ final class PrecheckTest {
                   List.of("masterauth", auth),
                   List.of("masteruser", user),
                   List.of("tls", tls),
-                  users)
+                  users,
+                  List.of("tls-auth-clients", "yes"),
+                  List.of("tls-auth-clients-user", certificateField),
+                  List.of("tls-client-cert-file", clientCertificateFile))
               .stream()
               .map(reply -> Optional.of(reply).filter(any -> answers))
-              .toList());
+              .toList(),
+          probeErrors,
+          certificate);
     }
   }
 
@@ -76,7 +91,10 @@ final class PrecheckTest {
   private static List<Precheck.Item> check(Node... nodes) {
     List<Precheck.Item> items =
         Precheck.of(
-            COMMANDS, new Endpoint("h", 1), List.of(nodes).stream().map(Node::config).toList());
+            PrimarySettings.defaults(2),
+            COMMANDS,
+            new Endpoint("h", 1),
+            List.of(nodes).stream().map(Node::config).toList());
     assertThat(items.toString()).doesNotContain("secret", "wrong", HASH.substring(1, 9));
     return items;
   }
@@ -243,5 +261,72 @@ final class PrecheckTest {
         .extracting(Precheck.Item::remedy)
         .allMatch(remedy -> remedy.contains(": REDISCLI_AUTH=\"${MASTER_PASSWORD:?}\" redis-cli "))
         .anyMatch(remedy -> remedy.endsWith("SET masterauth \"${REPLICATION_PASSWORD:?}\""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CN, '', node on #H +@all, ''",
+    "CN, other.crt, other on #H +@all, ''",
+    "CN, '', node on #H -@all +get, that its certificate names may not run PSYNC",
+    "CN, '', node off #H +@all, is missing or disabled",
+    "CN, '', other on #H +@all, is missing or disabled",
+    "CN, other.crt, other on #H -@all +get, is missing or disabled",
+    "URI, '', node on #H +@all, is missing or disabled",
+    "off, '', node on #H +@all, is missing or disabled"
+  })
+  void aReplicaWithoutMasterauthMayLogInByItsCertificate(
+      String field, String clientFile, String user, String reason, @TempDir Path directory)
+      throws Exception {
+    for (Node node : List.of(master, replica)) {
+      node.tls = "yes";
+      node.acl = "default off -@all; " + user;
+      node.certificateField = field;
+      node.clientCertificateFile = clientFile;
+      node.certificate = Optional.of(TestAuthority.root(directory, "node").certificate());
+    }
+
+    assertThat(check(master, replica))
+        .filteredOn(item -> !item.code().equals("permission"))
+        .hasSize(reason.isEmpty() ? 0 : 2)
+        .allMatch(item -> item.blocks() && item.text().contains(reason));
+  }
+
+  @Test
+  void aNewMasterMustLogClientsInByCertificateToo() {
+    master.certificateField = "CN";
+
+    assertThat(blocking(master, replica)).contains("h:2 would not log clients in");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CLIENT_PAUSE, NOPERM no, h:1 denies the supervisors CLIENT PAUSE, 1",
+    "CLIENT_PAUSE, ERR unknown command, h:1 does not know CLIENT PAUSE, 1",
+    "CLIENT_PAUSE, ERR timeout is not an integer, '', 0",
+    "SLAVEOF, NOPERM no, h:2 denies the supervisors SLAVEOF, 2",
+    "CLIENT_KILL, NOPERM no, CLIENT KILL, 0",
+    "FAILOVER, ERR unknown command, '', 0",
+    "CONFIG_SET, NOPERM no, '', 0"
+  })
+  void aRefusedCommandIsReportedIfItIsNeeded(
+      NodePermission permission, String error, String text, int blocking) {
+    master.probeErrors = Map.of(permission, error);
+    replica.probeErrors = master.probeErrors;
+
+    List<Precheck.Item> items = check(master, replica);
+
+    assertThat(items).hasSize(text.isEmpty() ? 0 : 2);
+    assertThat(items.toString()).contains(text);
+    assertThat(items).filteredOn(Precheck.Item::blocks).hasSize(blocking);
+  }
+
+  @Test
+  void aCommandThatCannotBeProbedIsLookedUpInTheAcl() {
+    master.acl = "default on nopass ~* &* +@all -config -client|unpause";
+    replica.acl = master.acl;
+
+    assertThat(check(master, replica))
+        .hasSize(2)
+        .allMatch(item -> item.remedy().endsWith("default '+client|unpause' '+config|rewrite'"));
   }
 }
