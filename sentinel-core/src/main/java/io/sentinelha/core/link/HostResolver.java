@@ -53,7 +53,9 @@ final class HostResolver implements AutoCloseable {
     private CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
     private long answeredAt;
     private boolean isAsked;
+    private long askedAt;
     private boolean hasFailed;
+    private String reason = "";
     private boolean isGone;
   }
 
@@ -103,6 +105,7 @@ final class HostResolver implements AutoCloseable {
       boolean isFresh = name.answer.isDone() && System.nanoTime() - name.answeredAt < FRESH_NANOS;
       if (!isFresh && !name.isAsked) {
         name.isAsked = true;
+        name.askedAt = System.nanoTime();
         name.answer = new CompletableFuture<>();
         ask(host, name);
       }
@@ -112,6 +115,31 @@ final class HostResolver implements AutoCloseable {
     return remembered.isEmpty()
         ? answer
         : answer.copy().completeOnTimeout(remembered, FALLBACK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** The last known address of each name. */
+  Map<String, String> addresses() {
+    Map<String, String> all = new HashMap<>();
+    synchronized (names) {
+      names.forEach((host, name) -> name.address.ifPresent(address -> all.put(host, address)));
+    }
+    return all;
+  }
+
+  /** The reason for each name whose last lookup failed, or whose lookup hangs. */
+  Map<String, String> failures() {
+    Map<String, String> all = new HashMap<>();
+    synchronized (names) {
+      names.forEach(
+          (host, name) -> {
+            if (name.hasFailed) {
+              all.put(host, name.reason);
+            } else if (name.isAsked && System.nanoTime() - name.askedAt > FRESH_NANOS) {
+              all.put(host, "DNS does not answer");
+            }
+          });
+    }
+    return all;
   }
 
   /** Resolves a name and reports the result to the listener, even if it is cached. */
@@ -152,6 +180,7 @@ final class HostResolver implements AutoCloseable {
       }
       isFirstFailure = found.isEmpty() && !name.hasFailed;
       name.hasFailed = found.isEmpty();
+      name.reason = reason;
       name.isAsked = false;
       name.answeredAt = System.nanoTime();
       address = name.address;

@@ -152,6 +152,16 @@ public final class LettuceLinks implements AutoCloseable {
     return errorHistory.currentErrors();
   }
 
+  /** The last known address of each host name. */
+  public Map<String, String> addresses() {
+    return resolver.addresses();
+  }
+
+  /** The reason for each host name that cannot be resolved now. */
+  public Map<String, String> lookupFailures() {
+    return resolver.failures();
+  }
+
   public void open(Effect.Open effect) {
     Key key = new Key(effect.link(), effect.kind());
     Credentials credentials = credentials(effect);

@@ -87,6 +87,24 @@ final class HealthProbe {
         .thenAccept(minReplicas::putAll);
   }
 
+  /**
+   * Resolves the name of each master that a replica is not connected to. The supervisor's own link
+   * may be older than a failure of DNS.
+   */
+  CompletableFuture<?> resolveMasters(Collection<PrimaryView> masters) {
+    return CompletableFuture.allOf(
+        masters.stream()
+            .filter(m -> m.replicas().stream().anyMatch(r -> !r.isDown() && !r.replicationUp()))
+            .map(master -> resolve(master.address().host()))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<?> resolve(String host) {
+    CompletableFuture<Optional<String>> address = new CompletableFuture<>();
+    nodes.get().links().lookUp(host, address::complete);
+    return address;
+  }
+
   /** The values last read. */
   Map<Endpoint, Integer> minReplicas() {
     return Map.copyOf(minReplicas);

@@ -115,6 +115,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     CompletableFuture.allOf(
             voters,
             healthProbe.readMinReplicas(select(view(), names), maxAge),
+            healthProbe.resolveMasters(withAdvice ? select(view(), names) : List.of()),
             healthProbe.recheck(process.refusals(), maxAge))
         .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS)
         .join();

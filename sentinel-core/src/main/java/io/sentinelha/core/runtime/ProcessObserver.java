@@ -64,7 +64,10 @@ record ProcessObserver(
                         m.status(), m.unreachable(), m.discoveryError(), connection)));
     Observations.Network network =
         new Observations.Network(
-            now, certificates.get().map(CertificateWatcher::handshakes).orElse(Map.of()));
+            now,
+            certificates.get().map(CertificateWatcher::handshakes).orElse(Map.of()),
+            links.get().addresses(),
+            links.get().lookupFailures());
     return new Observations(
         connection, usesTls, refusals, minReplicas, this::lastSwitch, findings, network);
   }

@@ -93,8 +93,13 @@ final class FaultFindings {
           OUTAGE, cause.text() + "; it counts as DOWN and cannot be failed over", "");
     }
     Finding cause = obstacle.get();
-    return cause.escalated(
-        OUTAGE, down + " and cannot be failed over: " + cause.text(), "bring the master back, or ");
+    return HostNameHints.ofUnreachable(
+        facts,
+        master.node().address(),
+        cause.escalated(
+            OUTAGE,
+            down + " and cannot be failed over: " + cause.text(),
+            "bring the master back, or "));
   }
 
   private String explain() {
@@ -190,6 +195,7 @@ final class FaultFindings {
                 "supervisor-down",
                 "supervisor " + at + " is running but rejects its peers (" + refusal + ")",
                 Rejections.remedy(refusal));
-    found.add(finding.about(at).from(peer.downSince()));
+    Finding hinted = refusal.isEmpty() ? HostNameHints.ofUnreachable(facts, at, finding) : finding;
+    found.add(hinted.about(at).from(peer.downSince()));
   }
 }

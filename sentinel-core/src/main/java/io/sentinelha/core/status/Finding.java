@@ -90,6 +90,11 @@ public record Finding(
     return new Finding(severity, impact, code, subject, other, since, remedy, command);
   }
 
+  /** The new remedy must end with the command, if there is one. */
+  Finding withRemedy(String other) {
+    return new Finding(severity, impact, code, subject, text, since, other, command);
+  }
+
   /** Appends the command to the remedy. */
   Finding withCommand(String line) {
     String whole = remedy.isEmpty() ? line : remedy + ": " + line;

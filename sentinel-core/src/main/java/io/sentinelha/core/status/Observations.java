@@ -46,9 +46,15 @@ public record Observations(
    * What a new connection to a node or peer meets.
    *
    * @param at the time of day, by which certificates are judged
+   * @param addresses the last known address of each host name
+   * @param lookupFailures the reason for each host name that cannot be resolved
    */
-  public record Network(Instant at, Map<Endpoint, Handshake> handshakes) {
-    static final Network UNKNOWN = new Network(Instant.EPOCH, Map.of());
+  public record Network(
+      Instant at,
+      Map<Endpoint, Handshake> handshakes,
+      Map<String, String> addresses,
+      Map<String, String> lookupFailures) {
+    static final Network UNKNOWN = new Network(Instant.EPOCH, Map.of(), Map.of(), Map.of());
   }
 
   /** A failover or switchover that replaced the master at {@code former}. */

@@ -79,13 +79,14 @@ final class WriteFindings {
     if (!link.isLost(facts.now()) && !isSilent) {
       return Optional.empty();
     }
-    return Optional.of(
+    Finding finding =
         Finding.critical(
                 "master-unreachable",
                 "master %s does not answer; it is marked as down after %s ms"
                     .formatted(node.address(), master.settings().downAfterMillis()),
                 "bring the master back, or wait for the failover")
-            .from(link.lastValidReply()));
+            .from(link.lastValidReply());
+    return Optional.of(HostNameHints.ofUnreachable(facts, node.address(), finding));
   }
 
   private Optional<Finding> loading() {

@@ -68,6 +68,8 @@ final class HostResolverTest {
         new HostResolver(broken, Map.of("a", "10.0.0.1"), (n, a) -> news.add(a))) {
       assertThat(find(lookups, "a")).contains("10.0.0.1");
       assertThat(find(lookups, "b")).isEmpty();
+      assertThat(lookups.failures()).containsKey("b");
+      assertThat(lookups.addresses()).isEqualTo(Map.of("a", "10.0.0.1"));
     }
   }
 

@@ -1,0 +1,70 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.TextValidator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Adds what is known about DNS to a finding about a failed connection to a host name. A name that
+ * does not resolve, or has an old address, looks like a dead server or a firewall.
+ */
+final class HostNameHints {
+
+  private static final Pattern MASTER_HOST = Pattern.compile("(?m)^master_host:(\\S+)");
+
+  private HostNameHints() {}
+
+  /** For a finding that a replica is down, or does not replicate. */
+  static Finding ofReplica(MasterFacts facts, NodeView replica, Finding finding) {
+    if (replica.isDown()) {
+      return Rejections.of(facts, replica).isPresent()
+          ? finding
+          : ofUnreachable(facts, replica.address(), finding);
+    }
+    boolean isConnecting =
+        !replica.replicationUp() && !replica.infoText().contains("master_sync_in_progress:1");
+    return MASTER_HOST
+        .matcher(replica.infoText())
+        .results()
+        .map(line -> line.group(1))
+        .filter(host -> isConnecting && HostName.isName(host))
+        .findFirst()
+        .map(host -> hinted(facts, host, finding, "the replica"))
+        .orElse(finding);
+  }
+
+  /** For a finding that this supervisor cannot reach a node or peer. */
+  static Finding ofUnreachable(MasterFacts facts, Endpoint at, Finding finding) {
+    return HostName.isName(at.host())
+        ? hinted(facts, at.host(), finding, "the supervisors")
+        : finding;
+  }
+
+  private static Finding hinted(MasterFacts facts, String host, Finding finding, String caller) {
+    Observations.Network network = facts.observed().network();
+    Optional<String> address = lookUp(network.addresses(), host);
+    Optional<String> failure = lookUp(network.lookupFailures(), host);
+    if (failure.isPresent()) {
+      String last = address.map(known -> ", and its last address was " + known).orElse("");
+      return finding
+          .withText(
+              "%s; the name %s does not resolve (%s)%s"
+                  .formatted(finding.text(), host, TextValidator.printable(failure.get()), last))
+          .withRemedy(
+              "if %s is running, repair DNS or that name's record. Otherwise, %s"
+                  .formatted(host, finding.remedy()));
+    }
+    String here = address.map(known -> " (it resolves to " + known + " here)").orElse("");
+    return finding.withRemedy(
+        "if %s has moved, check that DNS gives %s its new address%s; a cache can keep the old one. Otherwise, %s"
+            .formatted(host, caller, here, finding.remedy()));
+  }
+
+  private static Optional<String> lookUp(Map<String, String> byName, String host) {
+    return Optional.ofNullable(byName.getOrDefault(host, byName.get(HostName.comparable(host))));
+  }
+}
