@@ -24,7 +24,7 @@ final class ReplicaFindings {
       long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
       found = Optional.of(unlinked(facts, replica).from(since));
     }
-    return found.map(finding -> finding.about(replica.address()));
+    return found.map(f -> HostNameHints.ofReplica(facts, replica, f).about(replica.address()));
   }
 
   /** Whether the replica has acknowledged writes since this supervisor marked it as down. */
