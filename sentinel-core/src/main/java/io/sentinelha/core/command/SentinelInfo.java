@@ -74,6 +74,9 @@ final class SentinelInfo {
             .with("redis_version", COMPATIBLE_VERSION)
             .with("sentinelha_version", host.version())
             .with("sentinelha_votes", view.get().canVote() ? 1 : 0);
+    if (view.get().tiltSince() >= 0 && !view.get().savingFails()) {
+      lines.with("sentinelha_votes_in_tilt", 1);
+    }
     // Without it, peers count this one as a Redis Sentinel.
     if (view.get().electorate().isPresent()) {
       lines.with("sentinelha_list", 1);

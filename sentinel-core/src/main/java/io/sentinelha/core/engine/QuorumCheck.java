@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The result of SENTINEL CKQUORUM: whether an automatic failover is possible now.
  *
- * @param usable supervisors that are up and can vote
+ * @param usable supervisors that are up and could lead a failover
  * @param quorum whether they are enough to mark the master as objectively down
  * @param majority whether they are enough to elect a leader
  * @param restraint what blocks automatic failover regardless of the votes
@@ -16,8 +16,16 @@ import java.util.Optional;
 public record QuorumCheck(
     int usable, boolean quorum, boolean majority, Optional<Restraint> restraint) {
 
-  static QuorumCheck of(int usable, int voters, int wanted, Optional<Restraint> restraint) {
-    return new QuorumCheck(usable, usable >= wanted, usable >= Ballot.majority(voters), restraint);
+  /** The quorum applies to the down reports and to the votes. */
+  static QuorumCheck of(
+      int usable,
+      int reporting,
+      int voting,
+      int voters,
+      int wanted,
+      Optional<Restraint> restraint) {
+    boolean quorum = usable > 0 && Math.min(reporting, voting) >= wanted;
+    return new QuorumCheck(usable, quorum, voting >= Ballot.majority(voters), restraint);
   }
 
   public boolean isPassed() {

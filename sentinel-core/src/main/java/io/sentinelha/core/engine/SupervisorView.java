@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * An immutable snapshot of a supervisor's state, safe to read from any thread. Times are on the
@@ -185,26 +188,39 @@ public record SupervisorView(
 
   /** Whether an automatic failover of this master is possible now. */
   public QuorumCheck checkQuorum(PrimaryView master) {
-    int peers =
-        (int)
-            master.peers().stream()
-                .filter(p -> !p.isDown() && !p.abstains() && isVoter(p.runId()))
-                .count();
-    int usable = canVote() && isVoter(myId) ? peers + 1 : peers;
-    return QuorumCheck.of(usable, voters(master), master.settings().quorum(), master.restraint());
+    return QuorumCheck.of(
+        count(master, canVote(), peer -> !peer.abstains()),
+        count(master, tiltSince < 0, peer -> !peer.isInTilt()),
+        count(master, !savingFails, PeerView::votes),
+        voters(master),
+        master.settings().quorum(),
+        master.restraint());
+  }
+
+  private int count(PrimaryView master, boolean self, Predicate<PeerView> filter) {
+    long peers =
+        master.peers().stream()
+            .filter(p -> !p.isDown() && isVoter(p.runId()))
+            .filter(filter)
+            .count();
+    return (int) peers + (self && isVoter(myId) ? 1 : 0);
   }
 
   /** A copy with newer information on which peers cannot vote. */
   public SupervisorView withAbstentions(Map<Endpoint, Boolean> abstains) {
+    return withPeers(p -> p.with(abstains.getOrDefault(p.address(), p.abstains()), p.isInTilt()));
+  }
+
+  /** A copy that knows which peers abstain only because they are in tilt mode. */
+  public SupervisorView withPeersInTilt(Set<Endpoint> inTilt) {
+    return withPeers(p -> p.with(p.abstains(), inTilt.contains(p.address())));
+  }
+
+  private SupervisorView withPeers(UnaryOperator<PeerView> change) {
     Map<String, PrimaryView> masters = new LinkedHashMap<>();
     primaries.forEach(
         (name, master) ->
-            masters.put(
-                name,
-                master.withPeers(
-                    master.peers().stream()
-                        .map(p -> p.abstaining(abstains.getOrDefault(p.address(), p.abstains())))
-                        .toList())));
+            masters.put(name, master.withPeers(master.peers().stream().map(change).toList())));
     return new SupervisorView(
         myId,
         currentEpoch,
@@ -238,7 +254,10 @@ public record SupervisorView(
     return Electorate.versionOf(electorate);
   }
 
-  /** A supervisor cannot vote in tilt mode or while it cannot save its state. */
+  /**
+   * Whether it takes a full part in elections. In tilt mode it only votes; while it cannot save its
+   * state, it only reports a master as down.
+   */
   public boolean canVote() {
     return tiltSince < 0 && !savingFails;
   }
@@ -295,7 +314,8 @@ public record SupervisorView(
    * @param sharedBy how many masters use the link
    * @param heardAt when its last hello arrived, or else when it was discovered
    * @param votedFor its last reported vote
-   * @param abstains whether its last INFO, at most ten seconds old, says that it cannot vote
+   * @param abstains whether its last INFO, at most ten seconds old, says that it cannot lead
+   * @param isInTilt whether tilt mode is known to be the only reason for that
    */
   public record PeerView(
       String runId,
@@ -308,9 +328,43 @@ public record SupervisorView(
       Optional<String> votedFor,
       Epoch votedIn,
       boolean abstains,
-      boolean isPlain) {
+      boolean isPlain,
+      boolean isInTilt) {
 
-    private PeerView abstaining(boolean value) {
+    /** The released constructor. */
+    public PeerView(
+        String runId,
+        Endpoint address,
+        LinkView link,
+        int sharedBy,
+        long downSince,
+        boolean saysPrimaryIsDown,
+        long heardAt,
+        Optional<String> votedFor,
+        Epoch votedIn,
+        boolean abstains,
+        boolean isPlain) {
+      this(
+          runId,
+          address,
+          link,
+          sharedBy,
+          downSince,
+          saysPrimaryIsDown,
+          heardAt,
+          votedFor,
+          votedIn,
+          abstains,
+          isPlain,
+          false);
+    }
+
+    /** Whether it would grant a vote. */
+    public boolean votes() {
+      return !abstains || isInTilt;
+    }
+
+    private PeerView with(boolean abstaining, boolean inTilt) {
       return new PeerView(
           runId,
           address,
@@ -321,8 +375,9 @@ public record SupervisorView(
           heardAt,
           votedFor,
           votedIn,
-          value,
-          isPlain);
+          abstaining,
+          isPlain,
+          inTilt);
     }
 
     public boolean isDown() {

@@ -9,15 +9,18 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.NodePermission;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -53,16 +56,34 @@ final class HealthProbe {
     this.clock = clock;
   }
 
-  /** Asks the peers whether they can vote; the engine asks them only every ten seconds. */
-  CompletableFuture<Map<Endpoint, Boolean>> abstentions(SupervisorView view, long maxAgeMillis) {
+  /**
+   * Asks the peers whether they can vote; the engine asks them only every ten seconds.
+   *
+   * @return a function that adds their answers to a view
+   */
+  CompletableFuture<UnaryOperator<SupervisorView>> voters(SupervisorView view, long maxAgeMillis) {
     return ask(
-        view.primaries().values().stream()
-            .flatMap(master -> master.peers().stream())
-            .filter(peer -> !peer.isDown())
-            .map(PeerView::address),
-        VOTES,
-        maxAgeMillis,
-        reply -> Optional.of(NodeInfo.parse(String.join("\n", reply)).abstains()));
+            view.primaries().values().stream()
+                .flatMap(master -> master.peers().stream())
+                .filter(peer -> !peer.isDown())
+                .map(PeerView::address),
+            VOTES,
+            maxAgeMillis,
+            reply -> Optional.of(String.join("\n", reply)))
+        .thenApply(infos -> current -> withVoters(current, infos));
+  }
+
+  private static SupervisorView withVoters(SupervisorView view, Map<Endpoint, String> infos) {
+    Map<Endpoint, Boolean> abstains = new HashMap<>();
+    Set<Endpoint> inTilt = new HashSet<>();
+    infos.forEach(
+        (peer, info) -> {
+          abstains.put(peer, NodeInfo.parse(info).abstains());
+          if (info.contains("sentinelha_votes_in_tilt:1")) {
+            inTilt.add(peer);
+          }
+        });
+    return view.withAbstentions(abstains).withPeersInTilt(inTilt);
   }
 
   /** Reads the setting where it is on, and the supervisors do not enforce a value. */

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +112,7 @@ final class LiveOverview implements Overview, AutoCloseable {
    */
   private HealthReport health(Collection<String> names, long waitMillis, boolean withAdvice) {
     long maxAge = names.size() <= MAX_REFRESHED ? FRESH_MILLIS : FLEET_CONFIG_MILLIS;
-    var voters = healthProbe.abstentions(view(), FRESH_MILLIS);
+    var voters = healthProbe.voters(view(), FRESH_MILLIS);
     CompletableFuture.allOf(
             voters,
             healthProbe.readMinReplicas(select(view(), names), maxAge),
@@ -119,7 +120,7 @@ final class LiveOverview implements Overview, AutoCloseable {
             healthProbe.recheck(process.refusals(), maxAge))
         .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS)
         .join();
-    SupervisorView current = view().withAbstentions(voters.getNow(Map.of()));
+    SupervisorView current = voters.getNow(UnaryOperator.identity()).apply(view());
     Observations observed = process.observe(current, healthProbe.minReplicas(), withAdvice);
     return HealthReport.of(current, select(current, names), clock.getAsLong(), observed);
   }
@@ -130,9 +131,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<SupervisorView> viewWithCurrentVoters() {
-    return healthProbe
-        .abstentions(view(), FRESH_MILLIS)
-        .thenApply(abstains -> view().withAbstentions(abstains));
+    return healthProbe.voters(view(), FRESH_MILLIS).thenApply(answers -> answers.apply(view()));
   }
 
   @Override

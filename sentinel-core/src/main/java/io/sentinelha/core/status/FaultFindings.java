@@ -174,7 +174,9 @@ final class FaultFindings {
                     "supervisor-abstains",
                     "supervisor "
                         + at
-                        + " cannot vote: it cannot save its state, or is in tilt mode",
+                        + (peer.isInTilt()
+                            ? " is in tilt mode: it votes, but reports no master as down and leads no failover"
+                            : " cannot lead a failover: it cannot save its state, or is in tilt mode"),
                     "see its log")
                 .about(at));
       }

@@ -61,13 +61,26 @@ final class WriteFindings {
 
   private List<Finding> refusals() {
     return Stream.of(
-            awaited().or(() -> LosslessFindings.fault(master, commands)),
+            awaited().or(this::noTerm),
             appendFailed(),
             outOfMemory(),
             tooFewReplicas(),
             tooManyClients())
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Even a forced view change needs the votes of a majority. */
+  private Optional<Finding> noTerm() {
+    return LosslessFindings.fault(master, commands)
+        .map(
+            fault ->
+                facts.view().checkQuorum(master).majority()
+                    ? fault
+                    : Finding.critical(
+                        fault.code(),
+                        fault.text(),
+                        "start or repair a majority of the supervisors, and the servers that are down"));
   }
 
   private Optional<Finding> unreachable() {
