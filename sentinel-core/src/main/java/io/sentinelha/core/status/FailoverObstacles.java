@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,12 @@ final class FailoverObstacles {
     if (cluster.isPresent()) {
       return cluster.map(c -> c.escalated("no-majority", "this supervisor " + c.text(), ""));
     }
-    String usable = "only " + check.usable() + " of the supervisors can vote, ";
+    String usable = "only " + check.usable() + " of the supervisors could lead a failover, ";
+    if (check.majority()
+        && (view.tiltSince() >= 0 || master.peers().stream().anyMatch(PeerView::isInTilt))) {
+      String text = usable + "and the quorum is " + master.settings().quorum() + nonVoters();
+      return Optional.of(Finding.critical("no-quorum", text, "wait until tilt mode ends"));
+    }
     if (check.majority()) {
       int quorum = Math.min(check.usable(), Ballot.majority(view.voters(master)));
       return Optional.of(
@@ -73,18 +79,26 @@ final class FailoverObstacles {
               .withCommand(commands.set("quorum", quorum)));
     }
     boolean isAnyAbstaining =
-        !view.canVote() || master.peers().stream().anyMatch(p -> !p.isDown() && p.abstains());
+        view.savingFails() || master.peers().stream().anyMatch(p -> !p.isDown() && !p.votes());
     String text = usable + "which is not a majority" + nonVoters();
     String remedy =
         isAnyAbstaining
             ? "repair the supervisors that cannot vote; their logs name the cause"
             : "start the missing supervisors";
     return Optional.of(
-        master.node().isDown() && master.promotable() > 0 && view.canVote()
+        master.node().isDown() && master.promotable() > 0 && canForceAlone()
             ? Finding.critical(
                     "no-majority", text, remedy + ". To promote a replica without a vote")
                 .withCommand(commands.sentinel("failover"))
             : Finding.critical("no-majority", text, remedy));
+  }
+
+  /** Whether the engine would carry out a forced failover without votes. */
+  private boolean canForceAlone() {
+    return view.canVote()
+        && view.isVoter(view.myId())
+        && !master.settings().isLossless()
+        && LosslessFindings.report(master.node()).flatMap(Report::view).isEmpty();
   }
 
   private String nonVoters() {
@@ -97,6 +111,8 @@ final class FailoverObstacles {
         reasons.add(
             peer.address()
                 + (facts.refusal(peer.address()).isEmpty() ? " is down" : " rejects this one"));
+      } else if (peer.isInTilt()) {
+        reasons.add(peer.address() + " is in tilt mode");
       } else if (peer.abstains()) {
         reasons.add(peer.address() + " cannot save its state or is in tilt mode");
       } else if (!view.isVoter(peer.runId())) {

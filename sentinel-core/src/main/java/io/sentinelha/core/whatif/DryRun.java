@@ -142,7 +142,7 @@ final class DryRun {
             peer ->
                 peers.put(peer.address(), SimulatedPeer.asSeen(peer, master.settings(), liveNow)));
     peers.replaceAll(
-        (address, peer) -> lost.contains(address) ? new SimulatedPeer(false, false) : peer);
+        (address, peer) -> lost.contains(address) ? new SimulatedPeer(false, false, false) : peer);
     perform(engine.step(START, new Event.Retune(0, periods(view))));
     view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
     Optional<Restraint> restraint =

@@ -9,17 +9,19 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import java.util.Optional;
 
 /**
- * A simulated peer. If it is reachable, it agrees that the master is down and votes for the first
- * candidate, unless it has reported that it cannot vote.
+ * A simulated peer. If it is reachable, it agrees that the master is down, unless in tilt, and
+ * votes for the first candidate, unless it has reported that it cannot vote.
  */
-record SimulatedPeer(boolean isAlive, boolean abstains) implements SimulatedParty {
+record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
+    implements SimulatedParty {
 
   private static final String NO_VOTE = "*";
 
   static SimulatedPeer asSeen(PeerView peer, PrimarySettings settings, long liveNow) {
     return new SimulatedPeer(
         SimulatedParty.answers(peer.link(), peer.isDown(), settings.downAfterMillis(), liveNow),
-        peer.abstains());
+        !peer.votes(),
+        peer.isInTilt());
   }
 
   @Override
@@ -49,7 +51,7 @@ record SimulatedPeer(boolean isAlive, boolean abstains) implements SimulatedPart
               send.link(),
               send.attempt(),
               question.masterId(),
-              true,
+              !isInTilt,
               abstains ? NO_VOTE : question.candidate().orElse(NO_VOTE),
               question.candidate().isPresent() && !abstains ? question.epoch() : 0));
     }

@@ -144,10 +144,11 @@ public final class WhatIf {
   }
 
   private static String describe(PeerView peer, boolean agrees, long now) {
+    if (peer.isInTilt() && !peer.isDown()) {
+      return "is in tilt mode: would vote, but not agree that the master is down";
+    }
     if (agrees) {
-      return peer.abstains()
-          ? "cannot vote: it cannot save its state, or is in tilt mode"
-          : "would agree";
+      return peer.abstains() ? "cannot vote: it cannot save its state" : "would agree";
     }
     if (peer.isDown()) {
       return "unreachable: down for " + (now - peer.downSince()) + " ms";

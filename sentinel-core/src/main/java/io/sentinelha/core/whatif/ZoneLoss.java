@@ -146,7 +146,7 @@ public final class ZoneLoss {
 
   private Stream<PeerView> survivingVoters() {
     return master.peers().stream()
-        .filter(peer -> view.isVoter(peer.runId()) && !peer.abstains())
+        .filter(peer -> view.isVoter(peer.runId()) && peer.votes())
         .filter(peer -> survives(peer.address(), peer.link(), peer.isDown()));
   }
 
