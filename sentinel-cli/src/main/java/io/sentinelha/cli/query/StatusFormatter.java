@@ -92,7 +92,7 @@ final class StatusFormatter {
     out.println(
         TextValidator.visible(
             String.format(
-                "%s: quorum %s, %s of %s supervisors can vote, epoch %s, write-safety %s",
+                "%s: quorum %s, %s of %s supervisors usable, epoch %s, write-safety %s",
                 master.path("name").asText(),
                 master.at("/settings/quorum").asText(),
                 master.path("usable").asText(),
