@@ -167,6 +167,26 @@ final class ExplainedFailoverTest {
     }
   }
 
+  @Test
+  void everySupervisorRecordsASwitchoverAsOrdered() throws Exception {
+    try (ProcessGroup group =
+        ProcessGroup.start(Product.group(5_000), directory.resolve("group"))) {
+      lines(group.supervisors().get(0), "switchover", ProcessGroup.NAME);
+
+      for (ServerProcess supervisor : group.supervisors()) {
+        Await.until(
+            "the supervisor knows the cause",
+            WAIT_MILLIS,
+            () -> {
+              try (RespClient client = group.supervisorAt(supervisor.port)) {
+                return RespClient.text(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME))
+                    .contains("\"cause\":\"ordered\"");
+              }
+            });
+      }
+    }
+  }
+
   private List<String> lines(ServerProcess supervisor, String... words)
       throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of(words));

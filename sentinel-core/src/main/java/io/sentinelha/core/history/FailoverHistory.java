@@ -128,6 +128,52 @@ public final class FailoverHistory implements AutoCloseable {
   /** Adds a record, replacing an earlier one of the same attempt. Does not block. */
   public synchronized void submit(Account account) {
     waiting.put(account.id(), new PendingRecord(account, offset.getAsLong()));
+    markUnsaved();
+  }
+
+  /**
+   * Takes the cause of an attempt from a peer's record of it, if that peer started the attempt and
+   * this supervisor saw no cause.
+   *
+   * @return whether the peer's record had the cause
+   */
+  public boolean adoptCause(String id, String peerRecord) {
+    Optional<String> cause = causeSeenByInitiator(id, peerRecord);
+    if (cause.isEmpty()) {
+      return false;
+    }
+    rendered(Integer.MAX_VALUE);
+    rendering.lock();
+    try {
+      int at = lastOf(id);
+      if (at >= 0) {
+        entries.set(at, entries.get(at).withKnownCause(cause.get()));
+      }
+    } finally {
+      rendering.unlock();
+    }
+    markUnsaved();
+    return true;
+  }
+
+  private static Optional<String> causeSeenByInitiator(String id, String peerRecord) {
+    try {
+      JsonNode json = new ObjectMapper().readTree(peerRecord);
+      // A candidate that lost may have had another reason than the leader.
+      boolean isInitiator =
+          json.path("standing").asText().equals("leader")
+              || (json.path("standing").asText().equals("candidate")
+                  && json.path("outcome").asText().equals("aborted")
+                  && !json.path("leader").isTextual());
+      return Optional.of(json.path("cause").asText())
+          .filter(any -> isInitiator && json.path("id").asText().equals(id))
+          .filter(cause -> cause.matches("[a-z-]{1,30}"));
+    } catch (IOException e) {
+      return Optional.empty(); // Not a record, such as the empty reply of a peer without one.
+    }
+  }
+
+  private synchronized void markUnsaved() {
     isUnsaved = true;
     notifyAll();
   }
@@ -223,7 +269,7 @@ public final class FailoverHistory implements AutoCloseable {
       FailoverHistoryEntry old = entries.get(at);
       ObjectNode update = FailoverRecordJson.of(account, pending.offset());
       if (old.isContinuedBy(update)) {
-        entries.set(at, old.continuedBy(update, pending.offset()));
+        entries.set(at, old.continuedBy(update, pending.offset()).withKnownCause(old.cause()));
         return;
       }
       at = -1; // A different attempt in the same epoch.
@@ -232,7 +278,7 @@ public final class FailoverHistory implements AutoCloseable {
     FailoverHistoryEntry entry =
         FailoverHistoryEntry.of(FailoverRecordJson.of(account, when), when);
     if (at >= 0) {
-      entries.set(at, entry);
+      entries.set(at, entry.withKnownCause(entries.get(at).cause()));
     } else {
       entries.add(entry);
     }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -25,6 +26,9 @@ record FailoverHistoryEntry(
     long offset,
     Optional<ObjectNode> earlier,
     String json) {
+
+  /** The cause in the record of a supervisor that did not see the master fail. */
+  static final String UNSEEN = "unseen";
 
   private static final String UNDER_WAY = "under-way";
 
@@ -74,6 +78,24 @@ record FailoverHistoryEntry(
     Map<String, String> fields = new LinkedHashMap<>(Map.of("master", master));
     fields.putAll(summary);
     return fields;
+  }
+
+  String cause() {
+    return summary.getOrDefault("cause", "");
+  }
+
+  /** A copy with this cause, unless it has one of its own. */
+  FailoverHistoryEntry withKnownCause(String known) {
+    if (!cause().equals(UNSEEN) || known.equals(UNSEEN)) {
+      return this;
+    }
+    try {
+      ObjectNode whole = new ObjectMapper().readValue(json, ObjectNode.class).put("cause", known);
+      return new FailoverHistoryEntry(
+          id, master, summary(whole), offset, earlier, whole.toString());
+    } catch (IOException e) {
+      throw new AssertionError("a rendered record is valid JSON", e);
+    }
   }
 
   /** Whether it was loaded from the file. */

@@ -102,6 +102,7 @@ public final class Supervisor implements AutoCloseable {
   private final Optional<PodLabeller> labeller;
   private final DemotedMasterWatcher demotedMasters;
   private final Optional<CertificateWatcher> certificates;
+  private final CauseLookup causes;
   private final AtomicLong lastRequest = new AtomicLong();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -160,6 +161,7 @@ public final class Supervisor implements AutoCloseable {
         new EngineLoop(
             engine, stepper, clock, this::perform, links::ioBarrier, this::broken, observer);
     this.demotedMasters = new DemotedMasterWatcher(this::view, probe(), clock);
+    this.causes = new CauseLookup(this::view, probe(), history);
     this.certificates =
         settings.tls().isOn()
             ? Optional.of(
@@ -394,6 +396,7 @@ public final class Supervisor implements AutoCloseable {
       }
     } else if (effect instanceof Effect.RecordFailover chronicle) {
       history.submit(chronicle.account());
+      causes.recorded(chronicle.account());
       observer.onAccount(chronicle.account());
     } else if (effect instanceof Effect.RunScript script) {
       scripts.run(script);
@@ -441,6 +444,7 @@ public final class Supervisor implements AutoCloseable {
     labeller.ifPresent(PodLabeller::close);
     demotedMasters.close();
     certificates.ifPresent(CertificateWatcher::close);
+    causes.close();
     scripts.close();
     loop.stop();
     links.close();

@@ -57,13 +57,18 @@ final class FailoverHistoryTest {
   }
 
   private static Account account(String master, long epoch, Account.Outcome outcome) {
+    return account(master, epoch, outcome, Account.Cause.SILENCE);
+  }
+
+  private static Account account(
+      String master, long epoch, Account.Outcome outcome, Account.Cause cause) {
     Endpoint from = new Endpoint("10.0.0.1", 6379);
     return new Account(
         master,
         epoch,
         "a".repeat(40),
         Account.Standing.LEADER,
-        Account.Cause.SILENCE,
+        cause,
         outcome,
         "",
         from,
@@ -324,5 +329,27 @@ final class FailoverHistoryTest {
     write.assertAwaitedBy(history::close);
 
     assertThat(file()).content().contains("orders:1");
+  }
+
+  @Test
+  void anUnseenCauseIsTakenFromTheLeaderAndKept() throws Exception {
+    Account unseen = account("orders", 2, Account.Outcome.SWITCHED, Account.Cause.UNSEEN);
+    String peer = "{\"id\":\"orders:%s\",\"standing\":\"%s\",\"cause\":\"%s\"}";
+    try (FailoverHistory history = open()) {
+      history.submit(account("orders", 1));
+      history.submit(unseen);
+
+      assertThat(history.adoptCause("orders:2", "")).isFalse();
+      assertThat(history.adoptCause("orders:2", peer.formatted(2, "voter", "refused"))).isFalse();
+      assertThat(history.adoptCause("orders:2", peer.formatted(2, "leader", "ordered"))).isTrue();
+      history.adoptCause("orders:1", peer.formatted(1, "leader", "ordered"));
+      history.submit(unseen);
+    }
+
+    try (FailoverHistory history = open()) {
+      assertThat(history.list("orders", 2))
+          .extracting(summary -> summary.get("cause"))
+          .containsExactly("ordered", "silence");
+    }
   }
 }
