@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import io.sentinelha.core.engine.TextValidator;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -44,9 +45,8 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
     List<KeyValuePair> pairs = event.getKeyValuePairs();
     if (pairs != null) {
       for (KeyValuePair pair : pairs) {
-        text.append(' ').append(pair.key).append("=\"");
-        appendPrintable(text, String.valueOf(pair.value));
-        text.append('"');
+        text.append(' ').append(pair.key).append('=');
+        appendPrintable(text, TextValidator.quoted(String.valueOf(pair.value)));
       }
     }
     return text.toString();

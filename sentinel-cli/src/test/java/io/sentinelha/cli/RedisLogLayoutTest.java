@@ -47,6 +47,13 @@ final class RedisLogLayoutTest {
   }
 
   @Test
+  void aValueCannotEndItsQuotes() {
+    LoggingEvent event = event(Level.WARN, "refused");
+    event.setKeyValuePairs(List.of(new KeyValuePair("says", "\"a\"\n\\")));
+    assertThat(line(event)).endsWith(" says=\"\\\"a\\\"\\x0a\\\\\"\n");
+  }
+
+  @Test
   void aFailureFollowsInLinesOfItsOwn() {
     LoggingEvent event = event(Level.ERROR, "failed");
     event.setThrowableProxy(

@@ -248,9 +248,8 @@ final class ManagementCommands {
   }
 
   private void pause(CommandCall call, String name, long millis, long stamp, String reason) {
-    String words = reason.replace('"', '\''); // Events show the reason in double quotes.
     long wall = System.currentTimeMillis();
-    submit(call, id -> new Event.PauseFailovers(id, name, millis, wall, stamp, words));
+    submit(call, id -> new Event.PauseFailovers(id, name, millis, wall, stamp, reason));
   }
 
   /** Parses the optional STAMP at the end of a request; 0 if there is none. */

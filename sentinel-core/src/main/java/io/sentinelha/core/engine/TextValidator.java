@@ -100,6 +100,11 @@ public final class TextValidator {
     return shown.toString();
   }
 
+  /** Puts a text in double quotes, with a backslash before each quote and backslash in it. */
+  public static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
   /** Truncates a long text. */
   public static String truncate(String text) {
     int length = text.codePointCount(0, text.length());

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.ClusterEffect;
 import io.sentinelha.quorum.roster.ClusterError;
@@ -287,7 +288,10 @@ public final class Membership implements AutoCloseable {
             release();
           } else if (!isFailing) {
             isFailing = true;
-            announce(Notice.Level.WARNING, "-cluster-save-failed", "reason=\"" + failure + "\"");
+            announce(
+                Notice.Level.WARNING,
+                "-cluster-save-failed",
+                "reason=" + TextValidator.quoted(String.valueOf(failure)));
           }
         });
   }
