@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PauseTest {
 
   private static final int WAIT_MILLIS = 60_000;
+  private static final String REASON = "new \"racks\" in C:\\";
 
   @Test
   void aPausedMasterIsReplacedOnlyAfterResume(@TempDir Path directory)
@@ -28,7 +29,7 @@ final class PauseTest {
           "all supervisors accept the pause",
           WAIT_MILLIS,
           () ->
-              ask(group, 0, "PAUSE", ProcessGroup.NAME, "3600", "REASON", "new racks")
+              ask(group, 0, "PAUSE", ProcessGroup.NAME, "3600", "REASON", REASON)
                   .contains("Paused at 3 of 3 supervisors"));
       int before = group.primary().port;
       group.primary().kill();
@@ -38,8 +39,9 @@ final class PauseTest {
             WAIT_MILLIS,
             () -> supervisor.output().contains("+failover-held-back"));
       }
-      assertThat(ask(group, 1, "CKQUORUM", ProcessGroup.NAME))
-          .contains("PAUSED 3 usable", "new racks");
+      assertThat(group.supervisors().get(0).output())
+          .contains("operator: new \\\"racks\\\" in C:\\\\\"\n");
+      assertThat(ask(group, 1, "CKQUORUM", ProcessGroup.NAME)).contains("PAUSED 3 usable", REASON);
 
       // All supervisors are killed, so the first one can only learn of the pause from its disk.
       for (ServerProcess supervisor : group.supervisors()) {
@@ -78,7 +80,7 @@ final class PauseTest {
     try (RespClient client = group.supervisorAt(group.supervisors().get(supervisor).port)) {
       Map<String, String> master =
           RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
-      return "paused by an operator: new racks".equals(master.get("failover-paused-reason"));
+      return ("paused by an operator: " + REASON).equals(master.get("failover-paused-reason"));
     }
   }
 }

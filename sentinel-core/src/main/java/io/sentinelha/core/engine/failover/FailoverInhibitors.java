@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
@@ -54,6 +55,9 @@ public final class FailoverInhibitors {
 
   /** The remaining time and the reason, for an event payload. */
   static String details(EngineContext ctx, Restraint restraint) {
-    return " for " + (restraint.until() - ctx.now) + " ms reason=\"" + restraint.reason() + "\"";
+    return " for "
+        + (restraint.until() - ctx.now)
+        + " ms reason="
+        + TextValidator.quoted(restraint.reason());
   }
 }

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -183,6 +184,6 @@ public final class Switchover {
   private static void aborted(EngineContext ctx, MonitoredMaster master, String why) {
     ctx.announce(
         NoticeFactory.master(
-            Level.WARNING, "-switchover-abort", master, " reason=\"" + why + "\""));
+            Level.WARNING, "-switchover-abort", master, " reason=" + TextValidator.quoted(why)));
   }
 }

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
@@ -33,7 +34,10 @@ final class SaveResultHandler {
   void failed(Event.SaveFailed e) {
     if (!ctx.durability.isFailing()) {
       ctx.announce(
-          new Notice(Notice.Level.WARNING, "-state-save-failed", "reason=\"" + e.reason() + "\""));
+          new Notice(
+              Notice.Level.WARNING,
+              "-state-save-failed",
+              "reason=" + TextValidator.quoted(e.reason())));
     }
     for (MonitoredMaster master : directory.masters()) {
       if (!ctx.durability.isSaved(master.votedVersion)) {
