@@ -41,6 +41,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
           "no route reads a request body: put the parameters in the URL, as in ?to=HOST:PORT\n");
 
   private final EndpointRoutes router;
+  private final HostFilter hosts;
   private final HttpEndpoint.HttpLimits bounds;
   private final HttpConnectionSlots slots;
   private @Nullable Future<?> deadline;
@@ -49,8 +50,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   /** A chunked request, until its first chunk shows whether it has a body. */
   private @Nullable HttpRequest chunked;
 
-  HttpConnection(EndpointRoutes router, HttpEndpoint.HttpLimits bounds, HttpConnectionSlots slots) {
+  HttpConnection(
+      EndpointRoutes router,
+      HostFilter hosts,
+      HttpEndpoint.HttpLimits bounds,
+      HttpConnectionSlots slots) {
     this.router = router;
+    this.hosts = hosts;
     this.bounds = bounds;
     this.slots = slots;
   }
@@ -110,6 +116,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     slots.markBusy(ctx.channel());
     if (request.decoderResult().isFailure()) {
       send(ctx, request, badRequest(request.decoderResult()), false);
+      return;
+    }
+    if (!request.headers().getAll(HttpHeaderNames.HOST).stream().allMatch(hosts::allows)) {
+      send(ctx, request, HostFilter.REFUSAL, false);
       return;
     }
     if (hasBody) {

@@ -78,6 +78,8 @@ public final class HttpEndpoint implements AutoCloseable {
       throws IOException {
     String host = address.host();
     int port = address.port();
+    InetSocketAddress listening = new InetSocketAddress(host, port);
+    HostFilter hosts = HostFilter.of(address, listening);
     HttpConnectionSlots slots = new HttpConnectionSlots(bounds.connections());
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
@@ -97,10 +99,11 @@ public final class HttpEndpoint implements AutoCloseable {
                     address
                         .tls()
                         .ifPresent(tls -> pipeline.addLast(tls.get().newHandler(channel.alloc())));
-                    pipeline.addLast(codec(bounds), new HttpConnection(router, bounds, slots));
+                    pipeline.addLast(
+                        codec(bounds), new HttpConnection(router, hosts, bounds, slots));
                   }
                 })
-            .bind(new InetSocketAddress(host, port))
+            .bind(listening)
             .awaitUninterruptibly();
     if (!attempt.isSuccess()) {
       stop(group);

@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -20,12 +21,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the HTTP server over raw sockets, with valid and misbehaving clients. */
 final class HttpEndpointTest {
 
   private static final int PATIENCE_MILLIS = 30_000;
-  private static final String GET = " HTTP/1.1\r\nHost: x\r\n";
+  private static final String GET = " HTTP/1.1\r\nHost: localhost\r\n";
 
   private final SupervisorMetrics metrics = new SupervisorMetrics();
   private final AtomicReference<Health> health = new AtomicReference<>(new Health(true, "ok\n"));
@@ -78,6 +81,29 @@ final class HttpEndpointTest {
     assertThat(once("GET /healthz" + GET))
         .startsWith("HTTP/1.1 503 ")
         .endsWith("\r\n\r\nthe event loop is not responding\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost:9121, 200",
+    "LOCALHOST, 200",
+    "127.0.0.1:9121, 200",
+    "[::1]:9121, 200",
+    "[::1], 200",
+    "pages.example:9121, 403",
+    "localhost.pages.example, 403",
+    "127.0.0.1.pages.example, 403"
+  })
+  void aLoopbackEndpointRefusesForeignHostNames(String host, int status) throws Exception {
+    assertThat(once("GET /status HTTP/1.1\r\nHost: " + host + "\r\n"))
+        .startsWith("HTTP/1.1 " + status);
+  }
+
+  @Test
+  void anEndpointForTheNetworkTakesAnyHostName() {
+    HttpEndpoint.Address all = new HttpEndpoint.Address("0.0.0.0", 0, Optional.empty());
+
+    assertThat(HostFilter.of(all, new InetSocketAddress(0)).allows("db.example")).isTrue();
   }
 
   @Test
@@ -164,7 +190,7 @@ final class HttpEndpointTest {
     List<Socket> halfOpen = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       Socket client = connect();
-      send(client, i % 2 == 0 ? "GET /metrics HTTP/1.1\r\nHost: x\r\n" : "G");
+      send(client, i % 2 == 0 ? "GET /metrics HTTP/1.1\r\nHost: localhost\r\n" : "G");
       halfOpen.add(client);
     }
     return halfOpen;
