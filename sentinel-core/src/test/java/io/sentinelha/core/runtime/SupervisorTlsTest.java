@@ -1,6 +1,7 @@
 package io.sentinelha.core.runtime;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -228,7 +229,8 @@ final class SupervisorTlsTest {
       throws IOException {
     while (true) {
       Socket plain = master.accept();
-      Socket link = context.get().getSocketFactory().createSocket(plain, null, true);
+      Socket link =
+          requireNonNull(context.get()).getSocketFactory().createSocket(plain, null, true);
       inBackground(
           () -> {
             try (link) {
