@@ -70,11 +70,10 @@ final class CauseLookup implements AutoCloseable {
     thread.schedule(() -> ask(account, roundsLeft - 1), ROUND_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** A Redis Sentinel keeps no records. */
+  /** A Redis Sentinel among them answers with an error, which is ignored. */
   private List<Endpoint> peers(String name) {
     return Optional.ofNullable(view.get().primaries().get(name)).stream()
         .flatMap(master -> master.peers().stream())
-        .filter(peer -> !peer.isPlain())
         .map(PeerView::address)
         .toList();
   }
