@@ -71,6 +71,10 @@ final class LimitedUserTest {
               supervisor.output().contains("to=\"SLAVEOF\"")
                   && supervisor.output().contains("to=\"EXEC\""));
       group.awaitHealthy(WAIT_MILLIS); // Monitoring still works.
+      Cli.Outcome forecast =
+          Cli.run(directory, "what-if", "--pass", "for-supervisors", "-p", "" + supervisor.port);
+      assertThat(forecast.toString()).contains("would refuse its promotion");
+      assertThat(forecast.status()).isEqualTo(5);
     }
   }
 
