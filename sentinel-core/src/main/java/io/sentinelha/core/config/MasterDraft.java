@@ -97,6 +97,7 @@ final class MasterDraft extends ConfigDraft {
       case "failover-pauses-writes" -> settings.withFailsOverAtOnce(!args.isFirst("yes", "no"));
       case "postpone-failover-on-writes" ->
           settings.withPostponesOnWrites(args.isFirst("yes", "no"));
+      case "max-failover-delay" -> settings.withMaxFailoverDelayMillis(args.millis(0, 0));
       case "failover-cooldown" -> settings.withFailoverCooldownMillis(args.millis(0, 0));
       case "write-safety" -> settings.withWriteSafety(writeSafety(value));
       default -> withZoneOption(directive, value);
@@ -123,6 +124,8 @@ final class MasterDraft extends ConfigDraft {
       case "priority-max-lag" -> line(settings.priorityMaxLagMillis());
       case "failover-pauses-writes" -> line(settings.failsOverAtOnce() ? "no" : "");
       case "postpone-failover-on-writes" -> line(settings.postponesOnWrites() ? "" : "no");
+      case "max-failover-delay" ->
+          settings.maxFailoverDelay().stream().mapToObj(ms -> List.of(Long.toString(ms))).toList();
       case "failover-cooldown" -> line(settings.failoverCooldownMillis());
       case "write-safety" ->
           line(settings.writeSafety() == WriteSafety.NONE ? "" : settings.writeSafety().wireName());

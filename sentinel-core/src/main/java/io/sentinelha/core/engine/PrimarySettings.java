@@ -2,6 +2,7 @@ package io.sentinelha.core.engine;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The configuration of one monitored master. Times are in milliseconds.
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param priorityMaxLagMillis how far a replica may be behind the master for its priority to count
  * @param zones the zone policy, node zones and failback settings
  * @param postponesOnWrites whether a failover is postponed while replicas receive client writes
+ * @param maxFailoverDelay as configured; see {@link #maxFailoverDelayMillis}
  */
 public record PrimarySettings(
     int quorum,
@@ -47,12 +49,16 @@ public record PrimarySettings(
     WriteSafety writeSafety,
     long priorityMaxLagMillis,
     ZoneSettings zones,
-    boolean postponesOnWrites) {
+    boolean postponesOnWrites,
+    OptionalLong maxFailoverDelay) {
 
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;
   public static final int DEFAULT_PARALLEL_SYNCS = 1;
   public static final long DEFAULT_PRIORITY_MAX_LAG_MILLIS = 5_000;
+
+  /** About the time that a machine needs to boot. */
+  private static final long DEFAULT_MAX_FAILOVER_DELAY_MILLIS = 60_000;
 
   /** Replicas acknowledge once a second, and servers measure the lag in whole seconds. */
   private static final Guard STANDARD_GUARD = new Guard(1, 3);
@@ -69,10 +75,53 @@ public record PrimarySettings(
     requireAtLeast(0, refusedDownAfterMillis, "connection-refused-down-after-milliseconds");
     requireAtLeast(0, failoverCooldownMillis, "failover-cooldown");
     requireAtLeast(0, priorityMaxLagMillis, "priority-max-lag");
+    requireAtLeast(0, maxFailoverDelay.orElse(0), "max-failover-delay");
     renamedCommands = Map.copyOf(renamedCommands);
   }
 
-  /** The released constructor: later settings have their defaults. */
+  /** The constructor of release 1.0.0: later settings have their defaults. */
+  public PrimarySettings(
+      int quorum,
+      long downAfterMillis,
+      long failoverTimeoutMillis,
+      int parallelSyncs,
+      Credentials auth,
+      Map<String, String> renamedCommands,
+      long rebootDownAfterMillis,
+      long refusedDownAfterMillis,
+      Guard guard,
+      Optional<String> notificationScript,
+      Optional<String> reconfigScript,
+      boolean offsetFirst,
+      boolean failsOverAtOnce,
+      long failoverCooldownMillis,
+      WriteSafety writeSafety,
+      long priorityMaxLagMillis,
+      ZoneSettings zones,
+      boolean postponesOnWrites) {
+    this(
+        quorum,
+        downAfterMillis,
+        failoverTimeoutMillis,
+        parallelSyncs,
+        auth,
+        renamedCommands,
+        rebootDownAfterMillis,
+        refusedDownAfterMillis,
+        guard,
+        notificationScript,
+        reconfigScript,
+        offsetFirst,
+        failsOverAtOnce,
+        failoverCooldownMillis,
+        writeSafety,
+        priorityMaxLagMillis,
+        zones,
+        postponesOnWrites,
+        OptionalLong.empty());
+  }
+
+  /** The constructor of the first release: later settings have their defaults. */
   public PrimarySettings(
       int quorum,
       long downAfterMillis,
@@ -140,6 +189,12 @@ public record PrimarySettings(
         ? kept.withSyncReplicas(kept.minReplicas())
             .withSyncReads(writeSafety == WriteSafety.LINEARIZABLE)
         : kept;
+  }
+
+  /** How long all protective waits of one outage may hold back a failover together. */
+  public long maxFailoverDelayMillis() {
+    return maxFailoverDelay.orElse(
+        Math.min(DEFAULT_MAX_FAILOVER_DELAY_MILLIS, failoverTimeoutMillis));
   }
 
   public boolean isLossless() {
@@ -221,6 +276,10 @@ public record PrimarySettings(
     return copy(c -> c.postponesOnWrites = value);
   }
 
+  public PrimarySettings withMaxFailoverDelayMillis(long value) {
+    return copy(c -> c.maxFailoverDelay = OptionalLong.of(value));
+  }
+
   public PrimarySettings withGuard(Guard value) {
     return copy(c -> c.guard = value);
   }
@@ -261,6 +320,7 @@ public record PrimarySettings(
     private long priorityMaxLagMillis;
     private ZoneSettings zones;
     private boolean postponesOnWrites;
+    private OptionalLong maxFailoverDelay;
 
     private Draft(PrimarySettings from) {
       quorum = from.quorum;
@@ -281,6 +341,7 @@ public record PrimarySettings(
       priorityMaxLagMillis = from.priorityMaxLagMillis;
       zones = from.zones;
       postponesOnWrites = from.postponesOnWrites;
+      maxFailoverDelay = from.maxFailoverDelay;
     }
 
     private PrimarySettings freeze() {
@@ -302,7 +363,8 @@ public record PrimarySettings(
           writeSafety,
           priorityMaxLagMillis,
           zones,
-          postponesOnWrites);
+          postponesOnWrites,
+          maxFailoverDelay);
     }
   }
 }

@@ -87,6 +87,7 @@ public final class SettingOptions {
       case "failover-pauses-writes" -> s.withFailsOverAtOnce(!isFirst(name, value, "yes", "no"));
       case "postpone-failover-on-writes" ->
           s.withPostponesOnWrites(isFirst(name, value, "yes", "no"));
+      case "max-failover-delay" -> s.withMaxFailoverDelayMillis(number(name, value, 0));
       case "failover-cooldown" -> s.withFailoverCooldownMillis(number(name, value, 0));
       case "write-safety" ->
           s.withWriteSafety(WriteSafety.of(value).orElseThrow(() -> invalid(name, value)));

@@ -61,6 +61,7 @@ final class SharedMasters {
         s.writeSafety() == none.writeSafety() ? "" : s.writeSafety().wireName());
     put(texts, name, "failover-pauses-writes", s.failsOverAtOnce() ? "no" : "");
     put(texts, name, "postpone-failover-on-writes", s.postponesOnWrites() ? "" : "no");
+    s.maxFailoverDelay().ifPresent(ms -> put(texts, name, "max-failover-delay", Long.toString(ms)));
     put(texts, name, "failover-cooldown", s.failoverCooldownMillis(), 0);
     Map<String, String> standard = none.zones().options();
     s.zones()
