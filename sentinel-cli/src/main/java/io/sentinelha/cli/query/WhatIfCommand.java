@@ -133,12 +133,13 @@ public final class WhatIfCommand extends ClientCommand {
     if (!tilt.equals("0")) {
       out.println("  this supervisor is in tilt and would do nothing for another " + tilt + " ms");
     }
-    String awaited = text(f, "master-awaited-milliseconds");
-    if (!awaited.equals("?") && !awaited.equals("0")) {
+    if (!f.getOrDefault("obstacle", "").equals("")) {
       ResultPrinter.line(
           out,
-          "  no replica has been in sync since startup, so the failover would wait for the master for %s ms",
-          awaited);
+          "  held back for at most %s ms: %s",
+          text(f, "obstacle-milliseconds"),
+          text(f, "obstacle"));
+      ResultPrinter.line(out, "  to end that: %s", text(f, "obstacle-command"));
     }
     String all = " of " + text(f, "voters");
     out.println("  agreement: " + text(f, "agreeing") + all + ", quorum " + text(f, "quorum"));

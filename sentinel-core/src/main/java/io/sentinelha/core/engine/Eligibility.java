@@ -8,8 +8,26 @@ import java.util.Optional;
  * @param exclusion why it could not; empty if it is eligible
  * @param isLagging whether it is too far behind for its priority to count
  * @param inFullSync whether it began a full sync and has not finished it
+ * @param doubt why it may lack the master's data, so that a failover would first wait for the
+ *     master
+ * @param canBeForced whether SENTINEL FAILOVER could promote it in an outage
  */
-public record Eligibility(Optional<String> exclusion, boolean isLagging, boolean inFullSync) {
+public record Eligibility(
+    Optional<String> exclusion,
+    boolean isLagging,
+    boolean inFullSync,
+    Optional<String> doubt,
+    boolean canBeForced) {
 
   public static final Eligibility ELIGIBLE = new Eligibility(Optional.empty(), false, false);
+
+  /** The constructor of release 1.0.0. */
+  public Eligibility(Optional<String> exclusion, boolean isLagging, boolean inFullSync) {
+    this(exclusion, isLagging, inFullSync, Optional.empty(), exclusion.isEmpty());
+  }
+
+  /** Why a failover would not promote it at once; empty if it could. */
+  public Optional<String> obstacle() {
+    return exclusion.or(() -> doubt);
+  }
 }

@@ -65,7 +65,8 @@ public record NodeInfo(
     boolean isLongUp,
     Optional<Report> report,
     long changes,
-    boolean isFailingOver) {
+    boolean isFailingOver,
+    KeyStats keyStats) {
 
   /** After this uptime, a master's new writes outweigh the data that it lost in a restart. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -105,7 +106,8 @@ public record NodeInfo(
         isLongUp,
         report,
         changes,
-        isFailingOver);
+        isFailingOver,
+        keyStats);
   }
 
   /** Parses an INFO reply and skips malformed lines. */
@@ -119,6 +121,7 @@ public record NodeInfo(
     private final List<Endpoint> replicas = new ArrayList<>();
     private final Map<String, String> fields = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
+    private long expiring;
 
     void line(String line) {
       int colon = line.indexOf(':');
@@ -149,8 +152,10 @@ public record NodeInfo(
 
     private void database(String key, String value) {
       if (keys.isPresent() && key.startsWith("db") && value.startsWith("keys=")) {
-        long count = number(value.substring("keys=".length()).split(",", 2)[0]).orElse(0);
-        keys = OptionalLong.of(keys.getAsLong() + count);
+        String[] parts = value.split(",", -1);
+        keys =
+            OptionalLong.of(keys.getAsLong() + number(field(parts, "keys").orElse("")).orElse(0));
+        expiring += number(field(parts, "expires").orElse("")).orElse(0);
       }
     }
 
@@ -250,7 +255,26 @@ public record NodeInfo(
           number(text("uptime_in_seconds")).orElse(0) >= SETTLED_MILLIS / 1_000,
           isBundled ? Optional.of(report(offset)) : Optional.empty(),
           number(text("rdb_changes_since_last_save")).orElse(0),
-          find("master_failover_state").filter(state -> !state.equals("no-failover")).isPresent());
+          find("master_failover_state").filter(state -> !state.equals("no-failover")).isPresent(),
+          keyStats(isBundled));
+    }
+
+    private KeyStats keyStats(boolean isBundled) {
+      long expiredInLoad = count("rdb_last_load_keys_expired");
+      KeyStats.Load load = KeyStats.Load.UNKNOWN;
+      // Redis leaves aof_base_size at 0 unless it loaded the file; a bundled server does not.
+      if (count("rdb_last_load_keys_loaded") + expiredInLoad > 0
+          || (!isBundled && count("aof_base_size") > 0)) {
+        load = KeyStats.Load.DATA;
+      } else if (fields.containsKey("rdb_last_load_keys_loaded")) {
+        load = KeyStats.Load.NOTHING;
+      }
+      long dropped = count("expired_keys") + count("evicted_keys") + expiredInLoad;
+      return new KeyStats(expiring, dropped, load, flag("aof_enabled"));
+    }
+
+    private long count(String key) {
+      return number(text(key)).orElse(0);
     }
 
     private Report report(long offset) {

@@ -72,12 +72,13 @@ public record SupervisorView(
    * @param objectivelyDownSince -1 when it is not
    * @param failover the stage of this supervisor's own failover, by its wire name
    * @param guardUnsatisfied whether the master refuses writes for lack of good replicas
-   * @param promotable how many replicas could be promoted now
+   * @param promotable how many replicas could be promoted without a wait
    * @param restraint what blocks automatic failover, if anything
    * @param lastLoss the data lost in the last failover or restart
    * @param outage the timeline since the master was marked as down; empty while it is up
    * @param eligibility of each replica, by its address
    * @param zones of those nodes and peers whose zone is known
+   * @param leftAlone the nodes that the supervisors do not make replicas, with the reason
    */
   public record PrimaryView(
       String name,
@@ -98,9 +99,54 @@ public record SupervisorView(
       Map<Endpoint, Eligibility> eligibility,
       Map<Endpoint, String> zones,
       List<IgnoredHello> ignoredHellos,
-      ProxyState proxies) {
+      ProxyState proxies,
+      Map<Endpoint, LeftAlone> leftAlone) {
 
-    /** The released constructor. */
+    /** The constructor of release 1.0.0. */
+    public PrimaryView(
+        String name,
+        Endpoint address,
+        NodeView node,
+        Epoch configEpoch,
+        PrimarySettings settings,
+        long objectivelyDownSince,
+        String failover,
+        boolean forced,
+        boolean guardUnsatisfied,
+        int promotable,
+        List<NodeView> replicas,
+        List<PeerView> peers,
+        Optional<Restraint> restraint,
+        Optional<Account.Loss> lastLoss,
+        List<Account.Moment> outage,
+        Map<Endpoint, Eligibility> eligibility,
+        Map<Endpoint, String> zones,
+        List<IgnoredHello> ignoredHellos,
+        ProxyState proxies) {
+      this(
+          name,
+          address,
+          node,
+          configEpoch,
+          settings,
+          objectivelyDownSince,
+          failover,
+          forced,
+          guardUnsatisfied,
+          promotable,
+          replicas,
+          peers,
+          restraint,
+          lastLoss,
+          outage,
+          eligibility,
+          zones,
+          ignoredHellos,
+          proxies,
+          Map.of());
+    }
+
+    /** The constructor of the first release. */
     public PrimaryView(
         String name,
         Endpoint address,
@@ -159,7 +205,8 @@ public record SupervisorView(
           eligibility,
           zones,
           ignoredHellos,
-          proxies);
+          proxies,
+          leftAlone);
     }
 
     /** Whether a replica could replace the master. */

@@ -86,7 +86,7 @@ final class FailoverObstacles {
             ? "repair the supervisors that cannot vote; their logs name the cause"
             : "start the missing supervisors";
     return Optional.of(
-        master.node().isDown() && master.promotable() > 0 && canForceAlone()
+        canBeForced() && canForceAlone()
             ? Finding.critical(
                     "no-majority", text, remedy + ". To promote a replica without a vote")
                 .withCommand(commands.sentinel("failover"))
@@ -123,17 +123,28 @@ final class FailoverObstacles {
   }
 
   private Optional<Finding> replicas() {
-    if (master.promotable() > 0) {
+    // In an outage, the engine's own wait is what keeps an eligible replica from being promoted.
+    if (master.promotable() > 0 || (master.node().isDown() && hasEligibleReplica(master))) {
       return Optional.empty();
     }
     if (master.replicas().isEmpty()) {
       return Optional.of(noneKnown());
     }
     String text =
-        "no replica is eligible"
+        (hasEligibleReplica(master)
+                ? "no replica has all of the master's data"
+                : "no replica is eligible")
             + listed(
                 master.replicas().stream()
                     .flatMap(r -> exclusion(r).map(why -> r.address() + ": " + why).stream()));
+    if (canBeForced()) {
+      return Optional.of(
+          Finding.critical(
+                  "no-replica",
+                  text,
+                  "promote a replica regardless, and lose the writes that it lacks")
+              .withCommand(commands.sentinel("failover")));
+    }
     Optional<NodeView> excludedByPriority =
         master.replicas().stream().filter(r -> !r.isDown() && r.priority() == 0).findFirst();
     if (excludedByPriority.isPresent()) {
@@ -153,6 +164,15 @@ final class FailoverObstacles {
     return Optional.of(Finding.critical("no-replica", text, remedy));
   }
 
+  static boolean hasEligibleReplica(PrimaryView master) {
+    return master.replicas().stream().anyMatch(r -> master.eligibilityOf(r).exclusion().isEmpty());
+  }
+
+  private boolean canBeForced() {
+    return master.node().isDown()
+        && master.replicas().stream().anyMatch(r -> master.eligibilityOf(r).canBeForced());
+  }
+
   private Optional<String> exclusion(NodeView replica) {
     return Rejections.of(facts, replica)
         .map(refusal -> "rejects the supervisors with " + refusal)
@@ -160,7 +180,7 @@ final class FailoverObstacles {
             () ->
                 Optional.of("connected to the master, but unreachable at this address")
                     .filter(any -> ReplicaFindings.isMisaddressed(master, replica)))
-        .or(() -> master.eligibilityOf(replica).exclusion());
+        .or(() -> master.eligibilityOf(replica).obstacle());
   }
 
   private Finding noneKnown() {
@@ -209,27 +229,32 @@ final class FailoverObstacles {
 
   private Finding blocked(Restraint restraint) {
     String reason = restraint.reason();
+    String text =
+        "%s another %s s (%s)"
+            .formatted(
+                restraint.isProtective() ? "postponed for at most" : "blocked for",
+                (restraint.until() - facts.now()) / 1_000,
+                reason);
     if (reason.equals(Restraint.LOGIN_REFUSED)) {
-      return Finding.warning("paused", reason, "put its password in MASTER_PASSWORD, and run")
+      return Finding.warning("paused", text, "put its password in MASTER_PASSWORD, and run")
           .withCommand(commands.set("auth-pass", RemedyCommands.PASSWORD));
     }
-    String rest = "another " + (restraint.until() - facts.now()) / 1_000 + " s (" + reason + ")";
-    if (reason.equals(Restraint.REPLICAS_RECEIVE_WRITES)) {
-      return Finding.warning(
-              "paused",
-              "postponed for at most " + rest,
-              "repair the network between the supervisors and the master. To fail over now and lose"
-                  + " those writes")
-          .withCommand(commands.sentinel("failover"));
-    }
+    String remedy;
     if (reason.startsWith(Restraint.PAUSED)) {
-      return Finding.warning("paused", "blocked for " + rest, "wait, or end the pause")
-          .withCommand(commands.sentinel("resume"));
+      remedy = "wait, or end the pause";
+    } else if (!master.node().isDown()) {
+      return Finding.warning("paused", text, "wait");
+    } else if (reason.equals(Restraint.REPLICAS_RECEIVE_WRITES)) {
+      remedy =
+          "repair the network between the supervisors and the master. To fail over now and lose those writes";
+    } else {
+      remedy =
+          restraint.isProtective()
+              ? "wait, or promote a replica now and lose what it lacks"
+              : "wait, or promote a replica now";
     }
-    return master.node().isDown()
-        ? Finding.warning("paused", "blocked for " + rest, "wait, or promote a replica now")
-            .withCommand(commands.sentinel("failover"))
-        : Finding.warning("paused", "blocked for " + rest, "wait");
+    return Finding.warning("paused", text, remedy)
+        .withCommand(commands.sentinel(restraint.subcommand()));
   }
 
   private static String listed(Stream<String> reasons) {

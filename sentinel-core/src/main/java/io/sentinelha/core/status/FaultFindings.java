@@ -69,9 +69,17 @@ final class FaultFindings {
     // Without access to the master, missing replicas and peers are only a consequence.
     if (found.stream().noneMatch(finding -> finding.impact() == Impact.FAILOVER)) {
       FailoverObstacles.first(facts)
-          .map(obstacle -> obstacle.withText("no failover would happen: " + obstacle.text()))
+          .map(obstacle -> obstacle.withText(consequence(obstacle) + obstacle.text()))
           .ifPresent(found::add);
     }
+  }
+
+  private String consequence(Finding obstacle) {
+    return obstacle.code().equals("no-replica") && FailoverObstacles.hasEligibleReplica(master)
+        ? "a failover would wait "
+            + master.settings().maxFailoverDelayMillis() / 1_000
+            + " s for the master, and then lose writes: "
+        : "no failover would happen: ";
   }
 
   private Finding outage(Optional<Finding> ofRunningMaster) {
@@ -89,8 +97,9 @@ final class FaultFindings {
     }
     if (ofRunningMaster.isPresent()) {
       Finding cause = ofRunningMaster.get();
-      return cause.escalated(
-          OUTAGE, cause.text() + "; it counts as DOWN and cannot be failed over", "");
+      String text = cause.text() + "; it counts as DOWN and cannot be failed over";
+      boolean isHeldBack = obstacle.get().code().equals("paused");
+      return cause.escalated(OUTAGE, isHeldBack ? text + ": " + obstacle.get().text() : text, "");
     }
     Finding cause = obstacle.get();
     return HostNameHints.ofUnreachable(

@@ -1,6 +1,8 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -18,11 +20,22 @@ final class ReplicaFindings {
     Optional<Finding> found = Optional.empty();
     if (replica.isDown()) {
       found = Optional.of(down(facts, replica).from(replica.downSince()));
+    } else if (master.leftAlone().containsKey(replica.address())) {
+      found = Optional.of(leftAlone(facts, replica, master.leftAlone().get(replica.address())));
     } else if (isStable && replica.reportedRole() == Role.PRIMARY) {
       found = Optional.of(secondMaster(facts, replica).from(replica.reportedRoleSince()));
     } else if (isStable && !RoleChecks.follows(master, replica)) {
       long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
       found = Optional.of(unlinked(facts, replica).from(since));
+    } else if (replica.isIncomplete()) {
+      found =
+          Optional.of(
+              Finding.warning(
+                  "replica-incomplete",
+                  "replica "
+                      + replica.address()
+                      + " could not run a command or function library of the master, so it lacks data",
+                  "see its log for the command, and replace it with a server that supports it"));
     }
     return found.map(f -> HostNameHints.ofReplica(facts, replica, f).about(replica.address()));
   }
@@ -80,6 +93,27 @@ final class ReplicaFindings {
     return age.toHours() < 2 ? age.toMinutes() + " min ago" : age.toHours() + " h ago";
   }
 
+  private static Finding leftAlone(MasterFacts facts, NodeView replica, LeftAlone reason) {
+    Endpoint at = replica.address();
+    Endpoint master = facts.master().address();
+    String text = at + " is not made a replica: " + reason.text();
+    String discard = "to erase its data and make it a replica: " + replicaOf(facts, at, master);
+    return reason == LeftAlone.UNRELATED
+        ? Finding.warning("left-alone", text, discard + ". To take it out of the group")
+            .withCommand(remove(facts, replica))
+        : Finding.warning(
+                "left-alone",
+                text,
+                discard + ". To make it the master, and erase the present master's data")
+            .withCommand(replicaOf(facts, master, at));
+  }
+
+  private static String replicaOf(MasterFacts facts, Endpoint node, Endpoint master) {
+    return facts
+        .commands()
+        .redis(node, "REPLICAOF " + RemedyCommands.quote(master.host()) + " " + master.port());
+  }
+
   private static Finding secondMaster(MasterFacts facts, NodeView replica) {
     return Finding.warning(
             "second-master",
@@ -91,21 +125,22 @@ final class ReplicaFindings {
 
   private static Finding unlinked(MasterFacts facts, NodeView replica) {
     PrimaryView master = facts.master();
+    Eligibility eligibility = master.eligibilityOf(replica);
     String text =
         "replica "
             + replica.address()
             + " does not replicate from the master"
-            + master
-                .eligibilityOf(replica)
+            + eligibility
                 .exclusion()
                 .map(why -> ", and cannot be promoted: " + why)
+                .or(() -> eligibility.doubt().map(why -> ", and may lack its data: " + why))
                 .orElse("");
     Endpoint to = master.address();
     if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
-      String command = "REPLICAOF " + RemedyCommands.quote(to.host()) + " " + to.port();
+
       return Finding.warning(
               "replica-unlinked", text, "wait for the supervisors to reconfigure it, or run")
-          .withCommand(facts.commands().redis(replica.address(), command));
+          .withCommand(replicaOf(facts, replica.address(), to));
     }
     return Finding.warning(
         "replica-unlinked",

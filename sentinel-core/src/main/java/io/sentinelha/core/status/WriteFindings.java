@@ -97,7 +97,8 @@ final class WriteFindings {
                 "master-unreachable",
                 "master %s does not answer; it is marked as down after %s ms"
                     .formatted(node.address(), master.settings().downAfterMillis()),
-                "bring the master back, or wait for the failover")
+                "bring the master back, or wait for the failover. To fail over now")
+            .withCommand(commands.sentinel("failover"))
             .from(link.lastValidReply());
     return Optional.of(HostNameHints.ofUnreachable(facts, node.address(), finding));
   }
@@ -119,16 +120,22 @@ final class WriteFindings {
     }
     String other = node.follows().map(Endpoint::toString).orElse("another server");
     String text = "the master refuses writes: " + node.address() + " is a replica of " + other;
-    // Detaching it from a live master would create a second master.
+    boolean isInGroup =
+        master.replicas().stream().anyMatch(r -> node.follows().equals(Optional.of(r.address())));
+    // Detaching it from a live master creates a second master, which is right only after an import.
+    String remedy = "if it should be the master";
+    if (node.replicationUp()) {
+      remedy =
+          "if that is the master, name "
+              + other
+              + " in 'sentinel monitor' on every supervisor. To end an import";
+    }
     Finding finding =
-        node.replicationUp()
+        node.replicationUp() && isInGroup
             ? Finding.critical(
-                "master-is-replica",
-                text,
-                "unless a failover is under way, name "
-                    + other
-                    + " in 'sentinel monitor' on every supervisor")
-            : Finding.critical("master-is-replica", text, "if it should be the master")
+                    "master-is-replica", text, "wait for the supervisors to adopt it, or run")
+                .withCommand(commands.sentinel("failover"))
+            : Finding.critical("master-is-replica", text, remedy)
                 .withCommand(commands.redis(node.address(), "REPLICAOF NO ONE"));
     return Optional.of(finding.from(node.reportedRoleSince()));
   }

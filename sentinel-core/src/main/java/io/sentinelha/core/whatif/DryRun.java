@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
@@ -55,14 +56,14 @@ final class DryRun {
    *
    * @param candidacy the epoch of the election; empty if none was started
    * @param verdicts the selection result for each replica
-   * @param awaitedMillis how long the election waited for the failed master to return
+   * @param obstacle what held back the election, with the time that was left
    */
   record End(
       Stage stage,
       Optional<Epoch> candidacy,
       PrimaryView master,
       Map<Endpoint, Verdict> verdicts,
-      long awaitedMillis) {}
+      Optional<Restraint> obstacle) {}
 
   private record Planned(long moment, long sequence, Event event) {}
 
@@ -102,12 +103,11 @@ final class DryRun {
   private Stage stage = Stage.MARKED_DOWN;
   private Map<Endpoint, Verdict> verdicts = Map.of();
   private boolean ended;
-  private final boolean isPaused;
 
   /** The time after which no election can succeed any more. */
   private long undecided;
 
-  private long awaitedMillis;
+  private Optional<Restraint> obstacle;
 
   /** Prepares the copy; the {@code lost} nodes and peers fail together with the master. */
   DryRun(SupervisorView view, PrimaryView master, Set<Endpoint> lost, long liveNow) {
@@ -124,7 +124,7 @@ final class DryRun {
     nodes.put(dead, SimulatedNode.dead(master, end));
     for (NodeView replica : master.replicas()) {
       SimulatedNode actor =
-          lost.contains(replica.address())
+          lost.contains(replica.address()) || isUnrelated(master, replica)
               ? SimulatedNode.lost(replica, dead)
               : SimulatedNode.asSeen(
                   replica,
@@ -145,18 +145,24 @@ final class DryRun {
         (address, peer) -> lost.contains(address) ? new SimulatedPeer(false, false, false) : peer);
     perform(engine.step(START, new Event.Retune(0, periods(view))));
     view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
-    Optional<Restraint> restraint =
+    obstacle =
         master
             .restraint()
             .filter(r -> r.until() > liveNow)
-            .filter(r -> !r.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES));
-    this.isPaused = restraint.isPresent();
-    restraint.ifPresent(r -> perform(engine.step(START, pause(r, liveNow))));
+            .map(r -> new Restraint(r.until() - liveNow, r.reason()));
+    obstacle.ifPresent(r -> perform(engine.step(START, continuing(r))));
   }
 
-  private Event pause(Restraint restraint, long liveNow) {
-    long left = restraint.until() - liveNow;
-    return new Event.PauseFailovers(0, name, left, 0, 1, restraint.reason());
+  /** An operator's restraint blocks the copy too. A protective wait is reported, not repeated. */
+  private Event continuing(Restraint live) {
+    return live.isProtective()
+        ? new Event.Set(0, name, List.of("max-failover-delay", "0"))
+        : new Event.PauseFailovers(0, name, live.until(), 0, 1, live.reason());
+  }
+
+  /** The copy cannot know that, since it never saw the address change hands. */
+  static boolean isUnrelated(PrimaryView master, NodeView replica) {
+    return master.leftAlone().get(replica.address()) == LeftAlone.UNRELATED;
   }
 
   private static DurableState state(SupervisorView view, PrimaryView master) {
@@ -215,7 +221,7 @@ final class DryRun {
     if (verdicts.isEmpty()) {
       verdicts = rankReplicas();
     }
-    return new End(stage, candidacy(), after, verdicts, awaitedMillis);
+    return new End(stage, candidacy(), after, verdicts, obstacle);
   }
 
   private PrimaryView after() {
@@ -342,12 +348,14 @@ final class DryRun {
     }
   }
 
-  /** Without a pause, the failover is blocked only while it waits for the master to return. */
+  /** Unless the live engine is blocked already, this is a wait for the master to return. */
   private void awaitFailedMaster() {
     Optional<Restraint> restraint = after().restraint();
-    if (!isPaused && restraint.isPresent()) {
-      awaitedMillis = restraint.get().until() - now;
-      undecided = restraint.get().until() + DECIDED_WITHIN_MILLIS;
+    if (obstacle.isEmpty() && restraint.isPresent()) {
+      obstacle =
+          Optional.of(new Restraint(restraint.get().until() - now, restraint.get().reason()));
+      // Skip the wait, so that the cost does not depend on its length.
+      plan(0, continuing(restraint.get()));
     }
   }
 

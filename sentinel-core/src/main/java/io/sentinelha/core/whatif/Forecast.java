@@ -2,6 +2,7 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Restraint;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,8 +18,7 @@ import java.util.Optional;
  * @param downAfterMillis time without a reply until it is marked as down
  * @param refusedDownAfterMillis the same for refused connections; 0 if that rule is off
  * @param tiltMillis the remaining time in tilt mode, which would delay the failover
- * @param awaitedMillis how long the failover would wait for the master, because no replica has
- *     synced with it since restarting
+ * @param obstacle what would hold back the failover; its time counts from now
  * @param peers the other supervisors, in the order of discovery
  * @param replicas the selection result for each, in the order of discovery
  */
@@ -34,7 +34,7 @@ public record Forecast(
     long downAfterMillis,
     long refusedDownAfterMillis,
     long tiltMillis,
-    long awaitedMillis,
+    Optional<Restraint> obstacle,
     List<PeerForecast> peers,
     List<ReplicaForecast> replicas) {
 
@@ -89,6 +89,11 @@ public record Forecast(
   public record ReplicaForecast(
       Endpoint address, Judgement judgement, String reason, int priority, long offset) {}
 
+  /** How long a protective wait would hold back the failover at most. */
+  public long awaitedMillis() {
+    return obstacle.filter(Restraint::isProtective).map(Restraint::until).orElse(0L);
+  }
+
   /** Whether a replica would take over. */
   public boolean isFailover() {
     return outcome == Outcome.PROMOTION;
@@ -111,7 +116,10 @@ public record Forecast(
   public String headline() {
     String no = "would NOT be failed over: ";
     return switch (outcome) {
-      case PROMOTION -> "would be failed over to " + best().map(Endpoint::toString).orElse("?");
+      case PROMOTION ->
+          "would be failed over to "
+              + best().map(Endpoint::toString).orElse("?")
+              + (awaitedMillis() > 0 ? ", after a wait" : "");
       case NO_AGREEMENT ->
           no + agreeing + " of " + voters + " supervisors would agree, the quorum is " + quorum;
       case NO_LEADER -> no + votes + " of " + voters + " votes, " + needed + " are needed";
@@ -120,8 +128,7 @@ public record Forecast(
           no + (replicas.isEmpty() ? "no replica is known" : "no replica is eligible");
       case UNSAFE -> no + "no replica could prove that it has every acknowledged write";
       case NOT_IN_TIME -> no + "it would not finish within failover-timeout";
-      case PAUSED ->
-          no + "automatic failover is blocked ('sentinel status' shows why and for how long)";
+      case PAUSED -> no + "automatic failover is blocked";
       case UNDER_WAY -> "is being failed over now";
       case MASTER_STAYS -> "would stay the master";
       case WRITES_REFUSED ->

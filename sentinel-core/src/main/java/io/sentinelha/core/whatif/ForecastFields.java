@@ -1,6 +1,7 @@
 package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
+import io.sentinelha.core.engine.Restraint;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,12 @@ public final class ForecastFields {
     put(all, "connection-refused-down-after-milliseconds", f.refusedDownAfterMillis());
     put(all, "tilt-milliseconds", f.tiltMillis());
     put(all, "master-awaited-milliseconds", f.awaitedMillis());
+    put(all, "obstacle", f.obstacle().map(Restraint::reason).orElse(""));
+    put(all, "obstacle-milliseconds", f.obstacle().map(Restraint::until).orElse(0L));
+    put(
+        all,
+        "obstacle-command",
+        f.obstacle().map(o -> "sentinel " + o.subcommand() + " " + f.name()).orElse(""));
     boolean promotes = f.isFailover() || f.outcome() == Forecast.Outcome.WRITES_REFUSED;
     all.put("sentinels", f.peers().stream().map(ForecastFields::peer).toList());
     all.put("replicas", f.replicas().stream().map(r -> replica(r, promotes)).toList());

@@ -138,6 +138,7 @@ final class SimulatedNode implements SimulatedParty {
       boolean isLinked,
       Optional<History> history,
       boolean inFullSync) {
+    NodeInfo parsed = NodeInfo.parse(node.infoText());
     return new NodeInfo(
         Optional.of(node.runId()),
         "", // The dry run has all zones in its settings.
@@ -163,9 +164,10 @@ final class SimulatedNode implements SimulatedParty {
         false,
         0,
         false,
-        NodeInfo.parse(node.infoText()).report(),
+        parsed.report(),
         0,
-        false);
+        false,
+        parsed.keyStats());
   }
 
   @Override
@@ -297,7 +299,8 @@ final class SimulatedNode implements SimulatedParty {
         info.isLongUp(),
         info.report().map(last -> advance(last, info)),
         0,
-        false);
+        false,
+        info.keyStats());
   }
 
   private OptionalLong offset(NodeInfo info) {

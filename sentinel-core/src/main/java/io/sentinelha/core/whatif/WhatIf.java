@@ -2,6 +2,7 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -61,7 +62,7 @@ public final class WhatIf {
         master.settings().downAfterMillis(),
         master.settings().refusedDownAfterMillis(),
         0,
-        0,
+        Optional.empty(),
         peers,
         List.of());
   }
@@ -95,7 +96,7 @@ public final class WhatIf {
         master.settings().downAfterMillis(),
         master.settings().refusedDownAfterMillis(),
         tiltMillis(view, now),
-        end.awaitedMillis(),
+        end.obstacle(),
         peers,
         inOrderOf(master, end.verdicts(), now));
   }
@@ -169,7 +170,17 @@ public final class WhatIf {
       PrimaryView master, Map<Endpoint, Verdict> verdicts, long now) {
     return master.replicas().stream()
         .filter(replica -> verdicts.containsKey(replica.address()))
-        .map(replica -> replicaForecast(replica, verdicts.get(replica.address()), now))
+        .map(
+            replica ->
+                replicaForecast(
+                    replica,
+                    DryRun.isUnrelated(master, replica)
+                        ? new Verdict(
+                            replica.address(),
+                            Verdict.Judgement.EXCLUDED,
+                            LeftAlone.UNRELATED.text())
+                        : verdicts.get(replica.address()),
+                    now))
         .toList();
   }
 

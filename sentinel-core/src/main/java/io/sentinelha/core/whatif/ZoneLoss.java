@@ -79,7 +79,7 @@ public final class ZoneLoss {
         f.downAfterMillis(),
         f.refusedDownAfterMillis(),
         isSelfLost() ? 0 : f.tiltMillis(),
-        f.awaitedMillis(),
+        f.obstacle(),
         f.peers().stream().map(peer -> describe(peer, played, f.votes() > 0)).toList(),
         f.replicas().stream().map(this::describe).toList());
   }
@@ -115,7 +115,7 @@ public final class ZoneLoss {
         master.settings().downAfterMillis(),
         master.settings().refusedDownAfterMillis(),
         0,
-        0,
+        Optional.empty(),
         List.of(),
         List.of());
   }

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class ConflictingRoleChangesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void subReplicaOfAReplicaMonitoredAsAMasterIsNotPromoted(long seed) {
+  void subReplicaOfAReplicaMonitoredAsAMasterIsNotPromotedBeforeTheDeadline(long seed) {
     SimulationRun world = SimulationRun.of(seed, 0, 2, SETTINGS);
     world.data(3).replicaOf(Optional.of(world.data(2).address));
     world.run(5_000);
@@ -87,7 +88,7 @@ final class ConflictingRoleChangesTest {
             world.data(2).address,
             Epoch.ZERO,
             Epoch.ZERO,
-            SETTINGS.withQuorum(1),
+            SETTINGS.withQuorum(1).withMaxFailoverDelayMillis(60_000),
             List.of(world.data(3).address),
             List.of());
     world.begin(world.addSupervisor("a".repeat(40), List.of(mistaken)));
@@ -96,7 +97,9 @@ final class ConflictingRoleChangesTest {
     assertThat(world.servers())
         .filteredOn(SimulatedDataServer::isMaster)
         .containsExactly(world.data(1));
-    assertThat(published(world, "+monitors-slave")).isTrue();
+    assertThat(world.supervisor(1).master(MASTER).restraint())
+        .map(Restraint::reason)
+        .contains(Restraint.IMPORTING);
   }
 
   @ParameterizedTest

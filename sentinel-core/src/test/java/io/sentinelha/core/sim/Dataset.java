@@ -6,11 +6,17 @@ import java.util.BitSet;
 
 /**
  * The data of a simulated server: a log of write IDs and the replication IDs of its history. The
- * offset counts entries. An entry that is not a write, such as a replication PING, is 0.
+ * offset counts entries. A replication PING is 0, and stands for a key that no checker tracks.
  */
 public final class Dataset {
 
   static final String NO_STREAM = "0".repeat(40);
+
+  /** The entry that sets a key with a time to live. */
+  static final int EXPIRING_KEY = -1;
+
+  /** The entry with which a master deletes an expired key on its replicas. */
+  static final int EXPIRY = -2;
 
   private String stream;
   private String previous = NO_STREAM;
@@ -18,6 +24,8 @@ public final class Dataset {
   private final long origin;
   private int[] entries;
   private int size;
+  private long expiringKeys;
+  private long expiries;
 
   private Dataset(String stream, long origin, int[] entries, int size) {
     this.stream = stream;
@@ -37,9 +45,16 @@ public final class Dataset {
   }
 
   Dataset copy() {
-    Dataset copy = new Dataset(stream, origin, Arrays.copyOf(entries, Math.max(16, size)), size);
+    Dataset copy = withEntries(stream, origin);
     copy.previous = previous;
     copy.forkedAt = forkedAt;
+    return copy;
+  }
+
+  private Dataset withEntries(String id, long from) {
+    Dataset copy = new Dataset(id, from, Arrays.copyOf(entries, Math.max(16, size)), size);
+    copy.expiringKeys = expiringKeys;
+    copy.expiries = expiries;
     return copy;
   }
 
@@ -52,7 +67,20 @@ public final class Dataset {
     return size;
   }
 
-  /** The number of client writes. */
+  long keys() {
+    return size - 2 * expiries;
+  }
+
+  long expiring() {
+    return expiringKeys - expiries;
+  }
+
+  /** The same data as loaded from an append-only file, which has no replication ID or offset. */
+  Dataset withoutHistory(String newStream) {
+    return withEntries(newStream, -size);
+  }
+
+  /** The number of client writes and expiries. */
   long changes() {
     return Arrays.stream(entries, 0, size).filter(entry -> entry != 0).count();
   }
@@ -74,6 +102,8 @@ public final class Dataset {
       entries = Arrays.copyOf(entries, 2 * size);
     }
     entries[size++] = entry;
+    expiringKeys += entry == EXPIRING_KEY ? 1 : 0;
+    expiries += entry == EXPIRY ? 1 : 0;
   }
 
   /** Switches to a new replication ID and keeps the current one as the secondary ID. */
@@ -119,7 +149,7 @@ public final class Dataset {
   /** Sets the bit of every write that it contains. */
   public void mark(BitSet writes) {
     for (int i = 0; i < size; i++) {
-      writes.set(entries[i]);
+      writes.set(Math.max(0, entries[i]));
     }
     writes.clear(0);
   }

@@ -393,21 +393,17 @@ final class FailoverTest {
   }
 
   @Test
-  void replicaWithUnrelatedDataIsNeverPromoted() {
-    SimulationRun world = SimulationRun.of(5, 3, 1, SETTINGS);
+  void replicaWithOtherDataIsPromotedOnlyAfterTheWaitForTheMaster() {
+    SimulationRun world = SimulationRun.of(5, 3, 1, SETTINGS.withMaxFailoverDelayMillis(30_000));
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.data(2).makeForeign();
     world.run(3_000);
 
     world.data(1).kill();
     world.run(30_000);
-
     assertThat(promotions(world)).isZero();
-    assertThat(
-            events(world.supervisor(1)).contains("-failover-abort-no-good-slave")
-                || events(world.supervisor(2)).contains("-failover-abort-no-good-slave")
-                || events(world.supervisor(3)).contains("-failover-abort-no-good-slave"))
-        .isTrue();
+
+    world.runUntil("it takes over", () -> promotions(world) > 0, 3_000);
   }
 
   @Test

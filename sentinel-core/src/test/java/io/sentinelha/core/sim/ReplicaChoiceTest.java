@@ -49,10 +49,11 @@ final class ReplicaChoiceTest {
     }
     world.run(12_000);
     PrimaryView status = world.supervisor(1).master(SimulationRun.MASTER);
-    String exclusion = status.eligibilityOf(status.replicas().get(0)).exclusion().orElse("");
-    assertThat(exclusion).startsWith(reason);
+    String doubt = status.eligibilityOf(status.replicas().get(0)).doubt().orElse("");
+    assertThat(doubt).startsWith(reason);
     assertThat(status.promotable()).isZero();
-    assertThat(whatIf(world).replicas().get(0).reason()).isEqualTo(exclusion);
+    assertThat(whatIf(world).obstacle().orElseThrow().reason()).contains(doubt);
+    assertThat(whatIf(world).awaitedMillis()).isEqualTo(60_000);
 
     long writes = master.data().writes();
     master.kill();
@@ -65,8 +66,8 @@ final class ReplicaChoiceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UNLOADABLE, false", "ENDLESS, true"})
-  void onlyAReplicaWithDataReplacesAMasterThatStaysAway(SyncFault fault, boolean isPromoted) {
+  @CsvSource({"UNLOADABLE", "ENDLESS"})
+  void anyReplicaReplacesAMasterThatStaysAway(SyncFault fault) {
     SimulationRun world = group(1, SETTINGS);
     world.data(2).failSyncs(fault);
     world.run(12_000);
@@ -74,7 +75,7 @@ final class ReplicaChoiceTest {
     world.run(55_000);
     assertThat(world.data(2).isMaster()).isFalse();
     world.run(20_000);
-    assertThat(world.data(2).isMaster()).isEqualTo(isPromoted);
+    assertThat(world.data(2).isMaster()).isTrue();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Event.PingReply;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
@@ -66,7 +67,10 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** It stays a redis-server, and sync-replicas stands for clients that send WAIT. */
   boolean isAlwaysRedis;
 
-  /** Saving fails, so it answers PING with an error (MISCONF) but accepts other commands. */
+  /**
+   * Saving fails, so it answers PING and writes with an error (MISCONF), but accepts other
+   * commands.
+   */
   public boolean cannotSave;
 
   /** What INFO reports as availability_zone. */
@@ -74,6 +78,17 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** It started from a file without a replication ID, such as redis-server's append-only file. */
   boolean lacksReplicationId;
+
+  /** It restarts from an append-only file, and so with a new replication ID. */
+  public boolean isAppendOnly;
+
+  /** Whether this process has loaded keys, from a file or in a full sync. */
+  private boolean hasLoaded;
+
+  /** The keys that this process has expired as a master. */
+  private long expired;
+
+  private boolean isUnrelated;
 
   public int promotions;
 
@@ -137,6 +152,36 @@ public final class SimulatedDataServer extends SimulatedHost {
     replication.forget();
     data = Dataset.foreign(world.newId());
     follows = Optional.of(new Endpoint("10.9.9.9", 1));
+  }
+
+  /** Starts the master of another application at the address of this dead server. */
+  public void giveAddressAway() {
+    follows = Optional.empty();
+    isAppendOnly = false;
+    restart(StartupData.FOREIGN);
+    isUnrelated = true;
+  }
+
+  /** Whether it is the server of another application. */
+  public boolean isUnrelated() {
+    return isUnrelated;
+  }
+
+  /** Sets keys with a time to live. */
+  public void addExpiringKeys(int count) {
+    for (int i = 0; i < count; i++) {
+      append(Dataset.EXPIRING_KEY);
+    }
+  }
+
+  /** Lets keys expire. Only a master deletes them, even one that refuses writes. */
+  public void expire(long count) {
+    for (long left = Math.min(count, data.expiring());
+        left > 0 && isMaster() && isRunning();
+        left--) {
+      append(Dataset.EXPIRY);
+      expired++;
+    }
   }
 
   /** What goes wrong with a replica's full syncs. */
@@ -215,6 +260,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     StartupData with =
         isFlushed && wanted == StartupData.DATA ? StartupData.OLD : wanted; // A flush is not saved.
     isFlushed = false;
+    isUnrelated &= with == StartupData.DATA;
     start();
     world.journal.note(this, "has " + with);
     runId = world.newId();
@@ -237,9 +283,15 @@ public final class SimulatedDataServer extends SimulatedHost {
     } else {
       participant.loseDisk();
     }
-    if (isMaster()) {
+    hasLoaded = data.keys() > 0;
+    expired = 0;
+    if (isAppendOnly) {
+      data = data.withoutHistory(world.newId());
+    } else if (isMaster()) {
       participant.leaveHistory();
-      data.fork(world.newId()); // A restarted master takes a new replication ID.
+      if (with != StartupData.EMPTY) {
+        data.fork(world.newId()); // The snapshot's replication ID becomes the previous one.
+      }
     }
     replication.begin();
 
@@ -258,6 +310,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     Dataset before = data;
     participant.leaveHistory();
     data = by;
+    hasLoaded = by.keys() > 0;
     isFlushed = false;
     replaced(before, SimulationObserver.Discard.RESYNC);
   }
@@ -308,7 +361,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     if (isFailingOver || world.scheduler.now() < pausedUntil) {
       return WriteResult.WAITS;
     }
-    if (guard.isOn() && goodReplicas() < guard.minReplicas()) {
+    if (cannotSave || (guard.isOn() && goodReplicas() < guard.minReplicas())) {
       return WriteResult.NOREPLICAS;
     }
     for (SimulationObserver observer : world.observers()) {
@@ -519,6 +572,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       return;
     }
     follows = master;
+    isUnrelated = false;
     wasReconfigured = true;
     isFlushed &= !promoted;
     lacksData = false;
@@ -588,13 +642,18 @@ public final class SimulatedDataServer extends SimulatedHost {
         isLoading(),
         replica && replication.isLoading(),
         false,
-        OptionalLong.of(data.writes()),
+        OptionalLong.of(data.keys()),
         false,
         false,
         fence.isUp() ? fence.epoch() : 0,
         world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
         isBundled() ? Optional.of(participant.report()) : Optional.empty(),
         data.changes(),
-        isFailingOver);
+        isFailingOver,
+        new KeyStats(
+            data.expiring(),
+            expired,
+            hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
+            isAppendOnly));
   }
 }

@@ -143,9 +143,10 @@ final class WhatIfSimulationTest {
               .map(s -> s.address)
               .findFirst()
               .orElseThrow();
+      boolean hasWaited = said(leader.get(), "+failover-overrides");
       assertThat(said.headline())
           .as("forecast %s, decided %s", said.replicas(), leader.get().failoverRecords)
-          .isEqualTo("would be failed over to " + promoted);
+          .isEqualTo("would be failed over to " + promoted + (hasWaited ? ", after a wait" : ""));
     } else {
       forecasts.forEach(WhatIfSimulationTest::assertHasFailedAsForetold);
     }
@@ -200,7 +201,7 @@ final class WhatIfSimulationTest {
     assertThat(reasons.get(world.data(3).address)).startsWith("subjectively down");
     assertThat(reasons.get(world.data(4).address)).startsWith("priority 200, the chosen one");
     assertThat(reasons.get(world.data(5).address)).startsWith("subjectively down");
-    assertThat(reasons.get(world.data(6).address)).startsWith("never synchronised");
+    assertThat(reasons.get(world.data(6).address)).startsWith("not synchronized since");
     assertThat(reasons.get(world.data(7).address)).startsWith("not within priority-max-lag");
     assertThat(forecast.replicas().stream().filter(r -> r.judgement() == Judgement.CHOSEN))
         .hasSize(1);

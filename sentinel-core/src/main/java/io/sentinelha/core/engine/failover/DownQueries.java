@@ -68,7 +68,9 @@ public final class DownQueries {
    * Whether the voter may be blocking automatic failovers, and so must know that this is forced.
    */
   private static boolean mayBeBlocked(MonitoredMaster master, PeerState voter) {
-    boolean mayPostpone = voter.reportedDown() && !master.settings.isLossless();
+    boolean mayPostpone =
+        voter.reportedDown()
+            && (!master.settings.isLossless() || master.heldBackSince != EngineTime.NEVER);
     return mayPostpone || master.pause.stamp() > 0 || master.settings.failoverCooldownMillis() > 0;
   }
 

@@ -32,21 +32,24 @@ public final class FailoverInhibitors {
     return isCooling
         ? Optional.of(
             new Restraint(cooldownEnd, "failover-cooldown has not passed since the last failover"))
-        : FailoverPauses.afterResume(ctx, master)
-            .or(() -> AuthRejectingMaster.restraint(ctx, master))
-            .or(() -> LastMasterWait.awaited(ctx, master))
-            .or(() -> ReplicatedWrites.postponement(ctx, master));
+        : FailoverPauses.afterResume(ctx, master).or(() -> FailoverDelay.of(ctx, master));
   }
 
   /** Whether a failover that is due is blocked; publishes that once per outage. */
   static boolean blocksNow(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    FailoverDelay.failoverIsDue(ctx, master);
     Optional<Restraint> restraint = of(ctx, master);
     if (restraint.isPresent()) {
       deadline.at(restraint.get().until());
+      master.candidacy.blocked(); // The backoff of earlier attempts must not outlast the restraint.
       if (!master.isBlockAnnounced) {
         master.isBlockAnnounced = true;
         master.observer.blocked(restraint.get().reason());
-        String details = details(ctx, restraint.get());
+        String details =
+            details(ctx, restraint.get())
+                + " command="
+                + TextValidator.quoted(
+                    "sentinel " + restraint.get().subcommand() + " " + master.name);
         ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-held-back", master, details));
       }
     }

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -22,12 +21,6 @@ public final class IsolatedMaster {
 
   private static final long INFO_PERIOD_MILLIS = 1_000;
   private static final long INFO_VALID_MILLIS = 2_500;
-
-  /** Replicas reconnect and acknowledge once a second. Longer than an INFO reply is valid. */
-  private static final long SHORTEST_ISOLATION_MILLIS = 3_000;
-
-  /** The master counts lag in whole seconds, once a second, and is polled once a second. */
-  private static final long REFUSAL_SEEN_WITHIN_MILLIS = 3_000;
 
   private IsolatedMaster() {}
 
@@ -51,7 +44,7 @@ public final class IsolatedMaster {
 
   /** Whether the master is to be marked as down. While it is not, clients can still read there. */
   public static boolean needsFailover(EngineContext ctx, MonitoredMaster master) {
-    if (!isConfirmed(master)) {
+    if (!master.isIsolated()) {
       return false;
     }
     if (master.isDown() && !master.isIdle()) {
@@ -71,24 +64,6 @@ public final class IsolatedMaster {
       EngineContext ctx, MonitoredMaster master, List<DataNode> healthy) {
     return FailoverInhibitors.of(ctx, master).isEmpty()
         && SelectionContextFactory.bestReplica(ctx, master).filter(healthy::contains).isPresent();
-  }
-
-  /** Whether the master still had no good replica after a whole down-after of isolation. */
-  static boolean isConfirmed(MonitoredMaster master) {
-    long since = master.writeRefusal.isolatedSince();
-    long needed = Math.max(SHORTEST_ISOLATION_MILLIS, master.settings.downAfterMillis());
-    return since != EngineTime.NEVER && master.node().info().receivedAt() >= since + needed;
-  }
-
-  /**
-   * For how long a replica may have been disconnected without missing more writes than the guard
-   * allows; 0 unless the master refuses writes.
-   */
-  static long excusedMillis(EngineContext ctx, MonitoredMaster master) {
-    long lag = 1_000L * master.settings.enforcedGuard().maxLagSeconds();
-    return refusesWrites(master)
-        ? ctx.now - master.writeRefusal.since() + lag + REFUSAL_SEEN_WITHIN_MILLIS
-        : 0;
   }
 
   /**
@@ -116,14 +91,14 @@ public final class IsolatedMaster {
   }
 
   private static List<DataNode> healthyReplicas(EngineContext ctx, MonitoredMaster master) {
-    String stream = master.node().info().history().map(History::id).orElse("");
+
     return master.replicas().stream()
         .filter(
             r ->
                 !r.isDown()
                     && isResponsive(ctx, r)
                     && NodeSnapshot.of(r).wasLinkedTo(master.node().address))
-        .filter(r -> r.info().history().filter(h -> h.id().equals(stream)).isPresent())
+        .filter(r -> r.data().hasIdOf(master.node().data()))
         .toList();
   }
 }

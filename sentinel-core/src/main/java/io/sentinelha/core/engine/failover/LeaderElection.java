@@ -154,6 +154,7 @@ public final class LeaderElection {
       notElected(ctx, master, "the quorum no longer agrees that the master is down");
       return;
     }
+    FailoverDelay.failoverIsDue(ctx, master);
     Optional<Restraint> restraint = FailoverInhibitors.of(ctx, master);
     if (!electing.forced() && restraint.isPresent()) {
       notElected(ctx, master, "automatic failover became blocked: " + restraint.get().reason());

@@ -133,7 +133,7 @@ public final class LosslessMaintenance {
     if (node.info().receivedAt() < from) {
       node.scheduleInfo();
     } else if (node.link.canSend(1)) {
-      ReplicaReconfiguration.replicaOf(ctx, master, node, master.node().address);
+      RoleCommands.replicaOf(ctx, node, master.node());
       node.roleRetry.sent(ctx.now);
       String event = isReplica ? "+fix-slave-config" : "+convert-to-slave";
       ctx.announce(NoticeFactory.node(Level.NOTICE, event, master, node));

@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
@@ -14,7 +14,6 @@ import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A snapshot of one node: the input of {@link ReplicaSelection}.
@@ -23,6 +22,7 @@ import java.util.OptionalLong;
  * @param isRecovering it restarted, and has not yet reached the offset that the master had then
  * @param zone empty if it is not known
  * @param isRequested a switchover names it, which overrides zone-policy
+ * @param isUnrelated an unrelated server has taken its address
  */
 public record NodeSnapshot(
     Endpoint address,
@@ -34,7 +34,8 @@ public record NodeSnapshot(
     boolean isRecovering,
     boolean refusedPromotion,
     String zone,
-    boolean isRequested) {
+    boolean isRequested,
+    boolean isUnrelated) {
 
   public static NodeSnapshot of(DataNode node) {
     return new NodeSnapshot(
@@ -51,12 +52,23 @@ public record NodeSnapshot(
             .failover()
             .switchover()
             .flatMap(SwitchoverRequest::to)
-            .equals(Optional.of(node.address)));
+            .equals(Optional.of(node.address)),
+        node.isUnrelated());
   }
 
   NodeSnapshot asRequested() {
     return new NodeSnapshot(
-        address, info, role, health, link, isAlias, isRecovering, refusedPromotion, zone, true);
+        address,
+        info,
+        role,
+        health,
+        link,
+        isAlias,
+        isRecovering,
+        refusedPromotion,
+        zone,
+        true,
+        isUnrelated);
   }
 
   boolean isDown() {
@@ -67,21 +79,12 @@ public record NodeSnapshot(
     return role.reported() == Role.REPLICA;
   }
 
-  boolean isEmpty() {
-    return info.keys().equals(OptionalLong.of(0));
-  }
-
-  boolean hasKeys() {
-    return info.keys().orElse(0) > 0;
+  NodeData data() {
+    return info.data();
   }
 
   long offset() {
     return info.offset();
-  }
-
-  /** Its replication ID. */
-  Optional<String> stream() {
-    return info.history().map(History::id);
   }
 
   Rank rank() {

@@ -56,7 +56,10 @@ public final class PlannedFailover {
     DataNode node = master.node();
     // A ping that is merely in flight is no reason to skip the pause.
     boolean hangs = node.link.silence(ctx.now) > pauseTimeoutMillis(master);
-    if (master.settings.failsOverAtOnce() || hangs || !node.link.canSend(1)) {
+    if (master.settings.failsOverAtOnce()
+        || hangs
+        || node.info().isReplica()
+        || !node.link.canSend(1)) {
       LeaderElection.start(ctx, master, true);
       return;
     }
@@ -204,11 +207,14 @@ public final class PlannedFailover {
   }
 
   private static boolean hasEverything(EngineContext ctx, MonitoredMaster master, long goal) {
-    Optional<String> stream = master.node().info().history().map(History::id);
+
     return Switchover.target(ctx, master)
         .filter(
             best ->
-                best.info().history().map(History::id).equals(stream)
+                best.info()
+                        .history()
+                        .map(History::id)
+                        .equals(master.node().info().history().map(History::id))
                     && best.info().offset() >= goal)
         .isPresent();
   }

@@ -63,7 +63,7 @@ public final class PromiseRound {
     this.deadline = deadline;
     this.mode = ServerViews.mode(master);
     // An isolated master's promise would force its successor to copy from it, which cannot succeed.
-    boolean withoutMaster = stage.switchover().isEmpty() && IsolatedMaster.isConfirmed(master);
+    boolean withoutMaster = stage.switchover().isEmpty() && master.isIsolated();
     this.servers =
         ServerViews.servers(master).stream()
             .filter(node -> !withoutMaster || node != master.node())
@@ -296,7 +296,7 @@ public final class PromiseRound {
       master.advance(stage.fetchingBy(node));
       node.asked(EngineTime.NEVER);
       if (node.role().reported() == Role.PRIMARY) {
-        ReplicaReconfiguration.replicaOf(ctx, master, node, from.address);
+        RoleCommands.replicaOf(ctx, node, from);
       }
     }
     String history = mode == Mode.FENCES ? "" : source.position().history();

@@ -109,8 +109,9 @@ public final class RedisFences {
   /** Returns the fenced replicas to a master that has just been re-elected. */
   static void lift(EngineContext ctx, MonitoredMaster master) {
     for (DataNode replica : master.replicas()) {
-      if (holds(replica) && replica.link.canSend(1)) {
-        ReplicaReconfiguration.replicaOf(ctx, master, replica, master.node().address);
+      if (holds(replica)
+          && replica.link.canSend(1)
+          && RoleCommands.replicaOf(ctx, replica, master.node())) {
         ctx.announce(NoticeFactory.node(Level.NOTICE, "+fix-slave-config", master, replica));
       }
     }

@@ -1,11 +1,15 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
 
 /** The leader's replica selection for Redis and Valkey, which lack the lossless protocol. */
@@ -16,32 +20,21 @@ final class RedisPromotion {
   /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
   static void select(
       EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
-    boolean mayRestore =
-        !selecting.forced()
-            && master.candidacy.isFirstAttempt()
-            && !DemotedMaster.isBehindAReplica(ctx, master);
-    if (mayRestore
-        && DemotedMaster.replicatesFromDownNode(master, master.node())
-        && DemotedMaster.runsAsReplica(ctx, master)) {
-      ReplicaPromotion.restore(
-          ctx, master, "the demoted master still has its data and is promoted again");
-      return;
-    }
     SelectionContext selection = SelectionContextFactory.of(ctx, master);
     if (SelectionDelay.awaitsFreshInfo(selecting, selection, deadline)) {
       return;
     }
-    Optional<Restraint> awaited =
-        LastMasterWait.awaitedByLeader(ctx, master)
-            .or(() -> AuthRejectingMaster.restraint(ctx, master));
-    if (!selecting.forced() && awaited.isPresent()) { // The first replica came back just now.
-      ReplicaPromotion.abort(ctx, master, "-failover-abort-no-good-slave", awaited.get().reason());
+    Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
+    if (prefersMaster(ctx, master, selecting, selection)) {
+      ReplicaPromotion.restore(
+          ctx, master, "the demoted master still has its data and is promoted again");
       return;
     }
-    Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
-    if (!selecting.forced()
-        && best.isPresent()
-        && SelectionDelay.othersMayHaveMore(ctx, master, best.get(), selecting, deadline)) {
+    // A reason to wait can arise after the election, as when the first replica returns just now.
+    FailoverDelay.failoverIsDue(ctx, master);
+    Optional<Restraint> wait = FailoverDelay.of(ctx, master);
+    if (!selecting.forced() && wait.isPresent()) {
+      ReplicaPromotion.abort(ctx, master, "-failover-abort-no-good-slave", wait.get().reason());
       return;
     }
     Optional<String> risk = best.flatMap(replica -> RedisQuorum.risk(replica, any -> true));
@@ -63,16 +56,55 @@ final class RedisPromotion {
           RedisQuorum.answering(master).size(),
           RedisQuorum.needed(master));
     }
+    best.ifPresent(chosen -> announceRisk(ctx, selecting, chosen, selection));
     ReplicaPromotion.promote(ctx, master, selecting, best);
+  }
+
+  /** Whether the master was demoted by mistake, and has better data than any replica. */
+  private static boolean prefersMaster(
+      EngineContext ctx, MonitoredMaster master, Selecting selecting, SelectionContext c) {
+    if (!master.candidacy.isFirstAttempt() || !DemotedMaster.canBeRestored(ctx, master)) {
+      return false;
+    }
+    return (!selecting.forced() && DemotedMaster.replicatesFromDownNode(master.node()))
+        || ReplicaSelection.best(c.replicas(), c)
+            .filter(best -> ReplicaData.doubt(best, c) != ReplicaData.Doubt.NONE)
+            .isPresent();
+  }
+
+  /** Publishes and records what the deadline or an operator gives up. */
+  private static void announceRisk(
+      EngineContext ctx, Selecting selecting, DataNode chosen, SelectionContext c) {
+    MonitoredMaster master = chosen.master;
+    NodeSnapshot replica = NodeSnapshot.of(chosen);
+    Optional<String> doubt =
+        ReplicaSelection.eligibility(replica, c).doubt().filter(any -> !master.hasLostData());
+    FailoverDelay.reason(ctx, master)
+        .or(
+            () ->
+                ReplicaSelection.overridden(replica, c)
+                    .or(() -> doubt)
+                    .map(why -> ctx.announced(chosen.address) + ": " + why))
+        .filter(any -> selecting.forced() || master.heldBackSince != EngineTime.NEVER)
+        .ifPresent(
+            why -> {
+              String by = selecting.forced() ? "an operator" : "max-failover-delay";
+              master.observer.assessed(
+                  "writes may be lost, because " + by + " overrode this: " + why);
+              ctx.announce(
+                  NoticeFactory.master(
+                      Level.WARNING,
+                      "+failover-overrides",
+                      master,
+                      " by=" + TextValidator.quoted(by) + " reason=" + TextValidator.quoted(why)));
+            });
   }
 
   /** Whether a leader could restore the master or promote a replica now. */
   static boolean isPossible(EngineContext ctx, MonitoredMaster master) {
-    return (DemotedMaster.runsAsReplica(ctx, master)
-            && !DemotedMaster.replicatesFromOutside(master))
-        || (!DemotedMaster.isNamedByMistake(ctx, master)
-            && SelectionContextFactory.bestReplica(ctx, master)
-                .filter(best -> RedisQuorum.risk(best, any -> true).isEmpty())
-                .isPresent());
+    return DemotedMaster.canBeRestored(ctx, master)
+        || SelectionContextFactory.bestReplica(ctx, master)
+            .filter(best -> RedisQuorum.risk(best, any -> true).isEmpty())
+            .isPresent();
   }
 }

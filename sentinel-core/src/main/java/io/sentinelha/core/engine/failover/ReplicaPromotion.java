@@ -109,10 +109,7 @@ public final class ReplicaPromotion {
           "the quorum no longer agrees that the master is down");
       return;
     }
-    if (!selecting.forced() && DemotedMaster.isNamedByMistake(ctx, master)) {
-      abortWithoutReplica(ctx, master);
-      return;
-    }
+
     if (ServerViews.mode(master) != Mode.NONE) {
       askForPromises(ctx, master, selecting, Optional.empty());
     } else {
@@ -136,7 +133,7 @@ public final class ReplicaPromotion {
   static void promote(
       EngineContext ctx, MonitoredMaster master, Selecting selecting, Optional<DataNode> best) {
     if (best.isEmpty()) {
-      abortWithoutReplica(ctx, master);
+      abortWithoutReplica(ctx, master, selecting.forced());
       return;
     }
     announceChoice(ctx, master, best.get());
@@ -178,16 +175,18 @@ public final class ReplicaPromotion {
    * Aborts for lack of an eligible replica. A running master that was made a replica gets its role
    * back, since the group would otherwise have no master.
    */
-  private static void abortWithoutReplica(EngineContext ctx, MonitoredMaster master) {
+  private static void abortWithoutReplica(
+      EngineContext ctx, MonitoredMaster master, boolean isForced) {
     String why = "no replica is eligible for promotion";
-    if (DemotedMaster.runsAsReplica(ctx, master) && DemotedMaster.replicatesFromOutside(master)) {
+    boolean runsAsReplica = DemotedMaster.runsAsReplica(ctx, master);
+    if (DemotedMaster.canBeRestored(ctx, master) || (isForced && runsAsReplica)) {
+      restore(ctx, master, why + "; the demoted master is promoted again");
+    } else if (runsAsReplica && DemotedMaster.replicatesFromOutside(master)) {
       Endpoint other = ctx.announced(master.node().info().replicatesFrom().orElseThrow());
       abort(ctx, master, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
       ctx.announce(
           NoticeFactory.master(
               Level.WARNING, "+monitors-slave", master, " of " + NoticeFactory.hostAndPort(other)));
-    } else if (DemotedMaster.runsAsReplica(ctx, master)) {
-      restore(ctx, master, why + "; the demoted master is promoted again");
     } else {
       abort(ctx, master, "-failover-abort-no-good-slave", why);
     }
@@ -234,7 +233,7 @@ public final class ReplicaPromotion {
               settings.enforcedGuard(),
               withoutTransaction,
               epoch,
-              ReplicaReconfiguration.abortsFailover(ctx, chosen)),
+              RoleCommands.abortsFailover(ctx, chosen)),
           settings.renamedCommands());
     }
     lead.ifPresent(request -> chosen.link.send(ctx, request, settings.renamedCommands()));
@@ -263,10 +262,9 @@ public final class ReplicaPromotion {
       tryAnother(ctx, master, node);
       return;
     }
-    node.task()
-        .replicaOfTarget()
-        .filter(at -> again)
-        .ifPresent(at -> ReplicaReconfiguration.sendReplicaOf(ctx, master, node, at, true));
+    if (again) {
+      RoleCommands.repeatPlain(ctx, node);
+    }
     node.pointedAt(Optional.empty());
   }
 
@@ -308,7 +306,7 @@ public final class ReplicaPromotion {
       if (ServerViews.mode(master) != Mode.NONE) {
         master.candidacy.timedOut();
       } else if (awaiting.switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
-        ReplicaReconfiguration.replicaOf(ctx, master, awaiting.chosen(), master.node().address);
+        RoleCommands.replicaOf(ctx, awaiting.chosen(), master.node());
       }
       abort(
           ctx,
@@ -346,7 +344,7 @@ public final class ReplicaPromotion {
   /** Aborts a switchover whose pause has expired, and undoes the promotion. */
   static void undo(EngineContext ctx, MonitoredMaster master) {
     if (master.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
-      ReplicaReconfiguration.replicaOf(ctx, master, a.chosen(), master.node().address);
+      RoleCommands.replicaOf(ctx, a.chosen(), master.node());
     }
     abort(
         ctx,
@@ -355,8 +353,20 @@ public final class ReplicaPromotion {
         "the pause of writes expired before the promotion was confirmed");
   }
 
+  /** Advances a failover in progress by a node's INFO. */
+  public static void infoReceived(EngineContext ctx, DataNode node) {
+    MonitoredMaster master = node.master;
+    if (master.failover() instanceof AwaitingPromotion awaiting && awaiting.chosen() == node) {
+      confirm(ctx, master, awaiting);
+    } else if (master.failover() instanceof Reconfiguring stage
+        && node != master.node()
+        && node.role().reported() == Role.REPLICA) {
+      ReplicaReconfiguration.replicaReported(ctx, master, stage, node);
+    }
+  }
+
   /** The chosen server has sent INFO. Once it confirms the promotion, the failover cannot abort. */
-  public static void infoReceived(
+  private static void confirm(
       EngineContext ctx, MonitoredMaster master, AwaitingPromotion awaiting) {
     DataNode promoted = awaiting.chosen();
     Optional<Term> led = promoted.info().report().filter(Report::leading).map(Report::promised);
@@ -371,9 +381,9 @@ public final class ReplicaPromotion {
       MasterReelection.won(ctx, master, awaiting);
       for (DataNode replica : master.replicas()) {
         if (replica.info().fencedIn() == awaiting.epoch().value() && !replica.followsMaster()) {
-          ReplicaReconfiguration.replicaOf(ctx, master, replica, promoted.address);
+          RoleCommands.replicaOf(ctx, replica, promoted);
         } else {
-          ReplicaReconfiguration.resume(ctx, replica, promoted.address);
+          RoleCommands.resume(ctx, replica, promoted);
         }
       }
       return;

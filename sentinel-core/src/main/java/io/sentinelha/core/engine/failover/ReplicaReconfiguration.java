@@ -2,8 +2,6 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Guard;
-import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
@@ -18,7 +16,6 @@ import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The last stage of a failover: makes the other nodes replicas of the new master. */
 public final class ReplicaReconfiguration {
@@ -118,8 +115,7 @@ public final class ReplicaReconfiguration {
    */
   private static void undone(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     DataNode promoted = stage.promoted();
-    boolean restorable =
-        DemotedMaster.replicatesFromDownNode(master, promoted) && promoted.link.canSend(1);
+    boolean restorable = DemotedMaster.replicatesFromDownNode(promoted) && promoted.link.canSend(1);
     master.observer.saved();
     ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end-undone", master));
     finish(ctx, master, stage);
@@ -135,8 +131,7 @@ public final class ReplicaReconfiguration {
    */
   private static void demoteFormer(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     DataNode former = master.node();
-    if (former.link.canSend(1)) {
-      replicaOf(ctx, master, former, stage.promoted().address);
+    if (former.link.canSend(1) && RoleCommands.replicaOf(ctx, former, stage.promoted())) {
       master.observer.noteNode(What.FORMER_TOLD, former);
       Endpoint from = ctx.announced(former.address);
       String subject = "slave " + from + " " + NoticeFactory.hostAndPort(from);
@@ -179,12 +174,10 @@ public final class ReplicaReconfiguration {
                 .count();
     for (DataNode replica : master.replicas()) {
       boolean open =
-          replica != stage.promoted()
-              && !replica.isAliasOf(stage.promoted())
-              && !replica.isDetached(ctx.now)
+          isToFollow(ctx, replica, stage)
               && replica.task().reconfiguration() == Reconfiguration.NONE;
       if (underWay < master.settings.parallelSyncs() && open && replica.link.canSend(1)) {
-        replicaOf(ctx, master, replica, stage.promoted().address);
+        RoleCommands.replicaOf(ctx, replica, stage.promoted());
         replica.reconfigure(Reconfiguration.SENT, ctx.now);
         ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-sent", master, replica));
         master.observer.noteNode(What.REPLICA_TOLD, replica);
@@ -197,90 +190,29 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     for (DataNode replica : master.replicas()) {
       boolean isPending =
-          replica != stage.promoted()
+          isToFollow(ctx, replica, stage)
               && (replica.task().reconfiguration() == Reconfiguration.NONE
                   || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
-      if (isPending && !replica.isDetached(ctx.now) && replica.link.canSend(1)) {
-        replicaOf(ctx, master, replica, stage.promoted().address);
+      if (isPending && replica.link.canSend(1)) {
+        RoleCommands.replicaOf(ctx, replica, stage.promoted());
         ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-sent-be", master, replica));
         master.observer.noteNode(What.REPLICA_TOLD, replica);
       }
     }
   }
 
-  /** Sends REPLICAOF; the node's next INFO shows the result. */
-  public static void replicaOf(
-      EngineContext ctx, MonitoredMaster master, DataNode node, Endpoint at) {
-    node.pointedAt(Optional.of(at));
-    sendReplicaOf(ctx, master, node, at, false);
-  }
-
-  static void sendReplicaOf(
-      EngineContext ctx,
-      MonitoredMaster master,
-      DataNode node,
-      Endpoint at,
-      boolean withoutTransaction) {
-    if (ctx.names.resolve(at).equals(ctx.names.resolve(node.address))
-        || master.nodes().stream().anyMatch(to -> to.address.equals(at) && to.isAliasOf(node))) {
-      return; // Two addresses of one node: it would replicate from itself.
-    }
-    if (node != master.node() && master.isAddressReassigned(node)) {
-      return;
-    }
-    OptionalLong epoch =
-        ServerViews.mode(master) == ServerViews.Mode.NONE
-            ? OptionalLong.empty()
-            : OptionalLong.of(epochOf(master, at));
-    node.link.send(
-        ctx,
-        new LinkRequest.ChangeRole(
-            Optional.of(ctx.announced(at)),
-            Guard.OFF,
-            withoutTransaction,
-            epoch,
-            abortsFailover(ctx, node)),
-        master.settings.renamedCommands());
-    if (epoch.isPresent()) {
-      resume(ctx, node, at);
-    }
-    if (node.role().reported() == Role.PRIMARY) {
-      node.requestInfo(ctx, master.settings); // Read its last offset before the sync replaces it.
-    } else {
-      node.scheduleInfo();
-    }
-  }
-
-  /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
-  static boolean abortsFailover(EngineContext ctx, DataNode node) {
-    if (node.info().isFailingOver()) {
-      ctx.announce(NoticeFactory.node(Level.WARNING, "+abort-pending-failover", node.master, node));
-    }
-    return node.info().isFailingOver();
-  }
-
-  /** Makes a replica that already has this master connect now; REPLICAOF would do nothing. */
-  static void resume(EngineContext ctx, DataNode node, Endpoint master) {
-    if (node.role().reported() == Role.REPLICA
-        && node.info().replicatesFrom().equals(Optional.of(master))
-        && node.link.canSend(1)) {
-      LinkRequest resume = new LinkRequest.FenceReplica(epochOf(node.master, master), false);
-      node.link.send(ctx, resume, node.master.settings.renamedCommands());
-      node.scheduleInfo();
-    }
-  }
-
-  /** Servers refuse a command whose epoch is lower than one that they have promised. */
-  private static long epochOf(MonitoredMaster primary, Endpoint master) {
-    DataNode node = primary.replica(master).orElse(primary.node());
-    return Math.max(primary.configEpoch.value(), ServerViews.promised(node).epoch());
-  }
-
   private static boolean isComplete(
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     return master.replicas().stream()
-        .filter(r -> r != stage.promoted() && !r.isDown() && !r.isAliasOf(stage.promoted()))
-        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE || r.isDetached(ctx.now));
+        .filter(r -> !r.isDown() && isToFollow(ctx, r, stage))
+        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
+  }
+
+  private static boolean isToFollow(EngineContext ctx, DataNode replica, Reconfiguring stage) {
+    return replica != stage.promoted()
+        && !replica.isAliasOf(stage.promoted())
+        && !replica.isDetached(ctx.now)
+        && RoleCommands.whyLeftAlone(replica, stage.promoted()).isEmpty();
   }
 
   private static void finish(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
@@ -295,7 +227,7 @@ public final class ReplicaReconfiguration {
   }
 
   /** Advances a replica's reconfiguration by its latest INFO. */
-  public static void replicaReported(
+  static void replicaReported(
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage, DataNode replica) {
     if (replica.task().reconfiguration() == Reconfiguration.SENT
         && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {

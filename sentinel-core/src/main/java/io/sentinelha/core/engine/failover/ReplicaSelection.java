@@ -3,8 +3,10 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Eligibility;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.ReplicaData.Doubt;
+import io.sentinelha.core.engine.failover.ReplicaData.Lineage;
+import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
@@ -19,15 +21,31 @@ import java.util.function.BiPredicate;
  * Chooses the replica to promote, as a pure function of a {@link SelectionContext}. The failover,
  * what-if and status all take their verdicts and reasons from the table below.
  *
- * @see "Redis Sentinel's rules: sentinelSelectSlave; those about the data are additions"
+ * <p>In an outage, a doubt about a replica's data only ranks it lower, and may make {@link
+ * FailoverDelay} wait.
+ *
+ * @see "Redis Sentinel's rules: sentinelSelectSlave"
  */
 public final class ReplicaSelection {
 
-  /** A rule that makes a replica ineligible. */
+  /**
+   * A rule that makes a replica ineligible.
+   *
+   * @param isOverridable whether it yields to an operator who ends an outage
+   */
   record Exclusion(
       String text,
       BiPredicate<NodeSnapshot, SelectionContext> applies,
-      BiFunction<NodeSnapshot, SelectionContext, String> figures) {}
+      BiFunction<NodeSnapshot, SelectionContext, String> figures,
+      boolean isOverridable) {
+
+    Exclusion(
+        String text,
+        BiPredicate<NodeSnapshot, SelectionContext> applies,
+        BiFunction<NodeSnapshot, SelectionContext, String> figures) {
+      this(text, applies, figures, false);
+    }
+  }
 
   /** Orders eligible replicas by a key, the smaller first. */
   private record Preference<K extends Comparable<K>>(
@@ -58,7 +76,9 @@ public final class ReplicaSelection {
               "no recent valid reply",
               (r, c) -> silence(r, c) > c.longestSilence(),
               (r, c) -> ": " + silence(r, c) + " ms, " + c.longestSilence() + " allowed"),
-          exclusion("priority 0: never to be promoted", (r, c) -> r.info().priority() == 0),
+          exclusion(
+              "priority 0: never to be promoted",
+              (r, c) -> r.info().priority() == 0 && !c.isAdopted(r)),
           exclusion("loading its data from disk", (r, c) -> r.info().isLoading()),
           exclusion("its address leads to the master itself", (r, c) -> r.isAlias()),
           exclusion(
@@ -69,55 +89,45 @@ public final class ReplicaSelection {
               (r, c) ->
                   ": " + ago(r.info().receivedAt(), c) + ", " + c.oldestInfo() + " ms allowed"),
           exclusion(
+              "no INFO since it was down",
+              (r, c) -> r.info().receivedAt() < r.health().lastDownAt()),
+          exclusion(
               "not yet in the replica set",
               (r, c) ->
                   !c.members().isEmpty()
                       && !c.members().contains(r.info().report().map(Report::id).orElse(""))),
-          byData(
+          overridable(
               "disconnected from its master for too long",
-              (r, c) -> r.info().linkDownMillis() > c.longestWithoutLink(),
+              (r, c) ->
+                  !c.byRank()
+                      && !r.info().masterLostWrites()
+                      && r.info().linkDownMillis() > c.longestWithoutLink(),
               (r, c) ->
                   ": "
                       + r.info().linkDownMillis() / 1_000
                       + " s, "
                       + c.longestWithoutLink() / 1_000
                       + " s allowed"),
-          byData(
-              "never synchronised, and its data is not this master's",
-              ReplicaDataChecks::isForeign,
-              (r, c) ->
-                  ": its replication ID is "
-                      + brief(r.stream().orElse(""))
-                      + ", the master's is "
-                      + brief(c.lineage().map(History::id).orElse(""))),
-          byData(
-              "empty: promoting it would erase the master's data",
-              ReplicaDataChecks::isWronglyEmpty,
+          overridable(
+              Lineage.UNRELATED.text,
+              (r, c) -> ReplicaData.lineage(r, c) == Lineage.UNRELATED,
               (r, c) -> ""),
-          byData(
-              "its full sync is unfinished, and the master may return with newer data",
-              ReplicaDataChecks::awaitsFullSync,
-              (r, c) ->
-                  ": eligible once the master has been down for "
-                      + c.masterAwaitedMillis() / 1_000
-                      + " s"),
-          byData(
-              "came back with older data, and the master may still have its own",
-              ReplicaDataChecks::isOlder,
-              (r, c) ->
-                  ": offset %s; the master had %s and has been silent for %s ms"
-                      .formatted(r.offset(), c.masterOffset(), c.masterDownMillis())),
-          new Exclusion(
+          overridable(
+              "may lack the master's data",
+              ReplicaSelection::isTooDoubtful,
+              (r, c) -> ": " + ReplicaData.doubt(r, c).text),
+          overridable(
               "zone-policy is require",
               ZoneRules::isOutsideRequiredZone,
               (r, c) -> ": " + ZoneRules.describe(r, c)),
-          exclusion(
+          overridable(
               "a replica in another zone has better data, but zone-policy is require",
-              ZoneRules::hasWorseDataThanOtherZone));
+              ReplicaSelection::hasWorseDataThanOtherZone,
+              (r, c) -> ""));
 
   /**
    * The table, part two: the first preference that distinguishes two replicas decides. Offsets are
-   * comparable only within one replication history, so the certainty of the data comes first.
+   * comparable only within one replication history, so the lineage comes first.
    */
   private static final List<Preference<?>> PREFERENCES =
       List.of(
@@ -131,21 +141,28 @@ public final class ReplicaSelection {
               (r, c) -> new HigherFirst(c.byRank() ? r.rank() : Rank.NONE),
               (r, best, c) -> "rank " + r.rank() + ", the chosen one has " + best.rank()),
           new Preference<>(
-              ReplicaDataChecks::isSuperseded,
-              (r, best, c) -> "a replica that was already promoted has all its data"),
+              (r, c) -> !c.isAdopted(r),
+              (r, best, c) -> "the other nodes already replicate from the chosen one"),
           new Preference<>(
-              ReplicaDataChecks::certainty,
+              ReplicaData::lineage,
               (r, best, c) -> data(r, c) + "; the chosen one: " + data(best, c)),
           new Preference<>(
               (r, c) -> r.refusedPromotion(), (r, best, c) -> "it has refused to be promoted"),
+          new Preference<>(
+              ReplicaData::isSuperseded,
+              (r, best, c) -> "a replica that was already promoted has all its data"),
           // Zone and priority come after this row, so they decide only among current replicas.
           new Preference<>(
               (r, c) ->
-                  c.offsetFirst() || ReplicaDataChecks.isLagging(r, c)
-                      ? -r.offset()
+                  c.offsetFirst() || ReplicaData.isLagging(r, c)
+                      ? -ReplicaData.progress(r, c)
                       : Long.MIN_VALUE,
               (r, best, c) ->
-                  (c.offsetFirst() ? "" : "not within priority-max-lag: ") + offsets(r, best)),
+                  (c.offsetFirst() ? "" : "not within priority-max-lag: ")
+                      + offsets(ReplicaData.progress(r, c), ReplicaData.progress(best, c))),
+          new Preference<>(
+              ReplicaData::doubt,
+              (r, best, c) -> data(r, c) + "; the chosen one: " + data(best, c)),
           new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c)),
           new Preference<>(
               (r, c) -> r.info().priority(),
@@ -155,7 +172,8 @@ public final class ReplicaSelection {
                       + ", the chosen one has "
                       + best.info().priority()
                       + " (lower first)"),
-          new Preference<>((r, c) -> -r.offset(), (r, best, c) -> offsets(r, best)),
+          new Preference<>(
+              (r, c) -> -r.offset(), (r, best, c) -> offsets(r.offset(), best.offset())),
           new Preference<>((r, c) -> r.info().runId().isEmpty(), (r, best, c) -> runIds(r, best)),
           new Preference<>(
               (r, c) -> r.info().runId().toLowerCase(Locale.ROOT), (r, best, c) -> runIds(r, best)),
@@ -186,12 +204,23 @@ public final class ReplicaSelection {
     return firstExclusion(replica, c).map(e -> e.text + e.figures.apply(replica, c));
   }
 
+  /** The exclusion that an operator overrides by promoting this replica, if any. */
+  static Optional<String> overridden(NodeSnapshot replica, SelectionContext c) {
+    return EXCLUSIONS.stream()
+        .filter(e -> e.applies.test(replica, c))
+        .findFirst()
+        .map(e -> e.text + e.figures.apply(replica, c));
+  }
+
   /** The verdict as status shows it. */
   public static Eligibility eligibility(NodeSnapshot replica, SelectionContext c) {
+    Doubt doubt = ReplicaData.doubt(replica, c);
     return new Eligibility(
         whyIneligible(replica, c),
-        ReplicaDataChecks.isLagging(replica, c),
-        replica.info().inFullSync());
+        ReplicaData.isLagging(replica, c),
+        replica.info().inFullSync(),
+        Optional.of(doubt.text).filter(any -> doubt != Doubt.NONE),
+        EXCLUSIONS.stream().noneMatch(e -> !e.isOverridable && e.applies.test(replica, c)));
   }
 
   /** The best replica first. */
@@ -219,7 +248,11 @@ public final class ReplicaSelection {
   }
 
   private static Optional<Exclusion> firstExclusion(NodeSnapshot replica, SelectionContext c) {
-    return EXCLUSIONS.stream().filter(e -> e.applies.test(replica, c)).findFirst();
+    return EXCLUSIONS.stream()
+        .filter(
+            e ->
+                !(e.isOverridable && c.occasion() == Occasion.FORCED) && e.applies.test(replica, c))
+        .findFirst();
   }
 
   private static Optional<Preference<?>> decisive(
@@ -232,13 +265,43 @@ public final class ReplicaSelection {
     return new Exclusion(text, applies, (r, c) -> "");
   }
 
-  /** An exclusion inferred from INFO, skipped where a bundled server vouches for its data. */
-  private static Exclusion byData(
+  private static Exclusion overridable(
       String text,
       BiPredicate<NodeSnapshot, SelectionContext> applies,
       BiFunction<NodeSnapshot, SelectionContext, String> figures) {
-    return new Exclusion(
-        text, (r, c) -> !c.byRank() && !r.info().masterLostWrites() && applies.test(r, c), figures);
+    return new Exclusion(text, applies, figures, true);
+  }
+
+  /** A lossless group stays unavailable instead of promoting a replica without its history. */
+  private static boolean isTooDoubtful(NodeSnapshot r, SelectionContext c) {
+    if (c.occasion() == Occasion.PLANNED) {
+      return ReplicaData.doubt(r, c) != Doubt.NONE;
+    }
+    if (!c.settings().isLossless()) {
+      return false;
+    }
+    Lineage lineage = ReplicaData.lineage(r, c);
+    return lineage == Lineage.EMPTY
+        || (lineage == Lineage.UNKNOWN
+            && r.info().wasNeverSynced()
+            && r.data().history().isPresent());
+  }
+
+  /** The policy must not make a failover discard better data that is in another zone. */
+  private static boolean hasWorseDataThanOtherZone(NodeSnapshot r, SelectionContext c) {
+    return ZoneRules.isRequired(r, c)
+        && !c.byRank()
+        && c.replicas().stream()
+            .filter(other -> !ZoneRules.isPreferred(other, c) && hasBetterData(other, r, c))
+            .anyMatch(other -> isEligible(other.asRequested(), c));
+  }
+
+  private static boolean hasBetterData(NodeSnapshot other, NodeSnapshot r, SelectionContext c) {
+    int order = ReplicaData.lineage(other, c).compareTo(ReplicaData.lineage(r, c));
+    return order < 0
+        || (order == 0
+            && ReplicaData.isLagging(r, c)
+            && ReplicaData.progress(other, c) > ReplicaData.progress(r, c));
   }
 
   private static long silence(NodeSnapshot r, SelectionContext c) {
@@ -251,19 +314,20 @@ public final class ReplicaSelection {
   }
 
   private static String data(NodeSnapshot r, SelectionContext c) {
-    if (r.info().isIncomplete()) {
-      return "incomplete: it cannot run a command or function library of the master";
+    Lineage lineage = ReplicaData.lineage(r, c);
+    if (lineage == Lineage.SHARED && c.byRank()) {
+      return "rank " + r.rank();
     }
-    return c.byRank() ? "rank " + r.rank() : ReplicaDataChecks.certainty(r, c).text;
+    Doubt doubt = ReplicaData.doubt(r, c);
+    return doubt == Doubt.NONE || lineage == Lineage.UNRELATED ? lineage.text : doubt.text;
   }
 
   private static String zones(NodeSnapshot r, SelectionContext c) {
     return "zone-policy is prefer: " + ZoneRules.describe(r, c);
   }
 
-  private static String offsets(NodeSnapshot r, NodeSnapshot best) {
-    return "offset %s, the chosen one has %s: %s bytes more"
-        .formatted(r.offset(), best.offset(), best.offset() - r.offset());
+  private static String offsets(long offset, long best) {
+    return "offset %s, the chosen one has %s: %s bytes more".formatted(offset, best, best - offset);
   }
 
   private static String runIds(NodeSnapshot r, NodeSnapshot best) {

@@ -1,18 +1,16 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Postpones the failover of a master that the supervisors cannot reach while its replicas still
- * receive its writes: a failover would discard what it acknowledges from then on. Such a write
- * counts as a heartbeat of the master, for at most failover-timeout.
+ * Detects that a master which the supervisors cannot reach still takes client writes, because its
+ * replicas receive them. A failover would discard what it acknowledges from then on.
  *
  * <p>The replicas are sampled during the second half of down-after-milliseconds. By then the last
  * writes of a dead master have arrived, and the answer is known when the master is marked as down,
@@ -43,26 +41,19 @@ public final class ReplicatedWrites {
     }
   }
 
-  /** The postponement with its latest end; empty if there is none. */
-  static Optional<Restraint> postponement(EngineContext ctx, MonitoredMaster master) {
-    boolean isWriting =
-        master.isDown()
-            && applies(ctx, master)
-            && connectedReplicas(master).stream().anyMatch(r -> receivesWrites(ctx, r));
-    return isWriting
-        ? Optional.of(new Restraint(limit(master), Restraint.REPLICAS_RECEIVE_WRITES))
-        : Optional.empty();
+  /** Whether clients have written to the master since it fell silent. */
+  static boolean areArriving(EngineContext ctx, MonitoredMaster master) {
+    return applies(ctx, master)
+        && connectedReplicas(master).stream().anyMatch(r -> receivesWrites(ctx, r));
   }
 
+  /** A master that answers with an error gives it to its clients too. */
   private static boolean applies(EngineContext ctx, MonitoredMaster master) {
-    return master.node().link.isSilent()
+    MonitorLink link = master.node().link;
+    return link.isSilent()
+        && !link.view().isRefusing(ctx.now)
         && master.settings.postponesOnWrites()
-        && !master.settings.isLossless()
-        && (!master.isDown() || ctx.now < limit(master));
-  }
-
-  private static long limit(MonitoredMaster master) {
-    return master.node().health().downSince() + master.settings.failoverTimeoutMillis();
+        && !master.settings.isLossless();
   }
 
   private static long suspectedAt(EngineContext ctx, MonitoredMaster master) {

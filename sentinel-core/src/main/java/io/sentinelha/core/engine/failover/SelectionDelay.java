@@ -1,12 +1,8 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
-import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
 /** Decides whether the leader should wait for better information before it selects a replica. */
@@ -17,14 +13,6 @@ final class SelectionDelay {
 
   /** How long a busy replica may need to apply the dead master's last writes. */
   private static final long DRAIN_MILLIS = 500;
-
-  /**
-   * If the best replica has only its data from disk, others that restart may have more. Servers
-   * that failed together restart within seconds; loading may take longer.
-   */
-  private static final long OTHERS_RETURN_MILLIS = 5_000;
-
-  private static final long LOADING_DOWN_AFTER_PERIODS = 10;
 
   private SelectionDelay() {}
 
@@ -38,33 +26,6 @@ final class SelectionDelay {
     }
     boolean mayDrain = !deadline.due(now, selecting.since() + DRAIN_MILLIS);
     return mayDrain && selection.masterState().isGone() && isAnyReplicaDraining(selection);
-  }
-
-  /** Whether a replica that is restarting may have more data than the best available one. */
-  static boolean othersMayHaveMore(
-      EngineContext ctx,
-      MonitoredMaster master,
-      DataNode best,
-      Selecting selecting,
-      NextDeadline deadline) {
-    if (!best.info().wasNeverSynced()) {
-      return false;
-    }
-    long since =
-        best.health().upSince() == EngineTime.NEVER ? selecting.since() : best.health().upSince();
-    long loadingTimeout = LOADING_DOWN_AFTER_PERIODS * master.settings.downAfterMillis();
-    for (DataNode other : master.replicas()) {
-      if (other == best || other.info().priority() == 0) {
-        continue;
-      }
-      boolean isBack =
-          other.link.isOpen() && other.info().receivedAt() > other.health().lastDownAt();
-      long wait = !isBack ? OTHERS_RETURN_MILLIS : other.info().isLoading() ? loadingTimeout : 0;
-      if (wait > 0 && !deadline.due(ctx.now, since + wait)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /**

@@ -90,7 +90,7 @@ public final class Switchover {
         && !ServerViews.hasQuorum(master)) {
       return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");
     }
-    if (IsolatedMaster.isConfirmed(master)) {
+    if (master.isIsolated()) {
       return Optional.of(
           "NOGOODPRIMARY No replica can reach the master to get its last writes: 'sentinel failover' replaces it without them");
     }

@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverVote;
-import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -83,11 +82,7 @@ public final class SwitchoverRecovery {
     if (!RedisFences.areUsed(master) && (master.failover().switchover().isEmpty() || isInTime)) {
       return false;
     }
-    long knowing =
-        master.peerStates().stream()
-            .filter(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()))
-            .count();
-    return 1 + knowing < Ballot.majority(master.voters());
+    return !master.hasMajority(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()));
   }
 
   /**
@@ -138,8 +133,9 @@ public final class SwitchoverRecovery {
           .forEach(DataNode::scheduleInfo);
     } else if (master.node().role().reported() == Role.PRIMARY && former.link.canSend(1)) {
       master.endSwitchoverVote();
-      ReplicaReconfiguration.replicaOf(ctx, master, former, master.node().address);
-      ctx.announce(NoticeFactory.node(Level.NOTICE, "+convert-to-slave", master, former));
+      if (RoleCommands.replicaOf(ctx, former, master.node())) {
+        ctx.announce(NoticeFactory.node(Level.NOTICE, "+convert-to-slave", master, former));
+      }
     }
   }
 

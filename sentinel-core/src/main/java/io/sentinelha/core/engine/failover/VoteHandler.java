@@ -65,6 +65,7 @@ public final class VoteHandler {
   }
 
   private boolean mayVote(MonitoredMaster master, Event.IsDownAsked query, Epoch asked) {
+    FailoverDelay.failoverIsDue(ctx, master);
     if (!query.ordered() && FailoverInhibitors.of(ctx, master).isPresent()) {
       return false;
     }

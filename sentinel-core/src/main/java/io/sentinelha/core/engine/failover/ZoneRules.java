@@ -20,7 +20,7 @@ final class ZoneRules {
   static boolean mayCatchUp(NodeSnapshot r, SelectionContext c) {
     return c.byRank()
         && isPreferred(r, c)
-        && !ReplicaDataChecks.isLagging(r, c)
+        && !ReplicaData.isLagging(r, c)
         && !r.info().isIncomplete()
         && !r.refusedPromotion();
   }
@@ -29,22 +29,7 @@ final class ZoneRules {
     return isRequired(r, c) && !isPreferred(r, c);
   }
 
-  /** The policy must not make a failover discard better data that is in another zone. */
-  static boolean hasWorseDataThanOtherZone(NodeSnapshot r, SelectionContext c) {
-    return isRequired(r, c)
-        && !c.byRank()
-        && c.replicas().stream()
-            .filter(other -> !isPreferred(other, c) && hasBetterData(other, r, c))
-            .anyMatch(other -> ReplicaSelection.isEligible(other.asRequested(), c));
-  }
-
-  private static boolean hasBetterData(NodeSnapshot other, NodeSnapshot r, SelectionContext c) {
-    int order = ReplicaDataChecks.certainty(other, c).compareTo(ReplicaDataChecks.certainty(r, c));
-    return order < 0
-        || (order == 0 && ReplicaDataChecks.isLagging(r, c) && other.offset() > r.offset());
-  }
-
-  private static boolean isRequired(NodeSnapshot r, SelectionContext c) {
+  static boolean isRequired(NodeSnapshot r, SelectionContext c) {
     return c.settings().zones().policy() == Policy.REQUIRE && !r.isRequested();
   }
 

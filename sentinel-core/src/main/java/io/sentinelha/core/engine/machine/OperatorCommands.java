@@ -15,12 +15,14 @@ import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.DemotedMaster;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.SelectionContextFactory;
+import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
@@ -176,8 +178,10 @@ final class OperatorCommands {
       return;
     }
     MonitoredMaster master = found.get();
-    Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
-    if (best.isEmpty()) {
+    boolean isRestorable =
+        ServerViews.mode(master) == ServerViews.Mode.NONE
+            && DemotedMaster.runsAsReplica(ctx, master);
+    if (SelectionContextFactory.bestIfForced(ctx, master).isEmpty() && !isRestorable) {
       ctx.answer(requestId, new EngineReply.Refused("NOGOODSLAVE No suitable replica to promote"));
       return;
     }

@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ReplicatedWrites;
+import io.sentinelha.core.engine.failover.RoleReconciler;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.SwitchoverRecovery;
 import io.sentinelha.core.engine.model.MasterRegistry;
@@ -74,6 +75,7 @@ final class RuleRunner {
       Switchover.run(ctx, master, deadline);
 
       SwitchoverRecovery.run(ctx, master, deadline);
+      RoleReconciler.run(ctx, master);
       GuardEnforcer.run(ctx, master, deadline);
       DownQueries.run(ctx, master, deadline);
     }

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -66,7 +67,7 @@ final class SupervisorViewBuilder {
           ctx.announced(replica.address()), ReplicaSelection.eligibility(replica, selection));
     }
     int promotable =
-        (int) eligibility.values().stream().filter(e -> e.exclusion().isEmpty()).count();
+        (int) eligibility.values().stream().filter(e -> e.obstacle().isEmpty()).count();
     return new PrimaryView(
         master.name,
         announcedAddress(master),
@@ -86,7 +87,16 @@ final class SupervisorViewBuilder {
         eligibility,
         zones(master),
         master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList(),
-        ProxyCoordinator.stateOf(master));
+        ProxyCoordinator.stateOf(master),
+        leftAlone(master));
+  }
+
+  private Map<Endpoint, LeftAlone> leftAlone(MonitoredMaster master) {
+    Map<Endpoint, LeftAlone> reasons = new LinkedHashMap<>();
+    master
+        .replicas()
+        .forEach(r -> r.leftAlone().ifPresent(why -> reasons.put(ctx.announced(r.address), why)));
+    return reasons.isEmpty() ? Map.of() : Collections.unmodifiableMap(reasons);
   }
 
   private Map<Endpoint, String> zones(MonitoredMaster master) {

@@ -1,9 +1,12 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
@@ -12,6 +15,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A master or a replica as this supervisor knows it. The state is held in immutable records, which
@@ -55,6 +59,15 @@ public final class DataNode {
   /** Whether the node has not been seen replicating from the master since the last failover. */
   private boolean awaitsRepointing;
 
+  private Affiliation affiliation = Affiliation.UNKNOWN;
+
+  /** Whether it was ever the group's master, so that clients may still write to its address. */
+  private boolean hasBeenMaster;
+
+  /** Whether it holds data of the group that the master has never received. */
+  private boolean holdsOnlyCopy;
+
+  private Optional<LeftAlone> leftAlone = Optional.empty();
   private NodeHealth health = NodeHealth.UNKNOWN;
   private ObservedRole role;
   private NodeTask task = NodeTask.NONE;
@@ -66,11 +79,52 @@ public final class DataNode {
     this.master = master;
     this.address = address;
     this.link = new MonitorLink(link, Audience.DATA_NODE, ctx.now);
+    this.hasBeenMaster = assumed == Role.PRIMARY;
     this.role = new ObservedRole(assumed, ctx.now, false, ctx.now, false, false);
   }
 
   public LastInfo info() {
     return info;
+  }
+
+  public NodeData data() {
+    return info.data();
+  }
+
+  /** Whether an unrelated server has taken its address. */
+  public boolean isUnrelated() {
+    return this != master.node()
+        && (affiliation == Affiliation.UNRELATED || master.isAddressReassigned(this));
+  }
+
+  /** Whether clients that missed a failover may take it for the master. */
+  public boolean mayBeFormerMaster() {
+    return hasBeenMaster || affiliation != Affiliation.NEWCOMER;
+  }
+
+  /**
+   * Whether a sync from the other node would erase the last copy of the group's data. That is
+   * remembered, since the other's new keys soon hide that it started empty.
+   */
+  public boolean holdsOnlyCopyFor(DataNode other) {
+    return (holdsOnlyCopy && !other.holdsOnlyCopy)
+        || DataOrder.of(other.data(), data()) == DataOrder.EMPTY;
+  }
+
+  /** Why the supervisors leave it alone, as last published. */
+  public Optional<LeftAlone> leftAlone() {
+    return leftAlone;
+  }
+
+  /** Returns whether this is a new reason to leave it alone. */
+  public boolean leaveAlone(Optional<LeftAlone> reason) {
+    boolean isNew = reason.isPresent() && !reason.equals(leftAlone);
+    leftAlone = reason;
+    return isNew;
+  }
+
+  void holdsOnlyCopy(boolean value) {
+    holdsOnlyCopy = value;
   }
 
   public String infoText() {
@@ -111,6 +165,10 @@ public final class DataNode {
 
   public boolean isDown() {
     return health.downSince() != EngineTime.NEVER;
+  }
+
+  public boolean isReachable() {
+    return !isDown() && link.isOpen();
   }
 
   /** Whether another address leads to the same process. */
@@ -243,6 +301,7 @@ public final class DataNode {
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
       task = task.withPromotion(task.beingPromoted(), false);
+      affiliation = before.runId().isEmpty() ? affiliation : affiliation.afterRestart();
     }
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       followsSince(now);
@@ -261,7 +320,66 @@ public final class DataNode {
           .scheduleInfo(); // The master may have been demoted, or restarted with less data.
     }
 
-    restartTracker.infoReceived(this, now);
+    boolean hasNewData =
+        (info.replicationUp() && upstream().filter(n -> n.holdsOnlyCopy).isEmpty())
+            || !data().hasKeys()
+            || (affiliation == Affiliation.NEWCOMER && data().startedEmpty());
+    holdsOnlyCopy &= !hasNewData;
+    if (this == master.node()) {
+      affiliation = Affiliation.MEMBER;
+      restartTracker.masterReported(info, now);
+    } else {
+      affiliation =
+          affiliation.updatedBy(info, isRelated(before), isLinkedOutside(), hasBeenMaster);
+      if (info.replicationUp() && data().hasIdOf(master.node().data())) {
+        master.node().restartTracker.replicaSynced(address);
+      }
+    }
+    master.noteOnlyCopies(this);
+  }
+
+  private boolean isRelated(LastInfo before) {
+    boolean hasJustLoaded = before.isLoading() || !before.runId().equals(info.runId());
+    return affiliation == Affiliation.MEMBER
+        || (affiliation == Affiliation.NEWCOMER
+            && hasJustLoaded
+            && data().progressIn(before.data()).isPresent())
+        || (info.isReplica() && followsMaster())
+        || data().progressIn(master.node().data()).isPresent();
+  }
+
+  /** Without the master's replication ID, a link to it under another name would look the same. */
+  private boolean isLinkedOutside() {
+    Stream<Endpoint> linked =
+        info.isReplica()
+            ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
+            : info.attached().stream();
+    return master.node().data().history().isPresent() && linked.anyMatch(at -> !master.has(at));
+  }
+
+  /** The group's node that this replica replicates from, possibly under another name. */
+  public Optional<DataNode> upstream() {
+    if (!info.isReplica()) {
+      return Optional.empty();
+    }
+    return master.nodes().stream()
+        .filter(n -> n != this)
+        .filter(n -> info.replicatesFrom().equals(Optional.of(n.address)))
+        .findFirst()
+        .or(
+            () ->
+                master.nodes().stream()
+                    .filter(
+                        n ->
+                            info.replicationUp() && !n.info.isReplica() && data().hasIdOf(n.data()))
+                    .findFirst());
+  }
+
+  /** Whether it is configured to replicate from a server outside the group. */
+  public boolean hasOutsideMaster() {
+    return info.isReplica()
+        && info.replicatesFrom().filter(at -> at.isReachable() && !master.has(at)).isPresent()
+        && upstream().isEmpty();
   }
 
   /**
@@ -319,6 +437,7 @@ public final class DataNode {
   /** Assumes a role until the node reports one. */
   void assume(Role assumed, long now) {
     role = role.assumed(assumed, now);
+    hasBeenMaster |= assumed == Role.PRIMARY;
   }
 
   void followsSince(long now) {
@@ -360,6 +479,7 @@ public final class DataNode {
     health = health.afterSwitch(now);
 
     task = NodeTask.NONE.withPointedAt(task.replicaOfTarget());
+    leftAlone = Optional.empty();
     roleRetry.reset();
     restartTracker.reset();
     scheduleInfo();
@@ -378,6 +498,10 @@ public final class DataNode {
     guardPoll = archive.value(GuardPoll.class, guardPoll);
     writePause = archive.value(WritePause.class, writePause);
     awaitsRepointing = archive.flag(awaitsRepointing);
+    affiliation = archive.value(Affiliation.class, affiliation);
+    hasBeenMaster = archive.flag(hasBeenMaster);
+    holdsOnlyCopy = archive.flag(holdsOnlyCopy);
+    leftAlone = archive.optional(LeftAlone.class, leftAlone);
     link.checkpoint(archive);
     hello.checkpoint(archive);
     roleRetry.checkpoint(archive);

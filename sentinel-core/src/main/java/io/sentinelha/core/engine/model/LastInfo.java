@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -25,6 +26,9 @@ import java.util.OptionalLong;
  * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
  * @param keys in all databases
  * @param isFailingOver the node has a pending FAILOVER command and rejects REPLICAOF
+ * @param data as in the last reply that did not come while the node was loading
+ * @param promotedAt when this process was seen to change from replica to master; {@link
+ *     EngineTime#NEVER} if it was not
  */
 public record LastInfo(
     long receivedAt,
@@ -50,7 +54,10 @@ public record LastInfo(
     boolean isSettled,
     boolean isInCluster,
     OptionalLong keys,
-    boolean isFailingOver) {
+    boolean isFailingOver,
+    boolean isReplica,
+    NodeData data,
+    long promotedAt) {
 
   private static final int DEFAULT_PRIORITY = 100;
 
@@ -79,7 +86,10 @@ public record LastInfo(
           false,
           false,
           OptionalLong.empty(),
-          false);
+          false,
+          false,
+          NodeData.UNKNOWN,
+          EngineTime.NEVER);
 
   LastInfo updatedBy(NodeInfo reply, Endpoint address, MonitoredMaster group, long now) {
     Optional<Endpoint> master =
@@ -92,6 +102,8 @@ public record LastInfo(
             && isMaster
             && master.equals(Optional.of(group.node().address))
             && reply.keys().orElse(0) > 0;
+    boolean isSameProcess = reply.runId().orElse(runId).equals(runId);
+    long promoted = isReplica ? now : promotedAt;
     return new LastInfo(
         now,
         reply.runId().orElse(runId),
@@ -116,7 +128,10 @@ public record LastInfo(
         reply.isLongUp(),
         reply.isInCluster(),
         reply.keys().isPresent() ? reply.keys() : keys,
-        reply.isFailingOver());
+        reply.isFailingOver(),
+        reply.role().equals(Optional.of(Role.REPLICA)),
+        data.updatedBy(reply, isSameProcess),
+        isMaster && isSameProcess ? promoted : EngineTime.NEVER);
   }
 
   /** Whether the replica began a full sync, and still has the data from before it. */
@@ -127,6 +142,11 @@ public record LastInfo(
   /** Whether the replica has not been linked to a master since it started. */
   public boolean wasNeverSynced() {
     return linkDownMillis < 0;
+  }
+
+  /** When its replication link was last up, to the second. */
+  public long linkedUntil() {
+    return isReplica && !wasNeverSynced() ? receivedAt - linkDownMillis : EngineTime.NEVER;
   }
 
   /** Drops the fields that referred to the previous master. */
@@ -155,6 +175,9 @@ public record LastInfo(
         isSettled,
         isInCluster,
         keys,
-        isFailingOver);
+        isFailingOver,
+        isReplica,
+        data,
+        promotedAt);
   }
 }

@@ -351,6 +351,11 @@ public final class MonitorLink {
     return command.isOpen() ? 0 : Math.max(0, now - lastValidReply);
   }
 
+  /** Whether the remote end is connected and its last valid reply is recent. */
+  public boolean answersWithin(long now, long millis) {
+    return command.isOpen() && silence(now) <= millis;
+  }
+
   /** Whether a ping is unanswered or the connection is closed, however briefly. */
   public boolean isSilent() {
     return unansweredSince != EngineTime.NEVER || !command.isOpen();

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
@@ -15,6 +16,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
+import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
 import io.sentinelha.quorum.view.Report;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The state of one monitored master and its group: data nodes, peers, votes and this supervisor's
@@ -85,6 +88,9 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Whether {@code +failover-held-back} was published for this outage. */
   public boolean isBlockAnnounced;
+
+  /** When a protective wait first held back the failover of this outage. */
+  public long heldBackSince = EngineTime.NEVER;
 
   /** Until then, a new master is not announced where a redis-sentinel would see it. */
   public long quietUntil = EngineTime.NEVER;
@@ -166,6 +172,7 @@ public final class MonitoredMaster extends Schedulable {
     removalRequest = archive.optional(RemovalRequest.class, removalRequest);
     movedAt = archive.number(movedAt);
     isBlockAnnounced = archive.flag(isBlockAnnounced);
+    heldBackSince = archive.number(heldBackSince);
     switchoverVote = archive.optional(SwitchoverVote.class, switchoverVote);
     archive
         .list(ProxyState.Registration.class, List.copyOf(proxies.values()))
@@ -258,13 +265,83 @@ public final class MonitoredMaster extends Schedulable {
     return failover instanceof Failover.Active active ? Optional.of(active) : Optional.empty();
   }
 
-  /** The master's address: that of the promoted replica once its promotion is confirmed. */
+  /** The master: the promoted replica once its promotion is confirmed. */
+  public DataNode current() {
+    return failover instanceof Failover.Reconfiguring r ? r.promoted() : node;
+  }
+
   public Endpoint address() {
-    return failover instanceof Failover.Reconfiguring r ? r.promoted().address : node.address;
+    return current().address;
+  }
+
+  /**
+   * Whether the master restarted without data that a replica still has, and could take over with.
+   */
+  public boolean hasLostData() {
+    if (node.info().isLoading()) {
+      return false;
+    }
+    // A master that is down must not count as up just because its INFO is newer than the replica's.
+    long since =
+        node.isDown()
+            ? Math.min(node.info().receivedAt(), node.health().downSince())
+            : node.info().receivedAt();
+    for (DataNode r : replicas.values()) {
+      if (node.restartTracker.provesLoss(r.address, r.data(), node.data())
+          && r.isReachable()
+          && !r.info().isLoading()
+          && r.info().receivedAt() >= since
+          && r.info().priority() > 0
+          && !r.isUnrelated()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Compares the nodes with the master, after an INFO reply of one of them. */
+  void noteOnlyCopies(DataNode reporting) {
+    DataNode master = current();
+    for (DataNode other : reporting == master ? nodes() : List.of(reporting)) {
+      if (other != master && DataOrder.of(master.data(), other.data()) == DataOrder.EMPTY) {
+        other.holdsOnlyCopy(true);
+      }
+    }
+  }
+
+  /**
+   * Whether this supervisor and the peers that satisfy a condition are a majority of the voters.
+   */
+  public boolean hasMajority(Predicate<PeerState> condition) {
+    long peers =
+        peerStates.values().stream()
+            .filter(o -> ctx.isVoter(o.peer.runId) && condition.test(o))
+            .count();
+    return (ctx.isVoter(ctx.myId) ? 1 : 0) + peers >= Ballot.majority(voters());
   }
 
   public boolean isDown() {
     return node.isDown();
+  }
+
+  /** Whether the master answers, though it may be marked as down for its role or its data. */
+  public boolean answers() {
+    return node.link.answersWithin(ctx.now, settings.downAfterMillis());
+  }
+
+  /** Whether the master takes no writes, even if it is not marked as down yet. */
+  public boolean isUnusable() {
+    // During a planned failover, the pause itself can silence the master.
+    boolean hangs =
+        drain == WriteDrain.NONE
+            && node.link.silence(ctx.now)
+                > PrimarySettings.writePauseMillis(settings.downAfterMillis()) / 2;
+    return isDown() || hangs || node.link.isRefused() || node.info().isReplica() || isIsolated();
+  }
+
+  /** Whether the master still had no good replica after a whole down-after of isolation. */
+  public boolean isIsolated() {
+    return writeRefusal.isIsolationConfirmed(settings, node.info().receivedAt());
   }
 
   public boolean isObjectivelyDown() {
@@ -433,6 +510,12 @@ public final class MonitoredMaster extends Schedulable {
     if (next == null) {
       next = createNode(to, Role.PRIMARY, ctx.newLink());
     }
+    for (DataNode other : nodes()) {
+      if (other != next) {
+        other.holdsOnlyCopy(other.holdsOnlyCopyFor(next));
+      }
+    }
+    next.holdsOnlyCopy(false);
     node = next;
     replicas.clear();
     others.stream().filter(n -> n != node).forEach(n -> replicas.put(n.address, n));
@@ -496,6 +579,7 @@ public final class MonitoredMaster extends Schedulable {
     peerStates.values().forEach(PeerState::masterMoved);
     failover = new Failover.Idle(failover.switchover());
     objectivelyDownSince = EngineTime.NEVER;
+    heldBackSince = EngineTime.NEVER;
     guardUnsatisfied = false;
     writeRefusal = WriteRefusal.NONE;
     candidacy.reset();

@@ -19,8 +19,10 @@ public record WriteProgress(long changes, long sampledAfter, long writtenAfter, 
       new WriteProgress(0, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER);
 
   WriteProgress updatedBy(LastInfo before, LastInfo info, long counter, long askedAt) {
+    // The master deletes each expired key on its replicas, which counts as a change there.
+    long expired = Math.max(0, before.data().stats().expiring() - info.data().stats().expiring());
     boolean wrote =
-        counter > changes
+        counter > changes + expired
             && info.offset() > before.offset()
             && before.replicationUp()
             && before.replicatesFrom().equals(info.replicatesFrom());

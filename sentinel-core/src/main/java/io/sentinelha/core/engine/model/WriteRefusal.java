@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.EngineTime;
 
 /**
@@ -18,6 +20,9 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
   private static final WriteRefusal UNGUARDED =
       new WriteRefusal(EngineTime.NEVER, EngineTime.NEVER, true);
 
+  /** Replicas reconnect and acknowledge once a second. Longer than an INFO reply is valid. */
+  private static final long SHORTEST_ISOLATION_MILLIS = 3_000;
+
   /** Applies the master's INFO reply. */
   public WriteRefusal updatedBy(LastInfo master) {
     if (master.goodReplicas() != 0) {
@@ -30,6 +35,24 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
 
   public boolean isActive() {
     return since != EngineTime.NEVER;
+  }
+
+  boolean isIsolationConfirmed(PrimarySettings settings, long infoAt) {
+    return isolatedSince != EngineTime.NEVER
+        && infoAt
+            >= isolatedSince + Math.max(SHORTEST_ISOLATION_MILLIS, settings.downAfterMillis());
+  }
+
+  /**
+   * For how long a replica may have been disconnected without missing more writes than the guard
+   * allows; 0 unless the master refuses writes. The master counts lag in whole seconds, once a
+   * second, and is polled once a second.
+   */
+  public long excusedMillis(PrimarySettings settings, long now) {
+    Guard guard = settings.enforcedGuard();
+    return isActive() && guard.isOn()
+        ? now - since + 1_000L * guard.maxLagSeconds() + SHORTEST_ISOLATION_MILLIS
+        : 0;
   }
 
   public WriteRefusal withIsolatedSince(long moment) {

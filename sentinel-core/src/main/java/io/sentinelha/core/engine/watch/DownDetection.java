@@ -65,6 +65,7 @@ public final class DownDetection {
       node.cameUp(ctx.now);
       if (node == master.node()) {
         master.candidacy.masterIsUp();
+        master.heldBackSince = EngineTime.NEVER;
         master.observer.up();
       }
       ctx.announce(NoticeFactory.node(Level.WARNING, "-sdown", master, node));
@@ -100,7 +101,7 @@ public final class DownDetection {
     if (!isReplaced && actsAsReplica(ctx, node, downAfter, deadline)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
-    if (cameBackEmpty(master) || node.restartTracker.lost(master).isPresent()) {
+    if (cameBackEmpty(master) || master.hasLostData()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
     }
     if (IsolatedMaster.needsFailover(ctx, master)) {
@@ -135,9 +136,10 @@ public final class DownDetection {
   }
 
   /**
-   * Whether the master has been turned into a replica. If it was seen as a master, this is accepted
-   * quickly, since writes fail meanwhile. Otherwise the configuration may be outdated, so there is
-   * time for a newer one to arrive.
+   * Whether the master has been turned into a replica. If it was seen as a master and now names a
+   * node of the group, this is accepted quickly, since writes fail meanwhile. Otherwise it gets as
+   * long as from Redis Sentinel: an operator may be importing data, or a newer configuration may
+   * arrive.
    */
   private static boolean actsAsReplica(
       EngineContext ctx, DataNode node, long downAfter, NextDeadline deadline) {
@@ -146,7 +148,7 @@ public final class DownDetection {
     }
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     long wait =
-        node.role().wasMaster()
+        node.role().wasMaster() && !node.hasOutsideMaster()
             ? ROLE_CONFIRMED_MILLIS
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
     return deadline.due(ctx.now, node.role().since() + wait)

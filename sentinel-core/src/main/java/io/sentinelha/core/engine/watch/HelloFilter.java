@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HelloMessage;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.IgnoredHello.Reason;
@@ -93,10 +92,7 @@ final class HelloFilter {
 
   /** A partial resync with a promoted server keeps the old master's ID as the previous one. */
   private static boolean continuesHistory(DataNode replica, DataNode master) {
-    Optional<String> stream = master.info().history().map(History::id);
-    return replica.info().replicationUp()
-        && stream.isPresent()
-        && replica.info().history().map(History::previousId).equals(stream);
+    return replica.info().replicationUp() && master.data().continuesIn(replica.data());
   }
 
   private static boolean isNamedByMostPeers(

@@ -227,7 +227,6 @@ public final class HelloHandler {
     NoticeFactory.reconfiguration(ctx, master, false, old, to).ifPresent(ctx::emit);
     master.observer.movedBy(from, to, config);
     master.moveTo(to, from);
-    StaleMasterPause.resume(ctx, master, master.node());
   }
 
   /**

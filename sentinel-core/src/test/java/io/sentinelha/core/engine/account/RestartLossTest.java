@@ -189,7 +189,7 @@ final class RestartLossTest {
 
     replicaReports(
         OLD,
-        "\r\nmaster_link_status:down\r\nslave_repl_offset:5000\r\n# Keyspace\r\ndb0:keys=200,expires=0");
+        "\r\nmaster_link_status:down\r\nslave_repl_offset:5000\r\nmaster_repl_offset:5000\r\n# Keyspace\r\ndb0:keys=200,expires=0");
 
     assertThat(subject.master().node().isDown()).isTrue();
   }

@@ -8,6 +8,8 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.ZoneSettings;
@@ -15,6 +17,7 @@ import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
+import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
@@ -36,13 +39,15 @@ final class ReplicaSelectionTest {
   private static final long NOW = 100_000;
   private static final History STREAM = new History("abcdef0123", "", 900, -1);
 
+  private static final History OTHER_STREAM = new History("feedbeef99", "", 5, -1);
+
   private final EngineContext ctx =
       new EngineContext(EngineFixture.state(1_000), 26379, new SplittableRandom(1));
   private final MonitoredMaster master = master();
   private final List<DataNode> replicas = new ArrayList<>();
   private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
   private boolean masterGone;
-  private boolean isIsolated;
+  private Occasion occasion = Occasion.OUTAGE;
   private boolean offsetFirst;
   private Set<String> members = Set.of();
 
@@ -83,7 +88,7 @@ final class ReplicaSelectionTest {
     long offset = 800;
     long linkDownMillis;
     int priority = 100;
-    boolean hasFollowed;
+    boolean isLinked;
     boolean keepsMore;
     boolean isLoading;
     boolean isSyncing;
@@ -96,8 +101,7 @@ final class ReplicaSelectionTest {
     }
 
     void report() {
-      node.applyInfo(info(hasFollowed), infoAt);
-      node.applyInfo(info(false), infoAt);
+      node.applyInfo(info(isLinked), infoAt);
       node.changedRole(reportedRole, false, NOW);
       if (downSince != EngineTime.NEVER) {
         node.wentDown(downSince);
@@ -108,7 +112,7 @@ final class ReplicaSelectionTest {
       return new NodeInfo(
           Optional.of(runId),
           "",
-          Optional.empty(),
+          Optional.of(reportedRole),
           List.of(),
           linkDownMillis / 1_000,
           follows,
@@ -117,7 +121,11 @@ final class ReplicaSelectionTest {
           OptionalLong.of(offset),
           Optional.empty(),
           false,
-          history,
+          history.map(
+              h ->
+                  h.id().equals(STREAM.id()) && h.offset() == 800 && offset > 1
+                      ? new History(h.id(), "", offset, -1)
+                      : h),
           OptionalInt.empty(),
           "",
           isIncomplete,
@@ -132,7 +140,8 @@ final class ReplicaSelectionTest {
           false,
           Optional.empty(),
           0,
-          false);
+          false,
+          KeyStats.UNKNOWN);
     }
   }
 
@@ -140,13 +149,15 @@ final class ReplicaSelectionTest {
     SelectionContext selection =
         new SelectionContext(
             NOW,
+            occasion,
             NodeSnapshot.of(master.node()),
-            new MasterState(masterGone, false, isIsolated, 0),
+            new MasterState(masterGone, 0),
             replicas.stream().map(NodeSnapshot::of).toList(),
             master.settings,
             1_000,
             10_000,
-            Optional.of(STREAM),
+            new NodeData(Optional.of(STREAM), OptionalLong.of(9), KeyStats.UNKNOWN, false),
+            Optional.empty(),
             masterOffsets,
             offsetFirst,
             false,
@@ -185,28 +196,24 @@ final class ReplicaSelectionTest {
     assertThat(
             reason(
                 r -> {
-                  r.linkDownMillis = -1_000;
-                  r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+                  r.node.wentDown(NOW - 10);
+                  r.node.cameUp(NOW);
                 }))
-        .isEqualTo(
-            text(told, "never synchronised, and its data is not this master's")
-                + ": its replication ID is feedbeef, the master's is abcdef01");
+        .isEqualTo(text(told, "no INFO since it was down"));
+    master.node().applyInfo(NodeInfo.parse("role:master\r\nmaster_replid:" + STREAM.id()), NOW);
     assertThat(
             reason(
                 r -> {
-                  r.reportedRole = Role.PRIMARY;
-                  r.history = Optional.of(new History("feedbeef99", "", 0, -1));
-                  r.keys = OptionalLong.of(0);
+                  r.history = Optional.of(OTHER_STREAM);
+                  r.follows = Optional.of(new Endpoint("10.0.9.9", 6379));
+                  r.keys = OptionalLong.of(7);
+                  r.isLinked = true;
                 }))
-        .isEqualTo(text(told, "empty: promoting it would erase the master's data"));
-    assertThat(reason(r -> r.linkDownMillis = -1_000))
-        .isEqualTo(
-            text(told, "came back with older data, and the master may still have its own")
-                + ": offset 800; the master had 900 and has been silent for 2000 ms");
+        .isEqualTo(text(told, "an unrelated server has taken its address"));
+    occasion = Occasion.PLANNED;
     assertThat(reason(r -> r.isSyncing = true))
-        .startsWith(
-            text(told, "its full sync is unfinished, and the master may return with newer data")
-                + ": eligible once the master has been down for ");
+        .isEqualTo(text(told, "may lack the master's data") + ": its full sync is unfinished");
+    occasion = Occasion.OUTAGE;
     members = Set.of("another");
     assertThat(reason(r -> {})).isEqualTo(text(told, "not yet in the replica set"));
     master.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
@@ -248,17 +255,36 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void onlyALinkToThisMasterVouchesForDataOfAnotherStream() {
-    Consumer<Replica> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
-    assertThat(
-            reason(foreign.andThen(r -> r.follows = Optional.of(new Endpoint("10.0.0.7", 6379)))))
-        .startsWith("came back with older data");
-    replica(foreign);
+  void anOperatorWhoEndsAnOutageOverridesTheLimitOnLinkDowntimeButNotPriorityZero() {
+    DataNode stale = replica(r -> r.linkDownMillis = 13_000);
+    replica(r -> r.priority = 0);
+    occasion = Occasion.FORCED;
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(stale.address);
     assertThat(verdicts())
-        .as("for the same data of another one, too")
         .extracting(Verdict::judgement)
-        .contains(Judgement.CHOSEN)
-        .doesNotContain(Judgement.EXCLUDED);
+        .containsExactly(Judgement.CHOSEN, Judgement.EXCLUDED);
+  }
+
+  @Test
+  void aRestartedReplicaWithMoreDataPrecedesOneThatLags() {
+    replica(r -> r.offset = 100);
+    DataNode restarted = replica(r -> r.linkDownMillis = -1_000);
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(restarted.address);
+  }
+
+  @Test
+  void aPromotedReplicaPrecedesThoseWhoseDataItHas() {
+    replica(r -> r.priority = 1);
+    DataNode promoted =
+        replica(
+            r -> {
+              r.reportedRole = Role.PRIMARY;
+              r.history = Optional.of(new History("feedbeef99", STREAM.id(), 950, 801));
+            });
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(promoted.address);
   }
 
   @Test
@@ -268,8 +294,8 @@ final class ReplicaSelectionTest {
         r -> {
           r.linkDownMillis = -1_000;
           r.history = Optional.of(new History("feedbeef99", "", 0, -1));
+          r.offset = 1;
           r.keys = OptionalLong.of(7);
-          r.hasFollowed = true;
         };
     DataNode chosen = replica(forgetful);
     assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
@@ -277,8 +303,6 @@ final class ReplicaSelectionTest {
     assertThat(verdicts())
         .extracting(Verdict::replica)
         .containsExactly(knowing.address, chosen.address);
-    assertThat(reason(forgetful.andThen(r -> r.hasFollowed = false)))
-        .startsWith("never synchronised");
   }
 
   @Test
@@ -362,24 +386,14 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void anEmptyReplicaIsEligibleOnlyIfTheMasterDeletedTheKeys() {
-    masterGone = true;
+  void aFlushedReplicaIsTheLastResortUnlikeOneWhoseKeysTheMasterDeleted() {
     Consumer<Replica> empty = r -> r.keys = OptionalLong.of(0);
-    assertThat(reason(empty)).as("behind the master").startsWith("empty");
-    assertThat(reason(empty.andThen(r -> r.offset = 1))).as("flushed").startsWith("empty");
+    replica(empty.andThen(r -> r.offset = 1).andThen(r -> r.priority = 1));
+    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+
     DataNode drained = replica(empty.andThen(r -> r.offset = 900));
     assertThat(verdicts().get(0).replica()).isEqualTo(drained.address);
-    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
-  }
-
-  @Test
-  void aReplicaThatMissedOnlyTheFirstWritesOfAnIsolatedMasterIsEligible() {
-    isIsolated = true;
-    Consumer<Replica> empty = r -> r.keys = OptionalLong.of(0);
-    assertThat(reason(empty.andThen(r -> r.offset = 1))).as("flushed").startsWith("empty");
-    DataNode behind = replica(empty);
-    assertThat(verdicts().get(0).replica()).isEqualTo(behind.address);
-    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+    assertThat(passedOver()).startsWith("empty");
   }
 
   @Test
@@ -389,7 +403,7 @@ final class ReplicaSelectionTest {
     assertThat(verdicts().get(0).reason()).startsWith("its full sync is unfinished");
     replica.history = Optional.of(STREAM);
     replica.report();
-    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+    assertThat(verdicts().get(0).reason()).startsWith("has the master's data");
   }
 
   @Test
@@ -401,8 +415,7 @@ final class ReplicaSelectionTest {
           r.history = Optional.of(new History("feedbeef99", "", 5, -1));
         });
     assertThat(passedOver())
-        .isEqualTo(
-            "not certain that it has the master's data; the chosen one: has the master's data");
+        .isEqualTo("has not replicated from this master; the chosen one: has the master's data");
   }
 
   @Test

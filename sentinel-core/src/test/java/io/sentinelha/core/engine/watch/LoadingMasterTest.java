@@ -22,10 +22,12 @@ final class LoadingMasterTest {
         + "\r\nsecond_repl_offset:-1";
   }
 
-  /** With offset 120 the replica is empty because the master deleted its keys. */
+  /**
+   * With offset 120 the replica is empty because the master deleted its keys; with 1 it flushed.
+   */
   @ParameterizedTest
-  @CsvSource({"120, 1", "80, 0"})
-  void anEmptyReplicaIsEligibleOnlyIfItHasTheWholeStream(long offset, int eligible) {
+  @CsvSource({"120, 1", "1, 0"})
+  void anEmptyReplicaIsPromotedAtOnceOnlyIfItFollowedTheStream(long offset, int eligible) {
     EngineFixture subject = EngineFixture.fresh();
     String master = "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online";
     String keys = "\r\n# Keyspace\r\ndb0:keys=5,expires=0";
@@ -38,7 +40,7 @@ final class LoadingMasterTest {
         "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379\r\nmaster_link_status:down"
             + "\r\nmaster_link_down_since_seconds:1\r\nslave_repl_offset:"
             + offset
-            + history("a", offset)
+            + history("a", 120)
             + "\r\n# Keyspace");
 
     subject.answerInfo(

@@ -55,6 +55,7 @@ public final class ElectionSafetyChecker implements SimulationObserver {
   private final Map<Subject, Endpoint> addresses = new HashMap<>();
   private final Map<Integer, String> lastCandidacy = new HashMap<>();
   private final Set<Candidacy> candidacies = new HashSet<>();
+  private final Set<Subject> forced = new HashSet<>();
   private int switches;
   private int attempts;
 
@@ -91,6 +92,7 @@ public final class ElectionSafetyChecker implements SimulationObserver {
       case "+vote-for-leader" -> votedFor(who, notice.details());
       case "+switch-master" -> {
         switches++;
+        forced.remove(subject(who, notice));
         objectivelyDown.remove(subject(who, notice));
         roleChangeSent.remove(subject(who, notice));
       }
@@ -123,14 +125,27 @@ public final class ElectionSafetyChecker implements SimulationObserver {
         other == who ? "nobody is elected twice in one epoch" : "one leader for each epoch",
         () -> who + " is elected for " + group + " in epoch " + epoch + " after " + other);
     require(
-        objectivelyDown.contains(new Subject(who.index, group))
+        isForced(who, group)
+            || objectivelyDown.contains(new Subject(who.index, group))
             || roleChangeSent.contains(new Subject(who.index, group)),
         "nobody leads while the primary is not objectively down",
         () -> who + " is elected for " + group);
     requireMandate(who, group, epoch);
   }
 
+  /** An operator sends SENTINEL FAILOVER, which needs no votes and no agreement. */
+  public void forces(SimulatedSentinel who, String group) {
+    forced.add(new Subject(who.index, group));
+  }
+
+  private boolean isForced(SimulatedSentinel who, String group) {
+    return forced.contains(new Subject(who.index, group));
+  }
+
   private void requireMandate(SimulatedSentinel who, String group, long epoch) {
+    if (isForced(who, group)) {
+      return;
+    }
     int votes = promises.votesFor(who, group, epoch);
     int voters = who.persistedState(group).voters();
     require(

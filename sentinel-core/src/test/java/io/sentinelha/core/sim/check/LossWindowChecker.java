@@ -45,6 +45,9 @@ public final class LossWindowChecker implements SimulationObserver {
   private final Map<SimulatedDataServer, Map<SimulatedDataServer, BitSet>> protectedWrites =
       new HashMap<>();
 
+  /** The process of each supervisor at the last selection; -1 if it lacked the facts. */
+  private final Map<SimulatedSentinel, Integer> incarnations = new HashMap<>();
+
   public LossWindowChecker(SimulationRun world) {
     this.world = world;
   }
@@ -78,13 +81,25 @@ public final class LossWindowChecker implements SimulationObserver {
       byNode.put(other, writes);
     }
     protectedWrites.put(chosen, byNode);
+    world
+        .members()
+        .forEach(
+            member ->
+                incarnations.put(
+                    member,
+                    selection.isWronglyEmpty() && !hasSeenEmpty(member, chosen)
+                        ? -1
+                        : member.incarnation()));
   }
 
   @Override
   public void roleChangeSent(
       SimulatedSentinel who, SimulatedDataServer node, LinkRequest.ChangeRole order) {
     Optional<SimulatedDataServer> master = order.master().flatMap(world::server);
-    if (master.isEmpty() || !master.get().isMaster()) {
+    // Only a supervisor that saw an empty replica take over can know that for good.
+    if (master.isEmpty()
+        || !master.get().isMaster()
+        || who.incarnation() != incarnations.getOrDefault(who, 0)) {
       return;
     }
     BitSet lost = onlyOn(node, master.get());
@@ -103,6 +118,15 @@ public final class LossWindowChecker implements SimulationObserver {
               + " ms: "
               + master.get().describe());
     }
+  }
+
+  private static boolean hasSeenEmpty(SimulatedSentinel member, SimulatedDataServer node) {
+    return member.isRunning()
+        && member instanceof SimulatedSupervisor supervisor
+        && supervisor
+            .lastInfoOf(node)
+            .filter(info -> info.keys().equals(OptionalLong.of(0)))
+            .isPresent();
   }
 
   private static BitSet onlyOn(SimulatedDataServer node, SimulatedDataServer other) {
@@ -181,8 +205,7 @@ public final class LossWindowChecker implements SimulationObserver {
     /** Whether the master, which may still come back, has what the chosen one was copying. */
     private boolean isAheadOfItsFullSync() {
       long awaited =
-          Math.max(
-              settings.failoverTimeoutMillis(), DOWN_AFTER_PERIODS * settings.downAfterMillis());
+          group.forced() && group.node().isDown() ? 0 : settings.maxFailoverDelayMillis();
       NodeView node = group.node();
       return group.eligibilityOf(view(chosen)).inFullSync()
           && !master.hasEverLostData()

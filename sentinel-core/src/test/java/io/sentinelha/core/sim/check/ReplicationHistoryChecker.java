@@ -61,11 +61,8 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
             .isPresent()) {
       return; // It differs only from the data that the master restarted with.
     }
-    if (neverSynced && foreign && !sharesNewStream(leader, master, lost, report)) {
-      throw new InvariantViolation(
-          world,
-          "foreign data that was never synchronised is not promoted",
-          leader + " chose " + chosen);
+    if (isFollowed(leader, chosen)) {
+      return; // An operator has made it the master.
     }
     if (!foreign && !neverSynced) {
       return;
@@ -120,23 +117,18 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     return lost.flatMap(l -> node.history().filter(h -> h.previousId().equals(l.id()))).isPresent();
   }
 
-  /** Whether the chosen replica is linked, perhaps indirectly, and has all the other one's data. */
+  /** Whether the chosen node is linked or promoted, and has all the other one's data. */
   private boolean goesOnFrom(NodeInfo chosen, SimulatedSupervisor leader, Endpoint address) {
-    return chosen.role().equals(Optional.of(Role.REPLICA))
-        && chosen.linkDownSeconds() == 0
+    return chosen.linkDownSeconds() == 0
         && history(leader, address)
             .flatMap(has -> chosen.history().map(kept -> kept.kinshipOf(has)))
             .equals(Optional.of(Kinship.PRIOR));
   }
 
-  /** Whether it shares its replication ID with a replica that continues the master's history. */
-  private boolean sharesNewStream(
-      SimulatedSupervisor leader, PrimaryView master, Optional<History> lost, NodeInfo chosen) {
-    return master.replicas().stream()
-        .flatMap(other -> world.server(other.address()).flatMap(leader::lastInfoOf).stream())
-        .filter(other -> followsOn(master, lost, other))
-        .anyMatch(
-            other -> other.history().map(History::id).equals(chosen.history().map(History::id)));
+  private boolean isFollowed(SimulatedSupervisor leader, SimulatedDataServer chosen) {
+    return world.servers().stream()
+        .flatMap(node -> leader.lastInfoOf(node).stream())
+        .anyMatch(info -> info.primary().equals(Optional.of(chosen.address)));
   }
 
   /**

@@ -111,6 +111,19 @@ public record FaultPlan(
   /** One in this many runs that are not lossless also has a gray failure. */
   private static final int SEEDS_PER_GRAY_FAILURE = 3;
 
+  /** One in this many runs that are not lossless ends with a master that stays away. */
+  private static final int SEEDS_PER_LOST_MASTER = 8;
+
+  /** One in this many runs that are not lossless has servers with append-only files. */
+  private static final int SEEDS_PER_APPEND_ONLY_RUN = 7;
+
+  /** One in this many runs that are not lossless has an {@link AddressReuseFault}. */
+  private static final int SEEDS_PER_REUSED_ADDRESS = 11;
+
+  public static boolean losesItsMaster(long seed) {
+    return seed % SEEDS_PER_LOST_MASTER == 3 && !isLossless(seed);
+  }
+
   public static boolean isLossless(long seed) {
     return seed % SEEDS_PER_LOSSLESS_RUN == 2;
   }
@@ -187,6 +200,7 @@ public record FaultPlan(
       int priority = pick(random, 100, 100, 100, 100, 10, 1, 0);
       server.setPriority(losesADisk(seed) ? Math.max(1, priority) : priority);
       server.setGuard(settings.enforcedGuard());
+      server.isAppendOnly = seed % SEEDS_PER_APPEND_ONLY_RUN == 1 && !settings.isLossless();
     }
     populate(world);
     for (String group : world.groups()) {
@@ -251,6 +265,9 @@ public record FaultPlan(
     }
     if (world.seed % SEEDS_PER_GRAY_FAILURE == 1 && !settings.isLossless()) {
       GrayFailureFault.schedule(world, settings.enforcedGuard().isOn());
+    }
+    if (world.seed % SEEDS_PER_REUSED_ADDRESS == 5 && !settings.isLossless()) {
+      AddressReuseFault.schedule(world);
     }
     if (losesADisk(world.seed)) {
       DiskLossFault.schedule(world, WARM_UP_MILLIS, FAULT_PHASE_MILLIS);

@@ -336,6 +336,11 @@ public final class SimulatedFaults implements SimulationObserver {
    * process.
    */
   public void end() {
+    endExceptForDeadServers();
+    world.servers().forEach(node -> restartIfDead(node, StartupData.DATA));
+  }
+
+  public void endExceptForDeadServers() {
     over = true;
     world.network.heal();
     world.network.disturb(0, 0);
@@ -346,9 +351,6 @@ public final class SimulatedFaults implements SimulationObserver {
       member.resume();
       restartIfDead(member);
     }
-    for (SimulatedDataServer node : world.servers()) {
-      node.resume();
-      restartIfDead(node, StartupData.DATA);
-    }
+    world.servers().forEach(SimulatedHost::resume);
   }
 }

@@ -1,11 +1,13 @@
 package io.sentinelha.core.sim.mutation;
 
+import io.sentinelha.core.engine.Removal.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URI;
@@ -39,9 +41,11 @@ final class Mutant {
 
   private static final String PROJECT_PREFIX = "io.sentinelha.";
 
+  private final ClassLoader loader;
   private final Method run;
 
-  private Mutant(Method run) {
+  private Mutant(ClassLoader loader, Method run) {
+    this.loader = loader;
     this.run = run;
   }
 
@@ -57,7 +61,7 @@ final class Mutant {
     try {
       Class<?> entry = Class.forName(MutantEntryPoint.class.getName(), true, loader);
       String method = mutation.isOfCluster() ? "brokenRuleOfCluster" : "brokenRule";
-      return new Mutant(entry.getMethod(method, long.class));
+      return new Mutant(loader, entry.getMethod(method, long.class));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -72,6 +76,26 @@ final class Mutant {
       throw new IllegalStateException(e);
     } catch (InvocationTargetException e) {
       throw new IllegalStateException(e.getCause());
+    }
+  }
+
+  /** Runs a test method of the simulation, and returns whether it fails. */
+  boolean fails(String testClass, String method, Object... arguments)
+      throws ReflectiveOperationException {
+    Class<?> type = Class.forName(testClass, true, loader);
+    Constructor<?> constructor = type.getDeclaredConstructor();
+    Method test =
+        Stream.of(type.getDeclaredMethods())
+            .filter(m -> m.getName().equals(method))
+            .findFirst()
+            .orElseThrow();
+    constructor.setAccessible(true);
+    test.setAccessible(true);
+    try {
+      test.invoke(constructor.newInstance(), arguments);
+      return false;
+    } catch (InvocationTargetException e) {
+      return true;
     }
   }
 

@@ -1,7 +1,10 @@
 package io.sentinelha.core.sim.mutation;
 
+import io.sentinelha.core.sim.check.FailoverDelayChecker;
+import io.sentinelha.core.sim.check.LeftAloneNodes;
 import io.sentinelha.core.sim.check.LossWindowChecker;
 import io.sentinelha.core.sim.fault.FaultPlan;
+import io.sentinelha.core.sim.run.LostMasterDrill;
 import java.util.List;
 
 /**
@@ -21,7 +24,7 @@ record SourceMutation(
   private static final List<String> LOSSLESS_ONLY =
       List.of(ENGINE + "failover.PromiseRound", ENGINE + "failover.LosslessMaintenance");
 
-  private static SourceMutation engine(
+  static SourceMutation engine(
       String name, String breaks, String type, String original, String replacement) {
     return new SourceMutation(name, breaks, "sentinel-core", ENGINE + type, original, replacement);
   }
@@ -280,35 +283,47 @@ record SourceMutation(
               "return (chosen.isDown() && chosen.link.isSilent()) || tooLong;",
               "return false;"),
           engine(
-              "lineage forgotten",
-              "a replica that is fit goes before one of doubtful data",
-              "failover.ReplicaDataChecks",
-              "return c.lineage().flatMap(l -> r.info().history().map(l::kinshipOf));",
-              "return Optional.empty();"),
+              "no wait for the master",
+              FailoverDelayChecker.WAITS,
+              "failover.ReplicaData",
+              "static Doubt doubt(NodeSnapshot r, SelectionContext c) { if (c.byRank()",
+              "static Doubt doubt(NodeSnapshot r, SelectionContext c) { if (c.now() > 0"),
           engine(
-              "never synchronised replica eligible",
-              "foreign data that was never synchronised is not promoted",
+              "a doubt excludes a replica",
+              LostMasterDrill.AUTOMATIC,
               "failover.ReplicaSelection",
-              "ReplicaDataChecks::isForeign,",
-              "(r, c) -> false,"),
+              "if (c.occasion() == Occasion.PLANNED) {",
+              "if (c.occasion() != Occasion.FORCED) {"),
           engine(
-              "empty replica eligible",
+              "an operator cannot override an exclusion",
+              LostMasterDrill.FORCED,
+              "failover.ReplicaSelection",
+              "c.occasion() == Occasion.FORCED",
+              "c.now() < 0"),
+          engine(
+              "the deadline keeps moving",
+              FailoverDelayChecker.DEADLINE,
+              "failover.FailoverDelay",
+              "master.heldBackSince == EngineTime.NEVER && reason(ctx, master).isPresent()",
+              "reason(ctx, master).isPresent()"),
+          engine(
+              "the only copy is erased",
               LossWindowChecker.RULE,
-              "failover.ReplicaSelection",
-              "ReplicaDataChecks::isWronglyEmpty,",
-              "(r, c) -> false,"),
+              "failover.RoleCommands",
+              "node.holdsOnlyCopyFor(target)",
+              "false"),
           engine(
-              "replica in a full sync eligible",
-              LossWindowChecker.RULE,
-              "failover.ReplicaSelection",
-              "ReplicaDataChecks::awaitsFullSync,",
-              "(r, c) -> false,"),
+              "an unrelated server is erased",
+              LeftAloneNodes.RULE,
+              "model.DataNode",
+              "(affiliation == Affiliation.UNRELATED ||",
+              "(false ||"),
           engine(
               "priority of a lagging replica counts",
               LossWindowChecker.RULE,
-              "failover.ReplicaDataChecks",
-              "return !isCurrent(r, c)",
-              "return r.offset() < 0"),
+              "failover.ReplicaData",
+              "if (isCurrent(r, c)) {",
+              "if (r.offset() >= 0) {"),
           engine(
               "priority 0 eligible",
               "a replica of priority 0 is not promoted",
@@ -330,7 +345,7 @@ record SourceMutation(
           engine(
               "former primary left alone",
               "who comes back as a primary is made a replica",
-              "watch.InfoReplyHandler",
-              "&& (stable || cameBackOutdated(master, node))\n",
-              "&& node.info().runId().isEmpty()\n"));
+              "failover.RoleReconciler",
+              "isDue && !expectsSwitch",
+              "false"));
 }

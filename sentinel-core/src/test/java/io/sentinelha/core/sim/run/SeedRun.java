@@ -5,6 +5,8 @@ import io.sentinelha.core.sim.SimulationRun;
 import io.sentinelha.core.sim.check.ConvergenceChecker;
 import io.sentinelha.core.sim.check.ElectionSafetyChecker;
 import io.sentinelha.core.sim.check.EpochDurabilityChecker;
+import io.sentinelha.core.sim.check.FailoverDelayChecker;
+import io.sentinelha.core.sim.check.LeftAloneNodes;
 import io.sentinelha.core.sim.check.LossWindowChecker;
 import io.sentinelha.core.sim.check.QuorumAgreementChecker;
 import io.sentinelha.core.sim.check.ReplicaPreferenceChecker;
@@ -33,6 +35,7 @@ public final class SeedRun {
   private final ElectionSafetyChecker leadership;
   private final WriteLedger ledger;
   private final ConvergenceChecker settlement;
+  private final LeftAloneNodes leftAlone;
 
   private SeedRun(long seed, boolean lines) {
     this.plan = FaultPlan.of(seed);
@@ -43,6 +46,7 @@ public final class SeedRun {
     EpochDurabilityChecker promises = new EpochDurabilityChecker(world);
     this.leadership = new ElectionSafetyChecker(world, promises, plan.quorum());
     this.ledger = new WriteLedger(world);
+    this.leftAlone = new LeftAloneNodes(world);
     this.settlement = new ConvergenceChecker(world);
     world.observe(promises);
     world.observe(leadership);
@@ -51,6 +55,8 @@ public final class SeedRun {
     world.observe(new ReplicaPreferenceChecker(world));
     world.observe(new LossWindowChecker(world));
     world.observe(new WritePauseChecker(world));
+    world.observe(new FailoverDelayChecker(world));
+    world.observe(leftAlone);
     world.observe(ledger);
   }
 
@@ -92,6 +98,10 @@ public final class SeedRun {
     }
     SimulatedFaults faultPhase = plan.scheduleFaults(world);
     world.run(FaultPlan.WARM_UP_MILLIS + FaultPlan.FAULT_PHASE_MILLIS);
+    if (FaultPlan.losesItsMaster(world.seed)) {
+      faultPhase.endExceptForDeadServers();
+      LostMasterDrill.run(world, leadership, plan.settings(), world.seed % 3 == 0);
+    }
     faultPhase.end();
     return settle();
   }
@@ -126,6 +136,7 @@ public final class SeedRun {
       if (world.scheduler.now() >= end) {
         throw new InvariantViolation(world, rule, "not in time: " + found.get());
       }
+      leftAlone.resolve();
       world.run(POLL_MILLIS);
       found = trouble.get();
     }

@@ -44,12 +44,12 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, 8775c4d4ce8149e6",
-    "2, 85dd7b76009e847b",
-    "3, 2df836700c8c1404",
-    "4, 3599860134c03a44",
+    "1, 3a930153daaf20bf",
+    "2, dc46c1ffeab7e3f8",
+    "3, 550ee49c4848d6e8",
+    "4, 44ee2a8357b1b294",
     "5, b2805d52906bbf40",
-    "6, 59afefb5c4356105"
+    "6, 006c3dec6237a6a1"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);

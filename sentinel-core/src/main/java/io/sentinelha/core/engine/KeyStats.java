@@ -1,0 +1,20 @@
+package io.sentinelha.core.engine;
+
+/**
+ * What INFO shows of where a node's keys came from, and where they went.
+ *
+ * @param expiring keys with a time to live
+ * @param dropped keys that expired or were evicted since the start; only a master counts them
+ */
+public record KeyStats(long expiring, long dropped, Load load, boolean isAppendOnly) {
+
+  /** What the process loaded when it started, or in its last full sync. */
+  public enum Load {
+    NOTHING,
+    DATA,
+    /** Redis before 7.0 does not report it. */
+    UNKNOWN
+  }
+
+  public static final KeyStats UNKNOWN = new KeyStats(0, 0, Load.UNKNOWN, false);
+}

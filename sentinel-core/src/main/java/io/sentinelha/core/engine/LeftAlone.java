@@ -1,0 +1,17 @@
+package io.sentinelha.core.engine;
+
+/** Why the supervisors do not make a node a replica of the master. An operator must decide. */
+public enum LeftAlone {
+  UNRELATED("an unrelated server has taken this address"),
+  ONLY_COPY("it has the group's data, and the master started without it");
+
+  private final String text;
+
+  LeftAlone(String text) {
+    this.text = text;
+  }
+
+  public String text() {
+    return text;
+  }
+}

@@ -1,0 +1,95 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitorLink;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The waits that protect data, and their common deadline. A failover waits only while that can
+ * help, and for max-failover-delay in all, counted from when the first wait held it back.
+ */
+final class FailoverDelay {
+
+  private FailoverDelay() {}
+
+  /** The wait that holds back the failover now; empty if there is none, or its time is up. */
+  static Optional<Restraint> of(EngineContext ctx, MonitoredMaster master) {
+    if (master.heldBackSince == EngineTime.NEVER) {
+      return Optional.empty();
+    }
+    long until = master.heldBackSince + master.settings.maxFailoverDelayMillis();
+    return ctx.now < until
+        ? reason(ctx, master).map(why -> new Restraint(until, why))
+        : Optional.empty();
+  }
+
+  /**
+   * A failover is due, by this supervisor's count or a candidate's: starts the clock for a wait.
+   */
+  static void failoverIsDue(EngineContext ctx, MonitoredMaster master) {
+    if (master.heldBackSince == EngineTime.NEVER && reason(ctx, master).isPresent()) {
+      master.heldBackSince = ctx.now;
+    }
+  }
+
+  /** Why a failover would lose more than the master's last writes, whatever the time. */
+  static Optional<String> reason(EngineContext ctx, MonitoredMaster master) {
+    if (!master.isDown()) {
+      return Optional.empty();
+    }
+    SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
+    List<NodeSnapshot> eligible =
+        c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
+    if (eligible.isEmpty()) {
+      return Optional.empty(); // There is no failover to hold back, and the time is not used up.
+    }
+    if (servesOthers(ctx, master)) {
+      return Optional.of(Restraint.LOGIN_REFUSED);
+    }
+    if (ReplicatedWrites.areArriving(ctx, master)) {
+      return Optional.of(Restraint.REPLICAS_RECEIVE_WRITES);
+    }
+    DataNode node = master.node();
+    if (node.info().isReplica() && master.answers()) {
+      boolean receivesData = node.info().replicationUp() || node.info().inFullSync();
+      return Optional.of(Restraint.IMPORTING)
+          .filter(any -> node.hasOutsideMaster() && receivesData);
+    }
+    if (master.hasLostData()
+        || eligible.stream().anyMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE)) {
+      return Optional.empty();
+    }
+    return ReplicaSelection.best(eligible, c)
+        .map(
+            best ->
+                "%s (%s: %s)"
+                    .formatted(
+                        Restraint.AWAITS_MASTER,
+                        ctx.announced(best.address()),
+                        ReplicaData.doubt(best, c).text));
+  }
+
+  /**
+   * Whether the master rejects the supervisors' password but still works. It could not be demoted,
+   * so a failover would cause a split brain. An unrelated server at the same address would have no
+   * connected replica; one that rejects the login too is judged by its last INFO.
+   */
+  private static boolean servesOthers(EngineContext ctx, MonitoredMaster master) {
+    MonitorLink link = master.node().link;
+    return link.isAuthRejected()
+        && !link.isRefused()
+        && ctx.now < link.view().lastReply() + LinkView.LATELY_MILLIS
+        && master.replicas().stream()
+            .anyMatch(
+                r ->
+                    (!r.isDown() || r.link.isAuthRejected())
+                        && r.isReplicaOfMaster()
+                        && r.info().replicationUp());
+  }
+}

@@ -1,0 +1,133 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import java.util.OptionalLong;
+
+/** Judges a replica's data against the group's, for the rules of {@link ReplicaSelection}. */
+final class ReplicaData {
+
+  /** How a replica's data relates to the group's, the best first. */
+  enum Lineage {
+    SURVIVOR("has data that the master came back without"),
+    SHARED("has the master's data"),
+    INCOMPLETE("incomplete: it cannot run a command or function library of the master"),
+    UNKNOWN("not certain that it has the master's data"),
+    EMPTY("empty"),
+    UNRELATED("an unrelated server has taken its address");
+
+    final String text;
+
+    Lineage(String text) {
+      this.text = text;
+    }
+  }
+
+  /** Why a replica may lack more than the master's last writes, the least serious first. */
+  enum Doubt {
+    NONE(""),
+    CATCHING_UP("has restarted, and has not caught up yet"),
+    FULL_SYNC("its full sync is unfinished"),
+    NEVER_SYNCED("not synchronized since it restarted or was demoted"),
+    OTHER_HISTORY("has not replicated from this master"),
+    MASTER_ROLE("reports the master role, so it receives no writes"),
+    EMPTY("empty, although the master had data");
+
+    final String text;
+
+    Doubt(String text) {
+      this.text = text;
+    }
+  }
+
+  private ReplicaData() {}
+
+  static Lineage lineage(NodeSnapshot r, SelectionContext c) {
+    if (!c.byRank()) {
+      if (r.info().masterLostWrites()) {
+        return Lineage.SURVIVOR;
+      }
+      if (r.isUnrelated()) {
+        return Lineage.UNRELATED;
+      }
+      if (r.data().progressIn(c.groupData()).isEmpty()) {
+        return r.data().isEmpty() && !wasGroupEmpty(c) ? Lineage.EMPTY : Lineage.UNKNOWN;
+      }
+    }
+    return r.info().isIncomplete() ? Lineage.INCOMPLETE : Lineage.SHARED;
+  }
+
+  /** The master's last INFO may be seconds old, so the replicas count too. */
+  private static boolean wasGroupEmpty(SelectionContext c) {
+    return c.groupData().isEmpty()
+        && c.replicas().stream().noneMatch(r -> !r.isDown() && r.data().hasKeys());
+  }
+
+  static Doubt doubt(NodeSnapshot r, SelectionContext c) {
+    if (c.byRank() || r.info().masterLostWrites() || c.isAdopted(r) || tookOver(r, c)) {
+      return Doubt.NONE;
+    }
+    if (lineage(r, c) == Lineage.EMPTY) {
+      return Doubt.EMPTY;
+    }
+    if (!r.isReplica()) {
+      return Doubt.MASTER_ROLE;
+    }
+    if (r.info().inFullSync()) {
+      return Doubt.FULL_SYNC;
+    }
+    if (r.info().wasNeverSynced()) {
+      return Doubt.NEVER_SYNCED;
+    }
+    if (c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData())) {
+      return Doubt.OTHER_HISTORY;
+    }
+    return r.isRecovering() && !c.masterState().isGone() ? Doubt.CATCHING_UP : Doubt.NONE;
+  }
+
+  /** Whether an operator, or a leader that then failed, has promoted it during this outage. */
+  private static boolean tookOver(NodeSnapshot r, SelectionContext c) {
+    return c.master().isDown() && r.info().promotedAt() > c.master().link().lastValidReply();
+  }
+
+  /** How much of the group's history it has, in bytes. */
+  static long progress(NodeSnapshot r, SelectionContext c) {
+    return c.byRank() ? r.offset() : r.data().progressIn(c.groupData()).orElse(0);
+  }
+
+  /** Whether another replica has more, and this one is not known to be within priority-max-lag. */
+  static boolean isLagging(NodeSnapshot r, SelectionContext c) {
+    if (isCurrent(r, c)) {
+      return false;
+    }
+    long own = progress(r, c);
+    return c.replicas().stream()
+        .anyMatch(
+            o ->
+                !o.isDown() && progress(o, c) > own && (!c.byRank() || o.data().hasIdOf(r.data())));
+  }
+
+  private static boolean isCurrent(NodeSnapshot r, SelectionContext c) {
+    long end = Math.min(r.info().receivedAt(), c.master().link().lastValidReply());
+    long earliest = end - c.settings().priorityMaxLagMillis();
+    OptionalLong complete =
+        c.masterOffsets().completeUntil(r.data().history().map(History::id).orElse(""), r.offset());
+    // The master's offset is sampled once per INFO period.
+    return complete.isPresent()
+        && complete.getAsLong() + c.infoPeriod() >= earliest
+        && !r.info().wasNeverSynced()
+        && r.info().receivedAt() - r.info().linkDownMillis() >= earliest;
+  }
+
+  /** Whether a replica that was promoted in the master's place has all its data, and maybe more. */
+  static boolean isSuperseded(NodeSnapshot r, SelectionContext c) {
+    return !c.byRank()
+        && c.master().isDown()
+        && r.isReplica()
+        && c.replicas().stream()
+            .filter(o -> !o.isDown() && !o.isReplica())
+            .map(NodeSnapshot::data)
+            .filter(o -> c.groupData().continuesIn(o) || c.groupData().hasIdOf(o))
+            .anyMatch(
+                o -> r.data().hasIdOf(o) || o.progressIn(r.data()).orElse(-1) >= r.data().offset());
+  }
+}

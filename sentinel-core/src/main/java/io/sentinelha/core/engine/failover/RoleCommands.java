@@ -1,0 +1,112 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The one place that makes a node a replica. It never erases data that nothing else has. */
+public final class RoleCommands {
+
+  private RoleCommands() {}
+
+  /** Why a node must not be made a replica of another; empty if it may. */
+  public static Optional<LeftAlone> whyLeftAlone(DataNode node, DataNode target) {
+    MonitoredMaster master = node.master;
+    if (ServerViews.mode(master) != ServerViews.Mode.NONE) {
+      // A view change knows whose data counts.
+      return Optional.of(LeftAlone.UNRELATED)
+          .filter(any -> node != master.node() && master.isAddressReassigned(node));
+    }
+    if (node.info().isReplica()
+        && node.info().replicatesFrom().equals(Optional.of(target.address))) {
+      return Optional.empty();
+    }
+    if (node.isUnrelated()) {
+      return Optional.of(LeftAlone.UNRELATED);
+    }
+    return Optional.of(LeftAlone.ONLY_COPY).filter(any -> node.holdsOnlyCopyFor(target));
+  }
+
+  /** Sends REPLICAOF unless the node is left alone, and returns whether it did. */
+  static boolean replicaOf(EngineContext ctx, DataNode node, DataNode target) {
+    boolean isSent = send(ctx, node, target, false);
+    node.pointedAt(Optional.of(target.address).filter(any -> isSent));
+    return isSent;
+  }
+
+  /** Repeats the last REPLICAOF without the transaction, which one forbidden command may abort. */
+  static void repeatPlain(EngineContext ctx, DataNode node) {
+    node.master.nodes().stream()
+        .filter(target -> node.task().replicaOfTarget().equals(Optional.of(target.address)))
+        .forEach(target -> send(ctx, node, target, true));
+  }
+
+  private static boolean send(
+      EngineContext ctx, DataNode node, DataNode target, boolean withoutTransaction) {
+    MonitoredMaster master = node.master;
+    boolean isItself =
+        ctx.names.resolve(target.address).equals(ctx.names.resolve(node.address))
+            || target.isAliasOf(node);
+    if (isItself || whyLeftAlone(node, target).isPresent()) {
+      return false;
+    }
+    OptionalLong epoch =
+        ServerViews.mode(master) == ServerViews.Mode.NONE
+            ? OptionalLong.empty()
+            : OptionalLong.of(epochOf(target));
+    node.link.send(
+        ctx,
+        new LinkRequest.ChangeRole(
+            Optional.of(ctx.announced(target.address)),
+            Guard.OFF,
+            withoutTransaction,
+            epoch,
+            abortsFailover(ctx, node)),
+        master.settings.renamedCommands());
+    if (epoch.isPresent()) {
+      resume(ctx, node, target);
+    }
+    if (node.role().reported() == Role.PRIMARY) {
+      node.requestInfo(ctx, master.settings); // Read its last offset before the sync replaces it.
+    } else {
+      node.scheduleInfo();
+    }
+    return true;
+  }
+
+  /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
+  static boolean abortsFailover(EngineContext ctx, DataNode node) {
+    if (node.info().isFailingOver()) {
+      ctx.announce(NoticeFactory.node(Level.WARNING, "+abort-pending-failover", node.master, node));
+    }
+    return node.info().isFailingOver();
+  }
+
+  /**
+   * Makes a bundled replica that already has this master connect now; REPLICAOF would do nothing.
+   */
+  static void resume(EngineContext ctx, DataNode node, DataNode master) {
+    if (node.role().reported() == Role.REPLICA
+        && node.info().replicatesFrom().equals(Optional.of(master.address))
+        && node.link.canSend(1)) {
+      node.link.send(
+          ctx,
+          new LinkRequest.FenceReplica(epochOf(master), false),
+          node.master.settings.renamedCommands());
+      node.scheduleInfo();
+    }
+  }
+
+  /** Servers refuse a command whose epoch is lower than one that they have promised. */
+  private static long epochOf(DataNode master) {
+    return Math.max(master.master.configEpoch.value(), ServerViews.promised(master).epoch());
+  }
+}

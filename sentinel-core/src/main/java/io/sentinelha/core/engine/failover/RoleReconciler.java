@@ -1,0 +1,189 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import java.util.Optional;
+
+/**
+ * Between failovers, brings the nodes of a stock group in line with the configuration: one is the
+ * master, and the others replicate from it. It acts on a node only when its INFO has just arrived.
+ * {@link LosslessMaintenance} does this for a lossless group of bundled servers.
+ */
+public final class RoleReconciler {
+
+  // Redis Sentinel's factors.
+  private static final int HELLOS_BEFORE_CORRECTION = 4;
+  private static final int INFOS_WHILE_SANE = 2;
+
+  /**
+   * By then every supervisor has seen a role change, since such a node is polled every second. A
+   * leader's hello would reflect a promotion, and the next supervisor may repeat a correction.
+   */
+  private static final long ROLE_SEEN_MILLIS = 1_500;
+
+  private static final long PAUSE_MILLIS = 3_000;
+
+  private RoleReconciler() {}
+
+  public static void run(EngineContext ctx, MonitoredMaster master) {
+    if (ServerViews.isManaged(master)) {
+      return;
+    }
+    DataNode current = master.node();
+    boolean hasLostData = master.isDown() && !current.info().isReplica() && master.hasLostData();
+    if (hasLostData && isBeingReplaced(ctx, master)) {
+      pause(ctx, current);
+    } else if (!hasLostData && master.isIdle()) {
+      resume(ctx, current);
+    }
+    for (DataNode node : master.replicas()) {
+      if (node.hasInfoSince(ctx.now, master.batchMillis())) {
+        reconcile(ctx, master, node);
+      }
+    }
+  }
+
+  /**
+   * A master that lost its data must acknowledge nothing that its replacement would discard.
+   * Without a failover, the pause would be an outage of its own, so it is then given only once.
+   */
+  private static boolean isBeingReplaced(EngineContext ctx, MonitoredMaster master) {
+    return !master.isIdle()
+        || (ctx.now < master.node().health().downSince() + PAUSE_MILLIS / 2
+            && FailoverInhibitors.of(ctx, master).isEmpty());
+  }
+
+  private static void reconcile(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    boolean isMaster = node.role().reported() == Role.PRIMARY;
+    Optional<LeftAlone> leftAlone = RoleCommands.whyLeftAlone(node, master.current());
+    if (master.isIdle() && !master.isDown() && node.leaveAlone(leftAlone)) {
+      String reason = " reason=" + TextValidator.quoted(leftAlone.orElseThrow().text());
+      ctx.announce(NoticeFactory.node(Level.WARNING, "+slave-left-alone", master, node, reason));
+    }
+    if (!isMaster || node.isUnrelated() || node.isDetached(ctx.now)) {
+      resume(ctx, node);
+    }
+    if (!isMaster
+        && (node.info().replicatesFrom().isEmpty()
+            || node.followsMaster()
+            || RedisFences.holds(node))) {
+      node.roleRetry.reset();
+    } else if (master.isIdle() && !node.isUnrelated() && !node.isDetached(ctx.now)) {
+      if (!isMaster) {
+        correct(ctx, node, isAstray(ctx, master, node), "+fix-slave-config");
+      } else if (!node.task().beingPromoted()
+          && master.nodes().stream().noneMatch(node::isAliasOf)) {
+        demote(ctx, master, node);
+      }
+    }
+  }
+
+  /**
+   * A former master that returns is paused and demoted early, to end the split brain. This
+   * supervisor may have been partitioned itself, so a majority must confirm the configuration
+   * first.
+   */
+  private static void demote(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    boolean isBack = node.role().returnedInRole() && node.mayBeFormerMaster();
+    long downAt = node.health().lastDownAt();
+    if (isBack
+        && downAt != EngineTime.NEVER
+        && !master.isDown()
+        && isConfirmedSince(master, downAt)) {
+      pause(ctx, node);
+    }
+    long usualWait = HELLOS_BEFORE_CORRECTION * ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
+    boolean isStable =
+        node.noDownFor(ctx.now, usualWait) && ctx.now - node.role().since() > usualWait;
+    // The winner of a recent election may have promoted this very node.
+    boolean expectsSwitch =
+        master.votes.epoch().isAfter(master.configEpoch)
+            && !EngineTime.passed(ctx.now, master.votedAt, usualWait);
+    boolean isDue =
+        isStable || (isBack && isConfirmedSince(master, node.role().since() + ROLE_SEEN_MILLIS));
+    correct(ctx, node, isDue && !expectsSwitch, "+convert-to-slave");
+  }
+
+  private static boolean isConfirmedSince(MonitoredMaster master, long moment) {
+    return master.voters() > 1
+        && master.hasMajority(
+            o -> !o.isDown() && o.lastHelloAt > moment && o.configEpoch.equals(master.configEpoch));
+  }
+
+  /**
+   * Whether a replica has named another master for a failover timeout, in which a leader may still
+   * reconfigure it; sooner if that leader is down, or an old fence was left behind.
+   */
+  private static boolean isAstray(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    long usualWait = master.settings.failoverTimeoutMillis();
+    long fencedIn = node.info().fencedIn();
+    boolean isLeftOver = fencedIn != 0 && fencedIn < master.configEpoch.value();
+    long wait =
+        master.isLastLeaderDown() || isLeftOver ? Math.min(usualWait, ROLE_SEEN_MILLIS) : usualWait;
+    return node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
+  }
+
+  private static void correct(EngineContext ctx, DataNode node, boolean isDue, String event) {
+    MonitoredMaster master = node.master;
+    if (isDue
+        && looksSane(ctx, master)
+        && isMyTurn(ctx, node)
+        && node.link.canSend(1)
+        && RoleCommands.replicaOf(ctx, node, master.node())) {
+      node.roleRetry.sent(ctx.now);
+      ctx.announce(NoticeFactory.node(Level.NOTICE, event, master, node));
+    }
+  }
+
+  /** Staggers role corrections by supervisor id, since one REPLICAOF is enough. */
+  private static boolean isMyTurn(EngineContext ctx, DataNode node) {
+    long needed = Math.max(node.roleRetry.neededSince(ctx.now), node.info().lastLoadingAt());
+    return !node.info().isLoading()
+        && ctx.now >= needed + node.master.peersAhead() * ROLE_SEEN_MILLIS
+        && node.roleRetry.isDue(ctx.now);
+  }
+
+  private static boolean looksSane(EngineContext ctx, MonitoredMaster master) {
+    return master.node().role().reported() == Role.PRIMARY
+        && !master.isDown()
+        && master
+            .node()
+            .hasInfoSince(ctx.now, INFOS_WHILE_SANE * ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+  }
+
+  /** Starts or renews the pause of a node whose writes would be discarded. */
+  private static void pause(EngineContext ctx, DataNode node) {
+    MonitoredMaster master = node.master;
+    if (EngineTime.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2)
+        && node.link.canSend(1)) {
+      boolean isFirst = node.pausedUntil() == EngineTime.NEVER;
+      node.pauseUntil(ctx.now + PAUSE_MILLIS);
+      // Clients are disconnected only once, and only when there is another master to find.
+      boolean disconnectsClients = isFirst && master.peersAhead() == 0 && node != master.node();
+      node.link.send(
+          ctx,
+          new LinkRequest.PauseWrites(PAUSE_MILLIS, disconnectsClients),
+          master.settings.renamedCommands());
+      if (isFirst) {
+        ctx.announce(NoticeFactory.node(Level.WARNING, "+fence", master, node));
+      }
+    }
+  }
+
+  private static void resume(EngineContext ctx, DataNode node) {
+    if (node.pausedUntil() != EngineTime.NEVER && node.link.canSend(1)) {
+      node.pauseUntil(EngineTime.NEVER);
+      node.link.send(
+          ctx, new LinkRequest.PauseWrites(0, false), node.master.settings.renamedCommands());
+    }
+  }
+}

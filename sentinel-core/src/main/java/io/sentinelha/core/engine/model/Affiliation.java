@@ -1,0 +1,43 @@
+package io.sentinelha.core.engine.model;
+
+/** Whether the process at a node's address is one of the group's servers. */
+public enum Affiliation {
+  /** The first process that this supervisor has seen there, and nothing shows whose it is. */
+  UNKNOWN,
+  MEMBER,
+  /** It has replaced a known process, and has no replication ID in common with the group. */
+  NEWCOMER,
+  /** It holds the data of another application, which was given this address. */
+  UNRELATED;
+
+  Affiliation afterRestart() {
+    return this == UNRELATED ? this : NEWCOMER;
+  }
+
+  /**
+   * The affiliation after an INFO reply of a node that is not the master.
+   *
+   * @param isRelated it replicates from the master, or has a replication ID of the master or of its
+   *     predecessor
+   * @param isLinkedOutside it replicates from or to a server that the group does not know
+   * @param wasMaster clients may know its address as the master's
+   */
+  Affiliation updatedBy(
+      LastInfo info, boolean isRelated, boolean isLinkedOutside, boolean wasMaster) {
+    if (this == MEMBER || info.isLoading()) {
+      return this;
+    }
+    if (isRelated) {
+      return MEMBER;
+    }
+    // A member's keys come with its replication ID, except from an append-only file or from
+    // clients.
+    boolean hasUnexplainedKeys = !wasMaster && !info.data().stats().isAppendOnly();
+    boolean isOtherMaster =
+        !info.isReplica() && (this == UNRELATED || (this == NEWCOMER && hasUnexplainedKeys));
+    if (info.data().hasKeys() && (isLinkedOutside || isOtherMaster)) {
+      return UNRELATED;
+    }
+    return this == UNRELATED ? NEWCOMER : this;
+  }
+}

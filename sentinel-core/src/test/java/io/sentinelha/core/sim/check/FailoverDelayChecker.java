@@ -1,0 +1,91 @@
+package io.sentinelha.core.sim.check;
+
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.sim.InvariantViolation;
+import io.sentinelha.core.sim.SimulatedDataServer;
+import io.sentinelha.core.sim.SimulatedSentinel;
+import io.sentinelha.core.sim.SimulatedSupervisor;
+import io.sentinelha.core.sim.SimulationObserver;
+import io.sentinelha.core.sim.SimulationRun;
+import java.util.Optional;
+
+/**
+ * Checks the protective waits from both sides: a replica that has not synchronized since it started
+ * is promoted only after the wait for the master, and no wait outlasts max-failover-delay.
+ */
+public final class FailoverDelayChecker implements SimulationObserver {
+
+  public static final String WAITS = "a replica that may lack data is promoted only after the wait";
+  public static final String DEADLINE = "all waits of one outage share one deadline";
+
+  /** For clocks that drift, and for the engine's next evaluation. */
+  private static final long SLACK_MILLIS = 1_500;
+
+  private final SimulationRun world;
+
+  public FailoverDelayChecker(SimulationRun world) {
+    this.world = world;
+  }
+
+  @Override
+  public void announced(SimulatedSentinel who, Notice notice) {
+    if (!(who instanceof SimulatedSupervisor supervisor)) {
+      return;
+    }
+    if (notice.event().equals("+selected-slave")) {
+      selected(
+          supervisor,
+          supervisor.master(EventPayloads.group(notice)),
+          world.server(EventPayloads.node(notice)).orElseThrow());
+    } else if (notice.event().equals("+failover-held-back")) {
+      PrimaryView held = supervisor.master(EventPayloads.group(notice));
+      long deadline = supervisor.localNow() + held.settings().maxFailoverDelayMillis();
+      int process = supervisor.incarnation();
+      world.scheduler.in(
+          held.settings().maxFailoverDelayMillis() + SLACK_MILLIS,
+          () -> {
+            if (supervisor.isRunning() && supervisor.incarnation() == process) {
+              checkDeadline(supervisor, held, deadline);
+            }
+          });
+    }
+  }
+
+  private void checkDeadline(SimulatedSupervisor supervisor, PrimaryView held, long deadline) {
+    PrimaryView now = supervisor.master(held.name());
+    boolean isSameOutage =
+        now.node().address().equals(held.node().address())
+            && now.node().downSince() == held.node().downSince();
+    if (isSameOutage
+        && now.restraint().filter(r -> r.isProtective() && r.until() > deadline).isPresent()) {
+      throw new InvariantViolation(
+          world, DEADLINE, supervisor + " still waits: " + now.restraint());
+    }
+  }
+
+  private void selected(SimulatedSupervisor leader, PrimaryView group, SimulatedDataServer chosen) {
+    SimulatedDataServer master = world.server(group.node().address()).orElseThrow();
+    // The wait is for a master that may still have its data, and only when no replica has it.
+    boolean mustWait =
+        !group.forced()
+            && !group.settings().isLossless()
+            && !master.hasEverLostData()
+            && leader
+                .lastInfoOf(master)
+                .filter(info -> info.role().equals(Optional.of(Role.REPLICA)))
+                .isEmpty()
+            && leader.lastInfoOf(chosen).filter(info -> info.linkDownSeconds() < 0).isPresent()
+            && group.replicas().stream()
+                .noneMatch(
+                    r -> r.linkDownMillis() >= 0 && group.eligibilityOf(r).exclusion().isEmpty());
+    long waited = leader.localNow() - group.node().downSince();
+    if (mustWait
+        && waited < group.settings().maxFailoverDelayMillis()
+        && !leader.wasClockSetBack()) {
+      throw new InvariantViolation(
+          world, WAITS, leader + " chose " + chosen + " after " + waited + " ms");
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.sentinelha.core.sim.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.testkit.Slow;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Breaks each principle of the stock failover, and checks that its scripted test then fails. */
+final class PrincipleMutationTest {
+
+  private static Arguments mutation(
+      String name,
+      String type,
+      String original,
+      String replacement,
+      String test,
+      Object... arguments) {
+    return Arguments.of(
+        name, SourceMutation.engine(name, test, type, original, replacement), arguments);
+  }
+
+  static Stream<Arguments> mutations() {
+    return Stream.of(
+        mutation(
+            "one order: unknown counts as empty",
+            "DataOrder",
+            "? AHEAD : UNKNOWN;",
+            "? AHEAD : EMPTY;",
+            "aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted"),
+        mutation(
+            "rank: a doubt excludes",
+            "failover.ReplicaSelection",
+            "if (c.occasion() == Occasion.PLANNED) {",
+            "if (c.now() > 0) {",
+            "aFormerMasterTakesOverWhenItsSuccessorDiesBeforeItsFullSync"),
+        mutation(
+            "wait: an error is taken for silence",
+            "failover.ReplicatedWrites",
+            "&& !link.view().isRefusing(ctx.now)",
+            "",
+            "aMasterThatAnswersWithAnErrorIsNotAwaited"),
+        mutation(
+            "wait: expiries count as writes",
+            "model.WriteProgress",
+            "changes + expired",
+            "changes",
+            "expiriesAreNoClientWrites"),
+        mutation(
+            "proof: key counts decide",
+            "DataOrder",
+            "if (!data.startedEmpty() || data.keys().isEmpty()) {",
+            "if (data.keys().isPresent()) { return 2 * data.keys().getAsLong() < other.keys().orElse(0); } else if (data.keys().isEmpty()) {",
+            "aMasterWhoseKeysExpiredDuringItsRestartStays"),
+        mutation(
+            "proof: no pause before the decision",
+            "failover.RoleReconciler",
+            "pause(ctx, current);",
+            "",
+            "aMasterThatLostItsDataAcknowledgesNothingWhileTheLeaderIsSlow"),
+        mutation(
+            "operator: an import is cut short",
+            "watch.DownDetection",
+            "&& !node.hasOutsideMaster()",
+            "",
+            "aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel"),
+        mutation(
+            "operator: no adoption",
+            "failover.SelectionContext",
+            "return adopted.equals(Optional.of(node.address()));",
+            "return false;",
+            "theNodeFromWhichAllOthersReplicateIsAdoptedWhateverItsPriority",
+            false),
+        mutation(
+            "reconciler: the only copy is forgotten",
+            "model.DataNode",
+            "(holdsOnlyCopy && !other.holdsOnlyCopy) ||",
+            "",
+            "theOnlyCopyIsLeftAloneUntilOneCommandDecides",
+            true),
+        mutation(
+            "reconciler: non-voters confirm",
+            "model.MonitoredMaster",
+            "ctx.isVoter(o.peer.runId) && condition",
+            "condition",
+            "aNonVoterDoesNotConfirmTheConfigurationForAnEarlyDemotion"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("mutations")
+  @Slow
+  void isCaught(String name, SourceMutation mutation, Object[] arguments)
+      throws ReflectiveOperationException {
+    assertThat(
+            Mutant.of(mutation)
+                .fails("io.sentinelha.core.sim.StockPromisesTest", mutation.breaks(), arguments))
+        .as(name)
+        .isTrue();
+  }
+}
