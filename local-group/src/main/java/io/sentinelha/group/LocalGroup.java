@@ -43,13 +43,19 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
 
   abstract N startSupervisor(int index) throws IOException;
 
-  /** Connects the replicas first, so that supervisors find them in the master's first INFO. */
   final void open(int supervisorCount) throws IOException {
+    open(NODES, supervisorCount, () -> true);
+  }
+
+  /** Connects the replicas first, so that supervisors find them in the master's first INFO. */
+  final void open(int serverCount, int supervisorCount, Await.Condition isPrepared)
+      throws IOException {
     try {
-      for (int i = 0; i < NODES; i++) {
+      for (int i = 0; i < serverCount; i++) {
         servers.add(startServer(i));
       }
       health.await("the replicas are linked", TIMEOUT_MILLIS, () -> health.check(servers.get(0)));
+      health.await("the data nodes are prepared", TIMEOUT_MILLIS, isPrepared);
       for (int i = 0; i < supervisorCount; i++) {
         supervisors.add(startSupervisor(i));
       }

@@ -27,7 +27,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
    * The programs and settings of a group.
    *
    * @param supervisors each supervisor's command line; {@code {conf}} is its configuration file
-   * @param servers the same for each data node; the first is the initial master
+   * @param servers the same for each of two or three data nodes; the first is the initial master
    * @param moreLines extra lines for every supervisor's configuration
    * @param secrets passwords, if authentication is required
    */
@@ -56,6 +56,15 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     }
   }
 
+  /**
+   * Gives the linked data nodes the keys or settings that supervisors should see from the start.
+   */
+  @FunctionalInterface
+  public interface Preparation {
+    /** Is called again after false or an IOException. The first server is the master. */
+    boolean isDone(List<ServerProcess> servers) throws IOException;
+  }
+
   private final Setup setup;
   private final Path directory;
   private final LoopbackFiles files;
@@ -82,8 +91,17 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
 
   /** Returns when the group is healthy. Files and logs stay in the directory afterwards. */
   public static ProcessGroup start(Setup setup, Path directory) throws IOException {
+    return start(setup, directory, servers -> true);
+  }
+
+  /** As above; starts the supervisors only when the data nodes are prepared. */
+  public static ProcessGroup start(Setup setup, Path directory, Preparation preparation)
+      throws IOException {
     ProcessGroup group = new ProcessGroup(setup, directory);
-    group.open(setup.supervisors.size());
+    group.open(
+        Math.min(NODES, setup.servers.size()),
+        setup.supervisors.size(),
+        () -> preparation.isDone(group.servers()));
     return group;
   }
 

@@ -36,6 +36,7 @@ public final class SentinelWriter implements AutoCloseable {
   private final List<InetSocketAddress> supervisors;
   private final long pauseNanos;
   private final int overdueMillis;
+  private final long retryNanos;
   private final List<Acknowledged> acknowledged = new ArrayList<>();
   private final Map<String, Long> errors = new TreeMap<>();
   private final Thread thread;
@@ -61,26 +62,37 @@ public final class SentinelWriter implements AutoCloseable {
             .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
         prefix,
         pauseNanos,
-        overdueMillis);
+        overdueMillis,
+        POLL_NANOS);
   }
 
   /** Starts writing to a group at a steady rate. */
   public SentinelWriter(LocalGroup<?> group, String prefix, Duration pause) {
-    this(
-        group.supervisors().stream().map(node -> new InetSocketAddress(node.host(), node.port())),
-        prefix,
-        pause.toNanos(),
-        OVERDUE_MILLIS);
+    this(supervisorsOf(group), prefix, pause.toNanos(), OVERDUE_MILLIS, POLL_NANOS);
+  }
+
+  /** As above, but retries only once every {@code retry}, so that an outage costs little CPU. */
+  public SentinelWriter(LocalGroup<?> group, String prefix, Duration pause, Duration retry) {
+    this(supervisorsOf(group), prefix, pause.toNanos(), (int) retry.toMillis(), retry.toNanos());
   }
 
   private SentinelWriter(
-      Stream<InetSocketAddress> supervisors, String prefix, long pauseNanos, int overdueMillis) {
+      Stream<InetSocketAddress> supervisors,
+      String prefix,
+      long pauseNanos,
+      int overdueMillis,
+      long retryNanos) {
     this.supervisors = supervisors.toList();
     this.prefix = prefix;
     this.pauseNanos = pauseNanos;
     this.overdueMillis = overdueMillis;
+    this.retryNanos = retryNanos;
     this.thread = new Thread(this::run, "writer");
     thread.start();
+  }
+
+  private static Stream<InetSocketAddress> supervisorsOf(LocalGroup<?> group) {
+    return group.supervisors().stream().map(n -> new InetSocketAddress(n.host(), n.port()));
   }
 
   private void run() {
@@ -91,7 +103,7 @@ public final class SentinelWriter implements AutoCloseable {
       Optional<InetSocketAddress> target = hint.isPresent() ? hint : lookUpMaster();
       hint = Optional.empty();
       if (target.isEmpty()) {
-        LockSupport.parkNanos(POLL_NANOS);
+        LockSupport.parkNanos(retryNanos);
         continue;
       }
       try (RespClient client = connect(target.get())) {
@@ -104,7 +116,7 @@ public final class SentinelWriter implements AutoCloseable {
         }
       } catch (IOException e) {
         failed(String.valueOf(e.getMessage()));
-        LockSupport.parkNanos(POLL_NANOS); // Then look up the master again.
+        LockSupport.parkNanos(retryNanos); // Then look up the master again.
       }
     }
   }
