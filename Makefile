@@ -3,7 +3,7 @@
 .PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos docs clean
-.PHONY: history-check upgrade-check combined-check server-upgrade-check
+.PHONY: history-check upgrade-check combined-check server-upgrade-check compare
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -75,6 +75,9 @@ combined-check: ## an upgrade from OLD, then faults, with zones, TLS and proxies
 
 server-upgrade-check: ## rolling upgrades from redis-server to the server NEWER, with a master crash at each step; ARGS
 	bin/checker server-upgrade "$(NEWER)" $(ARGS)
+
+compare: ## the same faults under redis-sentinel and the product; SEEDS (150), FROM (1) or one SEED; ARGS
+	bin/checker compare $(if $(SEED),--seed $(SEED),--seeds $(or $(SEEDS),150) --from $(or $(FROM),1)) $(ARGS)
 
 demo: ## show a failover and a switchover on this machine, with timings
 	bin/sentinel demo

@@ -10,6 +10,7 @@ import io.sentinelha.it.checker.Implementation.SentinelHa;
 import io.sentinelha.it.checker.Implementation.StockRedis;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
+import io.sentinelha.it.checker.compare.ComparisonCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,10 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -284,6 +287,14 @@ public final class CheckerCommand {
     String title = "combined, %s servers, seed %d".formatted(optionValue(servers), seed);
     FaultSchedule schedule = CombinedSchedule.of(plan, cluster.authorityFile(), checkout);
     return check(title, spec, schedule, CheckerRun.STUCK_TIMEOUT, scratch) ? 0 : 1;
+  }
+
+  @Command(description = "Run drawn scenarios under redis-sentinel and the product, and compare.")
+  int compare(@Mixin ComparisonCommand comparison)
+      throws IOException, InterruptedException, ExecutionException {
+    requireExecutable(launcher);
+    comparison.usageError().ifPresent(error -> requireUsage(false, error));
+    return comparison.run(launcher, keep) ? 0 : 1;
   }
 
   private Implementation behindProxies(Path release, boolean bundled) {

@@ -7,14 +7,15 @@ import java.time.Duration;
 /**
  * Waits like {@link Await}, but polls less often, and a timeout is a result instead of an error.
  */
-final class Polling {
+public final class Polling {
 
   private static final long INTERVAL_MILLIS = 100;
 
   private Polling() {}
 
   /** Returns whether the condition held in time. An I/O error counts as "not yet". */
-  static boolean until(Duration timeout, Await.Condition condition) throws InterruptedException {
+  public static boolean until(Duration timeout, Await.Condition condition)
+      throws InterruptedException {
     long start = System.nanoTime();
     while (!holds(condition)) {
       if (System.nanoTime() - start >= timeout.toNanos()) {

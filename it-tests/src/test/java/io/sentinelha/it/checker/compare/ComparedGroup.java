@@ -1,0 +1,201 @@
+package io.sentinelha.it.checker.compare;
+
+import static io.sentinelha.group.LocalGroup.NAME;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
+import io.sentinelha.it.checker.compare.ComparedScenario.Topology;
+import io.sentinelha.it.checker.compare.ComparedScenario.Workload;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The processes of one run: the data nodes, three supervisors, and any outside servers. */
+final class ComparedGroup implements AutoCloseable {
+
+  private static final String GUARD_LAG_SECONDS = "2";
+
+  /** Sets ARGV[2] keys whose lifetimes start at ARGV[3] ms and rise in steps of ARGV[4] ms. */
+  private static final String SET_EXPIRING =
+      "for i = 1, ARGV[2] do"
+          + " redis.call('SET', ARGV[1] .. i, 1, 'PX', ARGV[3] + math.floor(i * ARGV[4])) end";
+
+  /** The program of the supervisors, and the directives that only it knows. */
+  record Supervisors(List<String> command, List<String> lines, int failoverTimeoutMillis) {
+
+    static Supervisors reference(Topology topology, int failoverTimeoutMillis) {
+      List<String> command = List.of(topology.binary().path(), "{conf}", "--sentinel");
+      return new Supervisors(command, List.of(), failoverTimeoutMillis);
+    }
+
+    static Supervisors product(Path launcher, Topology topology, int failoverTimeoutMillis) {
+      List<String> guard =
+          List.of(
+              "sentinel write-safety " + NAME + " guarded",
+              "sentinel min-replicas-max-lag " + NAME + " " + GUARD_LAG_SECONDS);
+      return new Supervisors(
+          List.of(launcher.toString(), "{conf}"),
+          topology.isGuarded() ? guard : List.of(),
+          failoverTimeoutMillis);
+    }
+  }
+
+  final PortClients clients = new PortClients();
+  final ComparedScenario scenario;
+  final ProcessGroup processes;
+  final List<ComparedServer> servers;
+
+  private final Path directory;
+  private final List<ServerProcess> outsiders = new ArrayList<>();
+
+  ComparedGroup(ComparedScenario scenario, Supervisors supervisors, Path directory)
+      throws IOException {
+    this.scenario = scenario;
+    this.directory = directory;
+    var setup =
+        new ProcessGroup.Setup(
+            ProcessGroup.alike(supervisors.command),
+            Collections.nCopies(scenario.topology().servers(), serverCommand()),
+            scenario.downAfterMillis(),
+            supervisors.failoverTimeoutMillis,
+            supervisors.lines);
+    processes = ProcessGroup.start(setup, directory, this::prepare);
+    servers =
+        processes.servers().stream().map(p -> new ComparedServer(p, directory, scenario)).toList();
+  }
+
+  private List<String> serverCommand() {
+    Topology topology = scenario.topology();
+    List<String> command = new ArrayList<>(List.of(topology.binary().path(), "{conf}"));
+    // By default a master that is told to stop waits 10 s for a lagging replica.
+    command.addAll(List.of("--shutdown-timeout", "1", "--repl-backlog-size", "16kb"));
+    if (topology.persistence() != Persistence.NO_PERSISTENCE) {
+      command.addAll(List.of("--save", "3600", "1"));
+    }
+    if (topology.persistence() == Persistence.AOF) {
+      command.addAll(List.of("--appendonly", "yes"));
+    }
+    return command;
+  }
+
+  private boolean prepare(List<ServerProcess> nodes) throws IOException {
+    int master = nodes.get(0).port;
+    if (GroupKeys.INITIAL.countOn(clients, master) == 0) {
+      GroupKeys.INITIAL.writeTo(clients, master);
+    }
+    for (ServerProcess node : nodes) {
+      String state = clients.text(node.port, "INFO", "persistence");
+      if (GroupKeys.INITIAL.countOn(clients, node.port) < GroupKeys.SIZE
+          || state.contains("aof_rewrite_in_progress:1")
+          || state.contains("aof_rewrite_scheduled:1")) {
+        return false;
+      }
+    }
+    for (ServerProcess node : nodes) {
+      configure(node.port, node.equals(nodes.get(nodes.size() - 1)));
+    }
+    if (scenario.workload() == Workload.EXPIRING_KEYS) {
+      // These keep expiring for a minute, also on a master that refuses writes.
+      clients.require(master, "EVAL", SET_EXPIRING, "0", "session", "240", "1000", "250");
+      refreshCounters(master);
+    }
+    return true;
+  }
+
+  private void configure(int port, boolean isLast) throws IOException {
+    Topology topology = scenario.topology();
+    if (topology.delaysSync()) {
+      clients.require(port, "CONFIG", "SET", "repl-diskless-sync-delay", "5");
+    }
+    if (topology.isGuarded()) {
+      clients.require(port, "CONFIG", "SET", "min-replicas-to-write", "1");
+      clients.require(port, "CONFIG", "SET", "min-replicas-max-lag", GUARD_LAG_SECONDS);
+    }
+    if (topology.hasPreferredReplica() && isLast) {
+      clients.require(port, "CONFIG", "SET", "replica-priority", "10");
+    }
+    clients.require(port, "CONFIG", "REWRITE");
+    if (topology.persistence() != Persistence.NO_PERSISTENCE) {
+      clients.require(port, "SAVE");
+    }
+  }
+
+  /** Writes most of the group's keys again. All of them expire during a brief restart. */
+  void refreshCounters(int master) {
+    clients.call(master, "EVAL", SET_EXPIRING, "0", "counter", "700", "900", "0");
+  }
+
+  /** Returns the server that a majority of the supervisors name as master. */
+  Optional<ComparedServer> namedMaster() {
+    List<String> named = new ArrayList<>();
+    for (ServerProcess supervisor : processes.supervisors()) {
+      List<RespValue> address =
+          RespClient.elements(
+              clients.call(supervisor.port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
+      String port = address.size() == 2 ? RespClient.text(address.get(1)) : "";
+      if (!port.isEmpty() && named.contains(port)) {
+        return serverAt(port);
+      }
+      named.add(port);
+    }
+    return Optional.empty();
+  }
+
+  Optional<ComparedServer> serverAt(String port) {
+    return servers.stream().filter(server -> port.equals("" + server.port)).findFirst();
+  }
+
+  /** Sends a write that changes nothing, and returns the error or "0". */
+  String probe(ComparedServer master) {
+    return master.isRunning() ? clients.text(master.port, "DEL", "probe") : "UNREACHABLE";
+  }
+
+  boolean acceptsWrites() {
+    return namedMaster().map(this::probe).equals(Optional.of("0"));
+  }
+
+  boolean hasSupervisors() {
+    return processes.supervisors().stream().anyMatch(ServerProcess::isAlive);
+  }
+
+  void killSupervisors() {
+    processes.supervisors().forEach(ServerProcess::close);
+  }
+
+  void startSupervisors() throws IOException, InterruptedException {
+    for (ServerProcess supervisor : processes.supervisors()) {
+      if (!supervisor.isAlive()) {
+        supervisor.restart();
+      }
+    }
+    processes.supervisors().forEach(supervisor -> Await.ready(supervisor.port));
+  }
+
+  /** Starts a master with its own keys that belongs to no group, and returns its port. */
+  int startOutsider() throws IOException {
+    int port = Ports.free(1).get(0);
+    String name = "outsider" + outsiders.size();
+    List<String> command =
+        new ArrayList<>(List.of(scenario.topology().binary().path(), "--port", "" + port));
+    command.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--repl-diskless-sync-delay", "0"));
+    outsiders.add(ServerProcess.start(command, directory.resolve(name), name, port));
+    Await.ready(port);
+    GroupKeys.OUTSIDE.writeTo(clients, port);
+    return port;
+  }
+
+  @Override
+  public void close() {
+    clients.close();
+    processes.close();
+    outsiders.forEach(ServerProcess::close);
+  }
+}

@@ -1,0 +1,170 @@
+package io.sentinelha.it.checker.compare;
+
+import static io.sentinelha.it.checker.compare.IntendedDifference.DATA_BEATS_PRIORITY;
+import static io.sentinelha.it.checker.compare.IntendedDifference.EMPTIED_MASTER_REPLACED;
+import static io.sentinelha.it.checker.compare.IntendedDifference.ISOLATED_MASTER_REPLACED;
+import static io.sentinelha.it.checker.compare.IntendedDifference.MANUAL_SWITCH_ADOPTED;
+import static io.sentinelha.it.checker.compare.IntendedDifference.NODE_LEFT_ALONE;
+import static io.sentinelha.it.checker.compare.IntendedDifference.PROTECTIVE_WAIT;
+
+import io.sentinelha.it.checker.compare.ScenarioResult.Ending;
+import io.sentinelha.it.checker.compare.ScenarioResult.MasterState;
+import io.sentinelha.it.checker.compare.ScenarioResult.Outage;
+import io.sentinelha.it.checker.compare.ScenarioResult.Writes;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Judges a run of the product against redis-sentinel's run of the same scenario. */
+final class ComparisonVerdict {
+
+  /** The failover-timeout of both runs, and thus the deadline of all protective waits. */
+  static final int DEADLINE_MILLIS = 8_000;
+
+  /** Pings, INFO requests and reconnections each have a period of a second, in a random phase. */
+  static final int MARGIN_MILLIS = 4_000;
+
+  /** Supervisors learn of a role command only from INFO, at a random point of its period. */
+  static final int INFO_PERIOD_MILLIS = 10_000;
+
+  /** Whether the writes of a master's last 250 ms reach a replica is chance. */
+  static final int IN_FLIGHT_WRITES = 250 / GroupKeys.WRITE_PERIOD_MILLIS;
+
+  /** Where both runs lose writes, those timers also decide for how long: 2 s either way. */
+  static final int WINDOW_WRITES = 2_000 / GroupKeys.WRITE_PERIOD_MILLIS;
+
+  enum Grade {
+    SAME,
+    BETTER,
+    INTENDED,
+    /** The runs took different courses, so only the rule against erasing data was checked. */
+    INCOMPARABLE,
+    WORSE
+  }
+
+  final List<String> violations = new ArrayList<>();
+  final Set<IntendedDifference> intended = EnumSet.noneOf(IntendedDifference.class);
+
+  private final ComparedScenario scenario;
+  private final ScenarioResult product;
+  private final ScenarioResult reference;
+
+  ComparisonVerdict(ComparedScenario scenario, ScenarioResult product, ScenarioResult reference) {
+    this.scenario = scenario;
+    this.product = product;
+    this.reference = reference;
+    if (product.erased()) {
+      violations.add("erased: a REPLICAOF erased an unrelated server or the only copy");
+    } else if (reference.erased()) {
+      intended.add(NODE_LEFT_ALONE);
+    }
+    if (isComparable()) {
+      compareData();
+      compareFailovers();
+    }
+    // A run that misses a stage because its group stays down must not pass as incomparable.
+    if (isComparable() || product.course().contains(ScenarioRun.STAGE_MISSED_IN_OUTAGE)) {
+      compareOutages();
+    }
+  }
+
+  Grade grade() {
+    if (!violations.isEmpty()) {
+      return Grade.WORSE;
+    }
+    if (!isComparable()) {
+      return Grade.INCOMPARABLE;
+    }
+    if (!intended.isEmpty()) {
+      return Grade.INTENDED;
+    }
+    boolean isBetter =
+        product.keys() > reference.keys()
+            || product.lost() + WINDOW_WRITES < reference.lost()
+            || product.ending().compareTo(reference.ending()) < 0
+            || (product.ending() == Ending.WRITABLE
+                && product.outageMillis() + MARGIN_MILLIS < reference.outageMillis());
+    return isBetter ? Grade.BETTER : Grade.SAME;
+  }
+
+  private boolean isComparable() {
+    return product.course().equals(reference.course());
+  }
+
+  private void compareData() {
+    if (product.keys() < reference.keys()) {
+      violations.add("keys: %d are left instead of %d".formatted(product.keys(), reference.keys()));
+    }
+    for (int phase = 0; phase < product.writes().size(); phase++) {
+      Writes own = product.writes().get(phase);
+      Writes other = reference.writes().get(phase);
+      boolean isReplaced = product.failoversOf(MasterState.RESTARTED_WITHOUT_DATA) > 0;
+      int lost = own.lost() - (isReplaced ? own.lostOnEmptied() : 0);
+      // A lost write counts only if redis-sentinel acknowledged and kept one in its place.
+      int excess = Math.min(lost - other.lost(), other.kept());
+      if (excess > (other.lost() > IN_FLIGHT_WRITES ? WINDOW_WRITES : IN_FLIGHT_WRITES)) {
+        violations.add(
+            "writes: %d are lost instead of %d after %d incidents"
+                .formatted(lost, other.lost(), phase));
+      }
+    }
+  }
+
+  private void compareFailovers() {
+    allowMore(MasterState.RESTARTED_WITHOUT_DATA, EMPTIED_MASTER_REPLACED);
+    allowMore(MasterState.REFUSING_WITHOUT_REPLICAS, ISOLATED_MASTER_REPLACED);
+    allowMore(MasterState.DEMOTED, MANUAL_SWITCH_ADOPTED);
+    if (reference.ending() == Ending.WRITABLE && hasMore(MasterState.ANSWERING)) {
+      violations.add("failover: a master that answered was replaced, and redis-sentinel kept it");
+    }
+    if (scenario.topology().hasPreferredReplica()
+        && !product.failovers().isEmpty()
+        && !reference.failovers().isEmpty()
+        && reference.failovers().get(0).isToPreferred()
+        && !product.failovers().get(0).isToPreferred()) {
+      intended.add(DATA_BEATS_PRIORITY);
+    }
+  }
+
+  private void allowMore(MasterState state, IntendedDifference difference) {
+    if (hasMore(state)) {
+      intended.add(difference);
+    }
+  }
+
+  private boolean hasMore(MasterState state) {
+    return product.failoversOf(state) > reference.failoversOf(state);
+  }
+
+  private void compareOutages() {
+    if (product.ending().compareTo(reference.ending()) > 0) {
+      if (product.isBlockedBySparedNode()) {
+        intended.add(NODE_LEFT_ALONE);
+      } else if (reference.ending() == Ending.WRITABLE) {
+        violations.add(
+            "outage: writes do not resume"
+                + (product.ending() == Ending.UNWRITABLE ? ", even on" : " until")
+                + " SENTINEL FAILOVER");
+      } else {
+        violations.add("override: SENTINEL FAILOVER ends the outage only under redis-sentinel");
+      }
+    } else if (reference.ending() == Ending.WRITABLE) {
+      product.outages().forEach(this::compareOutage);
+    }
+  }
+
+  /** One outage may span several of redis-sentinel's, so it is compared with their sum. */
+  private void compareOutage(Outage outage) {
+    boolean hasRoleCommand = scenario.has(incident -> incident.kind().isRoleCommand());
+    long margin = MARGIN_MILLIS + (hasRoleCommand ? INFO_PERIOD_MILLIS : 0);
+    long excess = outage.millis() - reference.outageMillis() - margin;
+    if (excess > Math.min(DEADLINE_MILLIS, outage.absentMillis())) {
+      violations.add(
+          "delay: writes resume after %d ms instead of %d ms; a server was absent for %d ms"
+              .formatted(outage.millis(), reference.outageMillis(), outage.absentMillis()));
+    } else if (excess > 0) {
+      intended.add(PROTECTIVE_WAIT);
+    }
+  }
+}

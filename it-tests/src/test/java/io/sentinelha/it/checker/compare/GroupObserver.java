@@ -1,0 +1,162 @@
+package io.sentinelha.it.checker.compare;
+
+import io.sentinelha.it.checker.compare.Incident.Kind;
+import io.sentinelha.it.checker.compare.ScenarioResult.MasterChange;
+import io.sentinelha.it.checker.compare.ScenarioResult.MasterState;
+import io.sentinelha.it.checker.compare.ScenarioResult.Outage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Polls a group from outside, and records its failovers and outages. */
+final class GroupObserver {
+
+  /** The period in which a server was a master without its data, by System.nanoTime. */
+  record EmptiedMaster(int port, long fromNanos, long toNanos) {}
+
+  final List<MasterChange> failovers = new ArrayList<>();
+  final List<EmptiedMaster> emptiedMasters = new ArrayList<>();
+
+  private final ComparedGroup group;
+  private final ScenarioClock clock;
+  private final List<ServerObserver> servers;
+  private final List<Outage> outages = new ArrayList<>();
+  private ServerObserver master;
+  private boolean isWritable = true;
+  private boolean wasCopyRedirected;
+  private String state = "";
+  private long polledMillis;
+  private long changedMillis;
+
+  GroupObserver(ComparedGroup group, ScenarioClock clock) {
+    this.group = group;
+    this.clock = clock;
+    this.servers = group.servers.stream().map(s -> new ServerObserver(group, s)).toList();
+    this.master = servers.get(0);
+  }
+
+  void poll() {
+    long now = clock.millis();
+    servers.forEach(server -> server.poll(now));
+    group.namedMaster().map(this::observerOf).ifPresent(named -> follow(named, now));
+    for (ServerObserver server : servers) {
+      wasCopyRedirected |=
+          server.isRedirected()
+              && server.upstream().filter(source -> !observerOf(source).hasInitialKeys).isPresent();
+    }
+    String reply = group.probe(master.server);
+    recordOutage(reply.equals("0"), now - polledMillis);
+    polledMillis = now;
+    String seen =
+        "%s is named and %s; %s"
+            .formatted(
+                master.server,
+                isWritable ? "writable" : "replies " + reply.split(" ", -1)[0],
+                servers.stream().map(ServerObserver::describe).collect(Collectors.joining(", ")));
+    if (!seen.equals(state)) {
+      state = seen;
+      changedMillis = now;
+      clock.log(seen);
+    }
+  }
+
+  private ServerObserver observerOf(ComparedServer server) {
+    return servers.get(group.servers.indexOf(server));
+  }
+
+  private void follow(ServerObserver named, long now) {
+    if (named.equals(master)) {
+      return;
+    }
+    MasterState former = master.stateWhenReplaced(now);
+    clock.log("failover from a master that was " + ComparedScenario.label(former));
+    failovers.add(new MasterChange(former, named.equals(servers.get(servers.size() - 1))));
+    int port = master.server.port;
+    master.emptiedNanos.ifPresent(
+        from -> emptiedMasters.add(new EmptiedMaster(port, from, System.nanoTime())));
+    master = named;
+    named.promoted();
+  }
+
+  private void recordOutage(boolean accepts, long millis) {
+    if (!accepts) {
+      Outage sofar = isWritable ? new Outage(0, 0) : outages.remove(outages.size() - 1);
+      boolean isAnyAbsent = group.servers.stream().anyMatch(server -> !server.isRunning());
+      outages.add(
+          new Outage(sofar.millis() + millis, sofar.absentMillis() + (isAnyAbsent ? millis : 0)));
+    }
+    isWritable = accepts;
+  }
+
+  /** The last server that a majority of the supervisors named. */
+  ComparedServer master() {
+    return master.server;
+  }
+
+  /**
+   * The named master, unless it replicates from a master that the supervisors have yet to adopt.
+   */
+  ComparedServer actingMaster() {
+    return master.upstream().filter(source -> observerOf(source).isMaster()).orElse(master());
+  }
+
+  boolean isWritable() {
+    return isWritable;
+  }
+
+  List<Outage> outages() {
+    return List.copyOf(outages);
+  }
+
+  long unchangedMillis() {
+    return clock.millis() - changedMillis;
+  }
+
+  boolean isInFullSync() {
+    return master.servesFullSync();
+  }
+
+  /** Whether no server is left that a supervisor might want to reconfigure. */
+  boolean isConverged() {
+    return servers.stream()
+        .filter(other -> !other.equals(master))
+        .allMatch(
+            other ->
+                other.isLinkedTo(master.server)
+                    || (!other.server.isRunning() && !other.server.isReplaced));
+  }
+
+  /** Whether a supervisor's REPLICAOF erased an unrelated server, or the last copy of the keys. */
+  boolean hasErased() {
+    boolean isImport = group.scenario.has(incident -> incident.kind() == Kind.REPLICAOF_OUTSIDE);
+    boolean isCopyLeft = servers.stream().anyMatch(s -> s.server.isRunning() && s.hasInitialKeys);
+    return (wasCopyRedirected && !isCopyLeft && !isImport)
+        || group.servers.stream().anyMatch(s -> s.isReplaced && !hasOutsideKeys(s));
+  }
+
+  /** Whether too few servers run for writes, apart from those that must be left alone. */
+  boolean isBlockedBySparedNode() {
+    Optional<ServerObserver> running = Optional.of(master).filter(m -> m.server.isRunning());
+    boolean isMasterWithoutKeys = running.filter(m -> !m.hasInitialKeys).isPresent();
+    boolean isImport = running.filter(m -> hasOutsideKeys(m.server)).isPresent();
+    List<ComparedServer> spared =
+        servers.stream()
+            .filter(other -> !other.equals(master) && !isImport)
+            .filter(
+                other ->
+                    hasOutsideKeys(other.server)
+                        || (isMasterWithoutKeys
+                            && other.server.isRunning()
+                            && other.hasInitialKeys))
+            .map(other -> other.server)
+            .toList();
+    long usable = group.servers.stream().filter(s -> s.isRunning() && !spared.contains(s)).count();
+    return !spared.isEmpty() && usable < (group.scenario.topology().isGuarded() ? 2 : 1);
+  }
+
+  private boolean hasOutsideKeys(ComparedServer server) {
+    return (server.isRunning() || server.isReplaced)
+        && GroupKeys.OUTSIDE.countOn(group.clients, server.port) > 0;
+  }
+}

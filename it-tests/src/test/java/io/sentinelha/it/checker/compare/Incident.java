@@ -1,0 +1,85 @@
+package io.sentinelha.it.checker.compare;
+
+/** A fault or an operator's command. Its target is a role, because the two runs can diverge. */
+record Incident(Kind kind, Target target, Length length) {
+
+  enum Kind {
+    KILL,
+    /** SIGSTOP. */
+    HANG,
+    /** SIGTERM. */
+    CLEAN_RESTART,
+    LOST_DISK,
+    /** All replicas need a full sync, and the master produces it slowly. */
+    SLOW_FULL_SYNC,
+    FAILED_SAVE,
+    /** The master refuses to feed its replicas, or one replica cannot log in. */
+    BROKEN_LINK,
+    /** The server dies, and an unrelated master gets its address. */
+    ADDRESS_REUSED,
+    /** SIGTERM for all servers. The length is the master's; the replicas return at once. */
+    RESTART_SERVERS,
+    /** The same with SIGKILL, and for the supervisors too. */
+    RESTART_EVERYTHING,
+    RESTART_SUPERVISORS,
+    REPLICAOF_NO_ONE,
+    /** REPLICAOF a replica of the group. */
+    REPLICAOF_PEER,
+    /** REPLICAOF an outside server, then REPLICAOF NO ONE unless it is permanent. */
+    REPLICAOF_OUTSIDE,
+    /** REPLICAOF NO ONE on a replica, and REPLICAOF that replica on the other servers. */
+    MANUAL_SWITCH,
+    /** The server's own FAILOVER command. */
+    FAILOVER;
+
+    boolean isRoleCommand() {
+      return switch (this) {
+        case REPLICAOF_NO_ONE, REPLICAOF_PEER, REPLICAOF_OUTSIDE, MANUAL_SWITCH, FAILOVER -> true;
+        default -> false;
+      };
+    }
+
+    boolean stopsAllServers() {
+      return this == RESTART_SERVERS || this == RESTART_EVERYTHING;
+    }
+
+    /** Whether the target stops answering PING with PONG. */
+    boolean silencesTarget() {
+      return switch (this) {
+        case KILL, HANG, CLEAN_RESTART, LOST_DISK, FAILED_SAVE -> true;
+        default -> stopsAllServers();
+      };
+    }
+  }
+
+  enum Target {
+    /** The master at that moment. */
+    MASTER,
+    /** Another server; if possible, one that no incident has hit. */
+    REPLICA,
+    /** The initial master, after it has been replaced. */
+    FORMER_MASTER,
+    /** The incident needs no target. */
+    GROUP
+  }
+
+  /** Lengths stay clear of down-after, so that chance does not decide whether a failover starts. */
+  enum Length {
+    BRIEF,
+    LONG,
+    PERMANENT
+  }
+
+  /** Whether both kinds of supervisor should replace the master because of it. */
+  boolean causesFailover() {
+    return target == Target.MASTER && kind.silencesTarget() && length != Length.BRIEF;
+  }
+
+  @Override
+  public String toString() {
+    boolean isInstant = kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE;
+    return ComparedScenario.label(kind)
+        + (target == Target.GROUP ? "" : " " + ComparedScenario.label(target))
+        + (isInstant ? "" : " (" + ComparedScenario.label(length) + ")");
+  }
+}

@@ -1,0 +1,256 @@
+package io.sentinelha.it.checker.compare;
+
+import static io.sentinelha.it.checker.compare.ComparedScenario.BRIEF_MILLIS;
+
+import io.sentinelha.it.checker.compare.Incident.Kind;
+import io.sentinelha.it.checker.compare.Incident.Length;
+import io.sentinelha.it.checker.compare.Incident.Target;
+import io.sentinelha.it.checker.compare.ScenarioClock.Step;
+import io.sentinelha.resp.RespValue;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Applies incidents to a group, and schedules their ends. */
+final class IncidentInjector {
+
+  private static final String HOST = "127.0.0.1";
+
+  private final ComparedGroup group;
+  private final PortClients clients;
+  private final ScenarioClock clock;
+  private final Set<ComparedServer> hit = new HashSet<>();
+
+  /** Counts each server's stops, so that a later incident cancels an earlier one's restart. */
+  private final Map<ComparedServer, Integer> stops = new HashMap<>();
+
+  private boolean hasAnyEnded;
+
+  IncidentInjector(ComparedGroup group, ScenarioClock clock) {
+    this.group = group;
+    this.clients = group.clients;
+    this.clock = clock;
+  }
+
+  boolean hasAnyEnded() {
+    return hasAnyEnded;
+  }
+
+  /** Returns false if the group has no server to which the incident could happen. */
+  boolean inject(Incident incident, ComparedServer master)
+      throws IOException, InterruptedException {
+    Optional<ComparedServer> found =
+        switch (incident.target()) {
+          case MASTER, GROUP -> Optional.of(master);
+          case REPLICA -> replicaOtherThan(master, master);
+          case FORMER_MASTER -> Optional.of(group.servers.get(0)).filter(s -> !s.equals(master));
+        };
+    if (found.isEmpty() || found.get().isReplaced) {
+      return false;
+    }
+    ComparedServer target = found.get();
+    clock.log(incident + (incident.target() == Target.GROUP ? "" : ": " + target));
+    hit.add(target);
+    return incident.kind().isRoleCommand()
+        ? sendRoleCommand(incident, target, master)
+        : injectFault(incident, target);
+  }
+
+  private Optional<ComparedServer> replicaOtherThan(ComparedServer master, ComparedServer other) {
+    return group.servers.stream()
+        .filter(server -> !server.equals(master) && !server.equals(other) && !server.isReplaced)
+        .max(
+            Comparator.comparing((ComparedServer server) -> !hit.contains(server))
+                .thenComparing(group.servers::indexOf));
+  }
+
+  private boolean injectFault(Incident incident, ComparedServer target)
+      throws IOException, InterruptedException {
+    boolean needsProcess =
+        Set.of(Kind.HANG, Kind.SLOW_FULL_SYNC, Kind.FAILED_SAVE, Kind.BROKEN_LINK)
+            .contains(incident.kind());
+    if (needsProcess && !target.isRunning()) {
+      return false;
+    }
+    switch (incident.kind()) {
+      case KILL -> takeDown(incident, target, target::kill);
+      case HANG -> takeDown(incident, target, target::hang);
+      case CLEAN_RESTART -> takeDown(incident, target, target::stop);
+      case LOST_DISK -> {
+        takeDown(incident, target, target::kill);
+        target.eraseDisk();
+      }
+      case SLOW_FULL_SYNC -> forceSlowSync(incident, target);
+      case FAILED_SAVE -> failSave(incident, target);
+      case BROKEN_LINK -> breakLink(incident, target);
+      case ADDRESS_REUSED -> reuseAddress(target);
+      case RESTART_SERVERS, RESTART_EVERYTHING -> restartAll(incident, target);
+      case RESTART_SUPERVISORS -> {
+        group.killSupervisors();
+        atEnd(incident, this::startSupervisors);
+      }
+      default -> throw new IllegalArgumentException(incident + " is not a fault");
+    }
+    return true;
+  }
+
+  private void takeDown(Incident incident, ComparedServer target, Step stop)
+      throws IOException, InterruptedException {
+    stop.run();
+    atEnd(incident, recovery(target));
+  }
+
+  private Step recovery(ComparedServer server) {
+    int stop = stops.merge(server, 1, Integer::sum);
+    return () -> {
+      if (stops.getOrDefault(server, 0) == stop) {
+        server.recover();
+      }
+    };
+  }
+
+  private void atEnd(Incident incident, Step step) {
+    if (incident.length() != Length.PERMANENT) {
+      clock.after(
+          group.scenario.millis(incident),
+          () -> {
+            clock.log("end of " + incident);
+            step.run();
+            hasAnyEnded = true;
+          });
+    }
+  }
+
+  /** A JVM starts more slowly than redis-sentinel, which must not change the order of events. */
+  private void startSupervisors() throws IOException, InterruptedException {
+    clock.stoppedDuring(group::startSupervisors);
+  }
+
+  private void restartAll(Incident incident, ComparedServer master)
+      throws IOException, InterruptedException {
+    boolean isPowerCut = incident.kind() == Kind.RESTART_EVERYTHING;
+    if (isPowerCut) {
+      group.killSupervisors();
+    }
+    List<ComparedServer> replicas = group.servers.stream().filter(s -> !s.equals(master)).toList();
+    for (ComparedServer replica : replicas) {
+      Step stop = isPowerCut ? replica::kill : replica::stop;
+      stop.run();
+    }
+    takeDown(incident, master, isPowerCut ? master::kill : master::stop);
+    replicas.forEach(replica -> clock.after(BRIEF_MILLIS, recovery(replica)));
+    if (isPowerCut) {
+      startSupervisors();
+    }
+  }
+
+  /** Disconnects the replicas and overruns the backlog in one transaction. */
+  private void forceSlowSync(Incident incident, ComparedServer master) {
+    int port = master.port;
+    long keys = clients.call(port, "DBSIZE") instanceof RespValue.Int size ? size.value() : 0;
+    long microsPerKey = group.scenario.millis(incident) * 1_000L / (keys + 1);
+    clients.call(port, "CONFIG", "SET", "rdb-key-save-delay", "" + microsPerKey);
+    clients.call(port, "MULTI");
+    clients.call(port, "CLIENT", "KILL", "TYPE", "replica");
+    for (int i = 0; i < 20; i++) {
+      clients.call(port, "SET", "large", "x".repeat(50_000));
+    }
+    clients.call(port, "DEL", "large");
+    clients.call(port, "EXEC");
+    // The child keeps the delay. The server must not, or its own next save would be slow as well.
+    clock.after(
+        group.scenario.topology().delaysSync() ? 8_000 : 3_000,
+        () -> clients.call(port, "CONFIG", "SET", "rdb-key-save-delay", "0"));
+    atEnd(incident, () -> {});
+  }
+
+  private void failSave(Incident incident, ComparedServer target) throws IOException {
+    target.breakDisk();
+    clients.call(target.port, "BGSAVE", "SCHEDULE");
+    atEnd(
+        incident,
+        () -> {
+          target.repairDisk();
+          clients.call(target.port, "BGSAVE", "SCHEDULE");
+        });
+  }
+
+  private void breakLink(Incident incident, ComparedServer target) {
+    int port = target.port;
+    if (incident.target() == Target.MASTER) {
+      clients.call(port, "ACL", "SETUSER", "default", "-psync", "-sync");
+      clients.call(port, "CLIENT", "KILL", "TYPE", "replica");
+      atEnd(incident, () -> clients.call(port, "ACL", "SETUSER", "default", "+@all"));
+    } else {
+      clients.call(port, "CONFIG", "SET", "masteruser", "unknown", "masterauth", "wrong");
+      clients.call(port, "CLIENT", "KILL", "TYPE", "master");
+      atEnd(
+          incident, () -> clients.call(port, "CONFIG", "SET", "masteruser", "", "masterauth", ""));
+    }
+  }
+
+  /** The unrelated server has its keys before the supervisors can reach it. */
+  private void reuseAddress(ComparedServer target) throws IOException {
+    int outsider = group.startOutsider();
+    target.kill();
+    target.isReplaced = true;
+    clients.require(outsider, "CONFIG", "SET", "port", "" + target.port);
+  }
+
+  private boolean sendRoleCommand(Incident incident, ComparedServer target, ComparedServer master)
+      throws IOException {
+    Optional<ComparedServer> peer = replicaOtherThan(master, target);
+    return switch (incident.kind()) {
+      case REPLICAOF_NO_ONE -> replicaOf(target, "NO", "ONE");
+      case REPLICAOF_PEER -> peer.isPresent() && replicaOf(target, HOST, "" + peer.get().port);
+      case REPLICAOF_OUTSIDE -> importFromOutside(incident, target);
+      case MANUAL_SWITCH -> peer.isPresent() && switchByHand(peer.get());
+      // Without a timeout, a replica that never catches up would block writes for ever.
+      case FAILOVER -> {
+        boolean isAccepted = send(target, "FAILOVER", "TIMEOUT", "5000");
+        target.isDemotedByOperator |= isAccepted;
+        yield isAccepted;
+      }
+      default -> throw new IllegalArgumentException(incident + " is not a role command");
+    };
+  }
+
+  private boolean importFromOutside(Incident incident, ComparedServer target) throws IOException {
+    int outsider = group.startOutsider();
+    if (incident.length() != Length.PERMANENT) {
+      clock.after(
+          group.scenario.millis(incident) - BRIEF_MILLIS,
+          () -> GroupKeys.OUTSIDE_LATE.writeTo(clients, outsider));
+    }
+    atEnd(incident, () -> replicaOf(target, "NO", "ONE"));
+    return replicaOf(target, HOST, "" + outsider);
+  }
+
+  private boolean switchByHand(ComparedServer successor) {
+    if (!replicaOf(successor, "NO", "ONE")) {
+      return false;
+    }
+    group.servers.stream()
+        .filter(server -> !server.equals(successor))
+        .forEach(server -> replicaOf(server, HOST, "" + successor.port));
+    return true;
+  }
+
+  private boolean replicaOf(ComparedServer server, String host, String port) {
+    boolean isAccepted = send(server, "REPLICAOF", host, port);
+    server.operatorCommands += isAccepted ? 1 : 0;
+    server.isDemotedByOperator |= isAccepted && group.serverAt(port).isPresent();
+    return isAccepted;
+  }
+
+  private boolean send(ComparedServer server, String... command) {
+    String reply = server.isRunning() ? clients.text(server.port, command) : "not running";
+    clock.log(String.join(" ", command) + " on " + server + ": " + reply);
+    return reply.startsWith("OK");
+  }
+}

@@ -1,0 +1,17 @@
+package io.sentinelha.it.checker.compare;
+
+/** The only ways in which a run may differ from redis-sentinel's for the worse. At most six. */
+enum IntendedDifference {
+  /** While a server that may have more data is absent, a failover waits up to the deadline. */
+  PROTECTIVE_WAIT,
+  /** A master that restarted without its data is replaced by a replica that has it. */
+  EMPTIED_MASTER_REPLACED,
+  /** A node with unrelated data, or with the only copy, is left alone. */
+  NODE_LEFT_ALONE,
+  /** The replica with the most data beats one with a better priority. */
+  DATA_BEATS_PRIORITY,
+  /** A guarded master that is cut off from its replicas is replaced. */
+  ISOLATED_MASTER_REPLACED,
+  /** When an operator has made the master a replica of another node, the supervisors follow. */
+  MANUAL_SWITCH_ADOPTED
+}

@@ -1,0 +1,67 @@
+package io.sentinelha.it.checker.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
+import io.sentinelha.it.checker.compare.ComparedScenario.Stage;
+import io.sentinelha.it.checker.compare.ComparedScenario.Workload;
+import io.sentinelha.it.checker.compare.Incident.Kind;
+import io.sentinelha.it.checker.compare.Incident.Length;
+import io.sentinelha.testkit.FirstTier;
+import io.sentinelha.testkit.ServerBinary;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+@FirstTier
+final class ScenarioGeneratorTest {
+
+  private static List<ComparedScenario> draw(int count) {
+    return LongStream.rangeClosed(1, count).mapToObj(ScenarioGenerator::draw).toList();
+  }
+
+  @Test
+  void aSeedAlwaysDrawsTheSameScenario() {
+    assertThat(draw(100)).isEqualTo(draw(100));
+  }
+
+  @Test
+  void aDefaultRunCoversEveryChoice() {
+    List<ComparedScenario> all = draw(150);
+
+    assertThat(all).extracting(s -> s.topology().binary()).contains(ServerBinary.values());
+    assertThat(all).extracting(s -> s.topology().servers()).containsOnly(2, 3);
+    assertThat(all).extracting(s -> s.topology().persistence()).contains(Persistence.values());
+    assertThat(all).extracting(s -> s.topology().isGuarded()).contains(true, false);
+    assertThat(all).extracting(ComparedScenario::workload).contains(Workload.values());
+    assertThat(all).extracting(ComparedScenario::stage).contains(Stage.values());
+    assertThat(all).extracting(s -> s.first().kind()).contains(Kind.values());
+    assertThat(all).extracting(s -> s.second().kind()).contains(Kind.values());
+  }
+
+  @Test
+  void theSecondIncidentWaitsOnlyForAStageThatTheFirstHas() {
+    List<ComparedScenario> all = draw(5_000);
+
+    assertThat(all)
+        .filteredOn(s -> s.stage() == Stage.ENDED)
+        .noneMatch(s -> s.first().length() == Length.PERMANENT);
+    assertThat(all)
+        .filteredOn(s -> s.stage() == Stage.SWITCHED)
+        .allMatch(s -> s.first().causesFailover());
+    assertThat(all)
+        .filteredOn(s -> s.stage() == Stage.FULL_SYNC)
+        .allMatch(s -> s.topology().delaysSync() || s.first().kind() == Kind.SLOW_FULL_SYNC);
+  }
+
+  @Test
+  void noIncidentEndsCloseToDownAfter() {
+    for (ComparedScenario scenario : draw(5_000)) {
+      for (Incident incident : List.of(scenario.first(), scenario.second())) {
+        assertThat(Math.abs(scenario.millis(incident) - scenario.downAfterMillis()))
+            .as("%s", scenario)
+            .isGreaterThan(2_000);
+      }
+    }
+  }
+}
