@@ -23,6 +23,9 @@ final class ComparedGroup implements AutoCloseable {
 
   private static final String GUARD_LAG_SECONDS = "2";
 
+  /** A paused master holds a write, and the run must go on meanwhile. */
+  private static final int PROBE_MILLIS = 500;
+
   /** Sets ARGV[2] keys whose lifetimes start at ARGV[3] ms and rise in steps of ARGV[4] ms. */
   private static final String SET_EXPIRING =
       "for i = 1, ARGV[2] do"
@@ -155,7 +158,7 @@ final class ComparedGroup implements AutoCloseable {
 
   /** Sends a write that changes nothing, and returns the error or "0". */
   String probe(ComparedServer master) {
-    return master.isRunning() ? clients.text(master.port, "DEL", "probe") : "UNREACHABLE";
+    return master.isRunning() ? RespClient.text(clients.call(master.port, PROBE_MILLIS, "DEL", "probe")) : "UNREACHABLE";
   }
 
   boolean acceptsWrites() {

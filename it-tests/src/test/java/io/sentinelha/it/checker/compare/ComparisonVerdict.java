@@ -105,7 +105,7 @@ final class ComparisonVerdict {
       int excess = Math.min(lost - other.lost(), other.kept());
       if (excess > (other.lost() > IN_FLIGHT_WRITES ? WINDOW_WRITES : IN_FLIGHT_WRITES)) {
         violations.add(
-            "writes: %d are lost instead of %d after %d incidents"
+            "writes: %d are lost instead of %d in phase %d"
                 .formatted(lost, other.lost(), phase));
       }
     }
@@ -157,7 +157,8 @@ final class ComparisonVerdict {
   /** One outage may span several of redis-sentinel's, so it is compared with their sum. */
   private void compareOutage(Outage outage) {
     boolean hasRoleCommand = scenario.has(incident -> incident.kind().isRoleCommand());
-    long margin = MARGIN_MILLIS + (hasRoleCommand ? INFO_PERIOD_MILLIS : 0);
+    long unnoticed = Math.min(INFO_PERIOD_MILLIS, outage.millis() - outage.absentMillis());
+    long margin = MARGIN_MILLIS + (hasRoleCommand ? unnoticed : 0);
     long excess = outage.millis() - reference.outageMillis() - margin;
     if (excess > Math.min(DEADLINE_MILLIS, outage.absentMillis())) {
       violations.add(

@@ -10,12 +10,16 @@ import java.util.Map;
 /** Keeps one connection to each port of a run, because connecting costs more than polling. */
 final class PortClients implements AutoCloseable {
 
-  private static final int TIMEOUT_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 3_000;
 
   private final Map<Integer, RespClient> open = new HashMap<>();
 
   /** Returns the reply, or an error reply if there is none. */
   RespValue call(int port, String... command) {
+    return call(port, TIMEOUT_MILLIS, command);
+  }
+
+  RespValue call(int port, int timeoutMillis, String... command) {
     boolean isReused = open.containsKey(port);
     try {
       RespClient client = open.get(port);
@@ -24,7 +28,7 @@ final class PortClients implements AutoCloseable {
         open.put(port, client);
       }
       client.send(command);
-      return client.receive(TIMEOUT_MILLIS);
+      return client.receive(timeoutMillis);
     } catch (IOException e) {
       RespClient broken = open.remove(port);
       if (broken != null) {
@@ -32,7 +36,7 @@ final class PortClients implements AutoCloseable {
       }
       // A restart or a supervisor's CLIENT KILL has closed the connection since its last use.
       return isReused && !(e instanceof SocketTimeoutException)
-          ? call(port, command)
+          ? call(port, timeoutMillis, command)
           : new RespValue.ErrorReply("UNREACHABLE " + e.getMessage());
     }
   }

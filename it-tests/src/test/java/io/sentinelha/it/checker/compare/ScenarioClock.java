@@ -2,7 +2,9 @@ package io.sentinelha.it.checker.compare;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 
 /** The time of one run, the steps that are due later, and the run's timeline. */
@@ -15,8 +17,11 @@ final class ScenarioClock {
 
   private record Due(long millis, Step step) {}
 
+  private record Stop(long fromNanos, long toNanos) {}
+
   private final PriorityQueue<Due> agenda =
       new PriorityQueue<>(Comparator.comparingLong(Due::millis));
+  private final List<Stop> stops = new ArrayList<>();
   private final PrintWriter timeline;
   private long startNanos = System.nanoTime();
   private long lastStepMillis;
@@ -49,7 +54,13 @@ final class ScenarioClock {
   void stoppedDuring(Step step) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     step.run();
-    startNanos += System.nanoTime() - begin;
+    long end = System.nanoTime();
+    startNanos += end - begin;
+    stops.add(new Stop(begin, end));
+  }
+
+  boolean wasRunningAt(long nanos) {
+    return stops.stream().noneMatch(stop -> stop.fromNanos <= nanos && nanos <= stop.toNanos);
   }
 
   /** The time of day is the link to the servers' logs. */

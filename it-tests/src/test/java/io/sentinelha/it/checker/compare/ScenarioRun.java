@@ -230,7 +230,8 @@ final class ScenarioRun {
 
   private List<Writes> writesByPhase(SentinelWriter writer, Optional<ComparedServer> holder)
       throws IOException {
-    List<Acknowledged> all = writer.acknowledged();
+    List<Acknowledged> all =
+        writer.acknowledged().stream().filter(write -> clock.wasRunningAt(write.nanos())).toList();
     Set<Acknowledged> lost =
         new HashSet<>(holder.isPresent() ? writer.missingOn(holder.get().port) : all);
     List<Writes> phases = new ArrayList<>();
