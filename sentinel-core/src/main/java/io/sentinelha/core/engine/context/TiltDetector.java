@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.context;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
+import java.util.function.Consumer;
 
 /**
  * Detects a stalled process and tracks tilt mode, as in Redis Sentinel. The engine runs at least
@@ -50,9 +51,9 @@ public final class TiltDetector {
   }
 
   /** Called first in every step. */
-  public TiltResult observe(EngineContext ctx) {
-    long now = ctx.now;
-    boolean gap = lastStep != EngineTime.NEVER && now - lastStep > trigger(ctx);
+  public TiltResult observe(long now, PeriodSettings tuning, Consumer<Notice> events) {
+    boolean gap =
+        lastStep != EngineTime.NEVER && now - lastStep > tuning.of(TunablePeriod.TILT_TRIGGER);
     lastStep = now;
     if (gap && !EngineTime.passed(now, startedAt, STARTING_MILLIS)) {
       return TiltResult.SLOW_START;
@@ -60,10 +61,10 @@ public final class TiltDetector {
     if (gap) {
       since = now;
       count++;
-      ctx.announce(new Notice(Notice.Level.WARNING, "+tilt", "#tilt mode entered"));
-    } else if (isActive() && now - since > ctx.tuning.of(TunablePeriod.TILT_PERIOD)) {
+      events.accept(new Notice(Notice.Level.WARNING, "+tilt", "#tilt mode entered"));
+    } else if (isActive() && now - since > tuning.of(TunablePeriod.TILT_PERIOD)) {
       since = EngineTime.NEVER;
-      ctx.announce(new Notice(Notice.Level.WARNING, "-tilt", "#tilt mode exited"));
+      events.accept(new Notice(Notice.Level.WARNING, "-tilt", "#tilt mode exited"));
       return TiltResult.ENDED;
     }
     return TiltResult.NOTHING;
@@ -74,9 +75,5 @@ public final class TiltDetector {
     lastStep = archive.number(lastStep);
     since = archive.number(since);
     count = archive.number(count);
-  }
-
-  private static long trigger(EngineContext ctx) {
-    return ctx.tuning.of(TunablePeriod.TILT_TRIGGER);
   }
 }

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PollIntervals;
 import java.util.Optional;
 
 /**
@@ -32,7 +33,7 @@ public final class FailoverInhibitors {
     return isCooling
         ? Optional.of(
             new Restraint(cooldownEnd, "failover-cooldown has not passed since the last failover"))
-        : FailoverPauses.afterResume(ctx, master).or(() -> FailoverDelay.of(ctx, master));
+        : afterResume(ctx, master).or(() -> FailoverDelay.of(ctx, master));
   }
 
   /** Whether a failover that is due is blocked; publishes that once per outage. */
@@ -62,5 +63,26 @@ public final class FailoverInhibitors {
         + (restraint.until() - ctx.now)
         + " ms reason="
         + TextValidator.quoted(restraint.reason());
+  }
+
+  /**
+   * An operator may resume right after starting the master, before this supervisor has reconnected
+   * to it. So the failover waits for one more attempt to connect.
+   */
+  private static Optional<Restraint> afterResume(EngineContext ctx, MonitoredMaster master) {
+    return master.isDown() && mayNotHaveReconnected(ctx, master)
+        ? Optional.of(
+            new Restraint(
+                reconnectedBy(ctx, master), "the pause has just ended, and the master may be back"))
+        : Optional.empty();
+  }
+
+  static boolean mayNotHaveReconnected(EngineContext ctx, MonitoredMaster master) {
+    return master.resumedAt != EngineTime.NEVER && ctx.now < reconnectedBy(ctx, master);
+  }
+
+  private static long reconnectedBy(EngineContext ctx, MonitoredMaster master) {
+    return master.resumedAt
+        + 2 * PollIntervals.reconnect(ctx, master.settings.downAfterMillis(), 0);
   }
 }

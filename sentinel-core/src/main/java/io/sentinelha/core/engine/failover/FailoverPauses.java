@@ -4,16 +4,13 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.FailoverPause;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PauseRequest;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.PollIntervals;
 import java.util.Optional;
 
 /**
@@ -73,27 +70,6 @@ public final class FailoverPauses {
     ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-paused", master, message));
   }
 
-  /**
-   * An operator may resume right after starting the master, before this supervisor has reconnected
-   * to it. So the failover waits for one more attempt to connect.
-   */
-  static Optional<Restraint> afterResume(EngineContext ctx, MonitoredMaster master) {
-    return master.isDown() && mayNotHaveReconnected(ctx, master)
-        ? Optional.of(
-            new Restraint(
-                reconnectedBy(ctx, master), "the pause has just ended, and the master may be back"))
-        : Optional.empty();
-  }
-
-  private static boolean mayNotHaveReconnected(EngineContext ctx, MonitoredMaster master) {
-    return master.resumedAt != EngineTime.NEVER && ctx.now < reconnectedBy(ctx, master);
-  }
-
-  private static long reconnectedBy(EngineContext ctx, MonitoredMaster master) {
-    return master.resumedAt
-        + 2 * PollIntervals.reconnect(ctx, master.settings.downAfterMillis(), 0);
-  }
-
   public static void answered(PeerState peerState, Event.FailoversPaused answer) {
     if (answer.accepted()) {
       peerState.pause.confirmed(answer.stamp());
@@ -111,7 +87,8 @@ public final class FailoverPauses {
     // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
     if (master.pause.isActive(ctx.now) && ServerViews.mode(master) == ServerViews.Mode.NONE) {
       master.node().restartTracker.expectRestart(true);
-    } else if (master.node().link.isRefused() && !mayNotHaveReconnected(ctx, master)) {
+    } else if (master.node().link.isRefused()
+        && !FailoverInhibitors.mayNotHaveReconnected(ctx, master)) {
       master.node().restartTracker.expectRestart(false);
     }
     FailoverInhibitors.of(ctx, master).ifPresent(restraint -> deadline.at(restraint.until()));

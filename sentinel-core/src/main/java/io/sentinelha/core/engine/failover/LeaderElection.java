@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -21,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The candidate's side of a leader election: starts it, votes for itself and counts the votes. The
+ * The candidate's side of a leader election: decides when one is due, and counts the votes. The
  * candidate's own vote is saved before any peer is asked.
  */
 public final class LeaderElection {
@@ -44,11 +43,11 @@ public final class LeaderElection {
       long timeout = master.settings.failoverTimeoutMillis();
       boolean hopeless =
           master.candidacy.lacksReplica(ctx.now, timeout, deadline)
-              && !ReplicaPromotion.isPossible(ctx, master);
+              && !ReplicaChoice.isPossible(ctx, master);
       if (hopeless && ServerViews.mode(master) != ServerViews.Mode.NONE) {
         master.candidacy.blocked();
-      } else if (!hopeless && ctx.mayLead() && isDue(ctx, master, 0, deadline)) {
-        start(ctx, master, false);
+      } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0, deadline)) {
+        Candidacy.start(ctx, master, false);
       }
     }
     if (master.failover() instanceof Electing electing) {
@@ -57,87 +56,6 @@ public final class LeaderElection {
         deadline.at(ctx.now); // Evaluate again, to schedule the next election.
       }
     }
-  }
-
-  static boolean isDue(
-      EngineContext ctx, MonitoredMaster master, long delay, NextDeadline deadline) {
-    return master.candidacy.isDue(
-        ctx,
-        leaderTimeout(master),
-        isLeaderDown(master),
-        delay + ElectionStagger.delayMillis(ctx, master),
-        deadline);
-  }
-
-  /** How long a leader may take for one stage. */
-  static long leaderTimeout(MonitoredMaster master) {
-    long timeout = master.settings.failoverTimeoutMillis();
-    return ServerViews.mode(master) == ServerViews.Mode.NONE
-        ? timeout
-        : master.candidacy.viewChangeMillis(timeout);
-  }
-
-  private static boolean isLeaderDown(MonitoredMaster master) {
-    Optional<String> leader = master.candidacy.votedFor();
-    return leader.flatMap(master::peerState).map(PeerState::isDown).orElse(false);
-  }
-
-  /** Starts a failover's election. A forced one needs other votes only in a lossless group. */
-  static void start(EngineContext ctx, MonitoredMaster master, boolean forced) {
-    start(ctx, master, forced, master.failover().switchover());
-  }
-
-  /** Starts the election of a switchover, which always needs a majority. */
-  static void start(EngineContext ctx, MonitoredMaster master, SwitchoverRequest switchover) {
-    start(ctx, master, true, Optional.of(switchover));
-  }
-
-  private static void start(
-      EngineContext ctx,
-      MonitoredMaster master,
-      boolean forced,
-      Optional<SwitchoverRequest> switchover) {
-    if (!(master.failover() instanceof Failover.Idle idle)) {
-      throw new AssertionError("cannot start an election in " + master.failover());
-    }
-    List<Effect> effects = new ArrayList<>();
-    boolean alone = forced && switchover.isEmpty() && !master.needsVotesWhenForced();
-    Epoch epoch = chooseEpoch(ctx, master, alone, effects);
-    effects.add(new Effect.Announce(NoticeFactory.master(Level.WARNING, "+try-failover", master)));
-    master.candidacy.started();
-    master.replicas().forEach(DataNode::scheduleInfo);
-    Ballot ballot = voteForSelf(ctx, master, epoch, effects);
-    Failover.Attempt attempt = new Failover.Attempt(epoch, forced, switchover);
-    master.advance(idle.toElecting(attempt, ctx.now, ballot, master.votedVersion));
-    master.observer.electionStarted(epoch, forced);
-  }
-
-  /**
-   * Chooses an epoch in which this supervisor has not voted for this master. Votes are counted per
-   * master, so an epoch that was started for another master's election can be reused; otherwise
-   * hundreds of simultaneous elections would invalidate each other. A forced failover without votes
-   * always takes a new epoch, since nothing else would keep a peer from using the same one.
-   */
-  private static Epoch chooseEpoch(
-      EngineContext ctx, MonitoredMaster master, boolean forced, List<Effect> effects) {
-    boolean unusedHere =
-        ctx.currentEpoch.isAfter(master.votes.epoch())
-            && ctx.currentEpoch.isAfter(master.configEpoch);
-    boolean isOver = ctx.electorate.filter(e -> !ctx.currentEpoch.isAfter(e.floor())).isPresent();
-    if (!forced && !isOver && unusedHere && ctx.currentEpoch.equals(ctx.electionEpoch)) {
-      return ctx.currentEpoch;
-    }
-    effects.add(master.adopt(ctx.currentEpoch.next()));
-    ctx.electionEpoch = forced ? ctx.electionEpoch : ctx.currentEpoch;
-    return ctx.currentEpoch;
-  }
-
-  private static Ballot voteForSelf(
-      EngineContext ctx, MonitoredMaster master, Epoch epoch, List<Effect> effects) {
-    long version = master.vote(master.votes.request(ctx.myId, epoch, ctx.currentEpoch));
-    effects.add(new Effect.Announce(NoticeFactory.vote(master, ctx.myId, epoch)));
-    ctx.durability.whenSaved(version, effects);
-    return Ballot.open(epoch, master.voters(), master.settings.quorum()).with(ctx.myId, ctx.myId);
   }
 
   private static void advance(
@@ -180,8 +98,8 @@ public final class LeaderElection {
   private static void continueInNewEpoch(
       EngineContext ctx, MonitoredMaster master, Electing electing) {
     List<Effect> effects = new ArrayList<>();
-    Epoch epoch = chooseEpoch(ctx, master, false, effects);
-    Ballot ballot = voteForSelf(ctx, master, epoch, effects);
+    Epoch epoch = Candidacy.chooseEpoch(ctx, master, false, effects);
+    Ballot ballot = Candidacy.voteForSelf(ctx, master, epoch, effects);
     master.advance(electing.inEpoch(epoch, ballot, master.votedVersion));
     master.observer.electionMoved(epoch);
   }
@@ -195,7 +113,8 @@ public final class LeaderElection {
         String winner = ballot.winner().orElseThrow();
         Optional<SwitchoverRequest> switchover = giveUp(ctx, master);
         master.observer.lostTo(winner);
-        Switchover.failed(ctx, master, switchover, "another supervisor leads a failover");
+        FailoverAbort.switchoverFailed(
+            ctx, master, switchover, "another supervisor leads a failover");
         master.candidacy.deferTo(winner, ctx.now);
       }
       case SPLIT -> {
@@ -223,8 +142,7 @@ public final class LeaderElection {
     boolean isOverdue = deadline.due(ctx.now, electing.asking() + voteTimeout);
     // A switchover is not retried, and has a timeout of its own.
     boolean isSwitchover =
-        electing.switchover().isPresent()
-            && !MasterReelection.isReelection(master, electing.switchover());
+        electing.switchover().isPresent() && !master.isReelection(electing.switchover());
     int expected = 0;
     for (PeerState peerState : master.peerStates()) {
       boolean voted = electing.ballot().votes().containsKey(peerState.peer.runId);
@@ -270,7 +188,7 @@ public final class LeaderElection {
   private static void notElected(EngineContext ctx, MonitoredMaster master, String why) {
     Optional<SwitchoverRequest> switchover = giveUp(ctx, master);
     master.observer.aborted(why);
-    Switchover.failed(ctx, master, switchover, why);
+    FailoverAbort.switchoverFailed(ctx, master, switchover, why);
   }
 
   private static Optional<SwitchoverRequest> giveUp(EngineContext ctx, MonitoredMaster master) {

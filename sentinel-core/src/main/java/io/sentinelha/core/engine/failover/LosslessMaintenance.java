@@ -104,7 +104,7 @@ public final class LosslessMaintenance {
         || !ServerViews.hasQuorum(primary)
         || (mayBeReplaced && FailoverInhibitors.of(ctx, primary).isPresent())) {
       primary.candidacy.blocked();
-    } else if (ctx.mayLead() && LeaderElection.isDue(ctx, primary, GRACE_MILLIS, deadline)) {
+    } else if (ctx.mayLead() && Candidacy.isDue(ctx, primary, GRACE_MILLIS, deadline)) {
       if (master.hasInfoSince(ctx.now, FRESH_MILLIS)) {
         MasterReelection.start(ctx, primary);
       } else {

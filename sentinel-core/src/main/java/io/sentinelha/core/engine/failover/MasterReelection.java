@@ -19,14 +19,8 @@ final class MasterReelection {
   static void start(EngineContext ctx, MonitoredMaster primary) {
     ctx.announce(NoticeFactory.master(Level.WARNING, "+affirm-master", primary));
     Optional<Endpoint> master = Optional.of(primary.node().address);
-    LeaderElection.start(
+    Candidacy.start(
         ctx, primary, new SwitchoverRequest(0, master, ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
-  }
-
-  static boolean isReelection(MonitoredMaster master, Optional<SwitchoverRequest> switchover) {
-    return switchover
-        .filter(request -> request.to().equals(Optional.of(master.node().address)))
-        .isPresent();
   }
 
   /** The attempt ends with a new configuration that names the same master. */
@@ -37,7 +31,8 @@ final class MasterReelection {
     ctx.announce(NoticeFactory.master(Level.WARNING, "+master-affirmed", master));
     master.advance(stage.abort());
     master.observer.kept();
-    Switchover.failed(ctx, master, stage.switchover(), "the replica could not take over");
+    FailoverAbort.switchoverFailed(
+        ctx, master, stage.switchover(), "the replica could not take over");
     master.candidacy.reset();
   }
 }

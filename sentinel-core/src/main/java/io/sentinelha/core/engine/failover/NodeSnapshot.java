@@ -37,6 +37,9 @@ public record NodeSnapshot(
     boolean isRequested,
     boolean isUnrelated) {
 
+  /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
+  static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
+
   public static NodeSnapshot of(DataNode node) {
     return new NodeSnapshot(
         node.address,
@@ -98,8 +101,8 @@ public record NodeSnapshot(
         && (isFenced() || info.replicatesFrom().equals(Optional.of(master)));
   }
 
-  /** See {@link RedisFences}. */
+  /** Whether the leader of a lossless group has given it a master that cannot exist. */
   boolean isFenced() {
-    return isReplica() && info.replicatesFrom().equals(Optional.of(RedisFences.NO_MASTER));
+    return isReplica() && info.replicatesFrom().equals(Optional.of(NO_MASTER));
   }
 }

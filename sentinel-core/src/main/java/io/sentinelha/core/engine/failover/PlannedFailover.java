@@ -2,9 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -27,28 +25,9 @@ public final class PlannedFailover {
 
   private PlannedFailover() {}
 
-  static long pauseMillis(MonitoredMaster master) {
-    return PrimarySettings.writePauseMillis(master.settings.downAfterMillis());
-  }
-
   /** A master that is silent for this long is failed over without a pause. A fork takes less. */
   private static long pauseTimeoutMillis(MonitoredMaster master) {
-    return pauseMillis(master) / 2;
-  }
-
-  private static void pause(EngineContext ctx, MonitoredMaster master, DataNode node, long millis) {
-    if (node.link.canSend(1)) {
-      boolean mustFollow =
-          master.drain() instanceof Pausing pausing && mustLoseNothing(master, pausing);
-      node.link.send(
-          ctx,
-          new LinkRequest.PauseWrites(millis, false, mustFollow),
-          master.settings.renamedCommands());
-    }
-  }
-
-  private static boolean mustLoseNothing(MonitoredMaster master, Pausing pausing) {
-    return pausing.requestId() != 0 || master.failover().switchover().isPresent();
+    return WritePause.millis(master) / 2;
   }
 
   /** Starts a forced failover that proceeds even if the master cannot pause writes. */
@@ -60,7 +39,7 @@ public final class PlannedFailover {
         || hangs
         || node.info().isReplica()
         || !node.link.canSend(1)) {
-      LeaderElection.start(ctx, master, true);
+      Candidacy.start(ctx, master, true);
       return;
     }
     start(ctx, master, 0);
@@ -79,7 +58,7 @@ public final class PlannedFailover {
   private static void start(EngineContext ctx, MonitoredMaster master, long requestId) {
     if (ProxyCoordinator.areDrained(ctx, master)) {
       master.beginDrain(requestId);
-      pause(ctx, master, master.node(), pauseMillis(master));
+      WritePause.pause(ctx, master, master.node(), WritePause.millis(master));
     } else {
       master.awaitProxies(requestId);
     }
@@ -111,7 +90,7 @@ public final class PlannedFailover {
     }
     if (requestId == 0) {
       if (master.isIdle()) {
-        LeaderElection.start(ctx, master, true);
+        Candidacy.start(ctx, master, true);
         master.scheduleEvaluation();
       }
       return;
@@ -122,7 +101,7 @@ public final class PlannedFailover {
 
   private static void abort(EngineContext ctx, MonitoredMaster master, String why) {
     if (master.failover() instanceof Selecting) {
-      ReplicaPromotion.abort(ctx, master, "-failover-abort-master-timeout", why);
+      FailoverAbort.abort(ctx, master, "-failover-abort-master-timeout", why);
       master.scheduleEvaluation();
     }
   }
@@ -134,11 +113,12 @@ public final class PlannedFailover {
       return;
     }
     if (error.isPresent()) {
-      end(ctx, master, node); // The pause may have succeeded and only the REPLICAOF check failed.
+      WritePause.end(
+          ctx, master, node); // The pause may have succeeded and only the REPLICAOF check failed.
       refuse(ctx, master, pausing.requestId(), error.get());
       return;
     }
-    boolean must = mustLoseNothing(master, pausing);
+    boolean must = WritePause.mustLoseNothing(master, pausing);
     master.advanceDrain(pausing.toCatchingUp(must));
     if (pausing.requestId() != 0) {
       ctx.answer(pausing.requestId(), EngineReply.OK);
@@ -159,10 +139,11 @@ public final class PlannedFailover {
       resume(ctx, master, waiting);
     }
     if (master.drain() instanceof Pausing pausing) {
-      long timeout = pausing.requestId() == 0 ? pauseTimeoutMillis(master) : pauseMillis(master);
+      long timeout =
+          pausing.requestId() == 0 ? pauseTimeoutMillis(master) : WritePause.millis(master);
       boolean late = deadline.due(ctx.now, pausing.since() + timeout);
       if (late || !pausing.from().link.isOpen()) {
-        end(ctx, master, pausing.from()); // The pause may have taken effect anyway.
+        WritePause.end(ctx, master, pausing.from()); // The pause may have taken effect anyway.
         refuse(ctx, master, pausing.requestId(), "it does not answer");
       }
     } else if (master.drain() instanceof CatchingUp waiting) {
@@ -174,12 +155,12 @@ public final class PlannedFailover {
 
   private static void catchUp(
       EngineContext ctx, MonitoredMaster master, CatchingUp waiting, NextDeadline deadline) {
-    boolean late = deadline.due(ctx.now, waiting.since() + pauseMillis(master) / 2);
+    boolean late = deadline.due(ctx.now, waiting.since() + WritePause.millis(master) / 2);
     boolean undisturbed =
         waiting.from() == master.node()
             && waiting.from().link.isOpen()
             && (master.isIdle() || master.failover() instanceof Selecting);
-    boolean isPaused = ctx.now < waiting.since() + pauseMillis(master);
+    boolean isPaused = ctx.now < waiting.since() + WritePause.millis(master);
     boolean isComplete =
         isPaused
             && waiting.targetOffset() >= 0
@@ -187,28 +168,28 @@ public final class PlannedFailover {
     if (undisturbed && (isComplete || (late && !waiting.mustCatchUp()))) {
       // Renew the pause: it must last until the former master is demoted.
       master.advanceDrain(waiting.toPromoting(ctx.now));
-      pause(ctx, master, waiting.from(), pauseMillis(master));
+      WritePause.pause(ctx, master, waiting.from(), WritePause.millis(master));
       if (master.failover().switchover().isEmpty()) {
         if (master.failover() instanceof Selecting automatic) {
           master.advance(automatic.abort()); // The forced failover replaces it.
         }
-        LeaderElection.start(ctx, master, true);
+        Candidacy.start(ctx, master, true);
       }
     } else if (late || !undisturbed) {
-      end(ctx, master, waiting.from());
+      WritePause.end(ctx, master, waiting.from());
       if (master.failover().switchover().isPresent()) {
         abort(ctx, master, "the replica did not catch up in time");
       } else if (waiting.mustCatchUp()) {
         ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-abort-master-timeout", master));
       } else if (master.isIdle()) {
-        LeaderElection.start(ctx, master, true);
+        Candidacy.start(ctx, master, true);
       }
     }
   }
 
   private static boolean hasEverything(EngineContext ctx, MonitoredMaster master, long goal) {
 
-    return Switchover.target(ctx, master)
+    return SelectionContextFactory.switchoverTarget(ctx, master)
         .filter(
             best ->
                 best.info()
@@ -224,48 +205,18 @@ public final class PlannedFailover {
       EngineContext ctx, MonitoredMaster master, Promoting promoting, NextDeadline deadline) {
     boolean follows = master.failover() instanceof Reconfiguring r && r.formerDemoted();
     if (follows || master.isIdle()) {
-      end(ctx, master, promoting.from());
-    } else if (hasPauseExpired(ctx, master)) {
-      ReplicaPromotion.undo(ctx, master);
-    } else if (deadline.due(ctx.now, promoting.pausedAt() + pauseMillis(master) / 2)) {
+      WritePause.end(ctx, master, promoting.from());
+    } else if (WritePause.hasExpired(ctx, master)) {
+      FailoverAbort.undo(ctx, master);
+    } else if (deadline.due(ctx.now, promoting.pausedAt() + WritePause.millis(master) / 2)) {
       master.advanceDrain(promoting.renewed(ctx.now));
-      pause(ctx, master, promoting.from(), pauseMillis(master));
+      WritePause.pause(ctx, master, promoting.from(), WritePause.millis(master));
     }
-  }
-
-  /**
-   * Whether a switchover's pause expired while this supervisor was stalled, and the promotion can
-   * still be undone. The master may have accepted writes that the replica lacks.
-   */
-  static boolean hasPauseExpired(EngineContext ctx, MonitoredMaster master) {
-    return master.failover().switchover().isPresent()
-        && ServerViews.mode(master) == ServerViews.Mode.NONE
-        && !(master.failover() instanceof Reconfiguring)
-        && master.drain() instanceof Promoting promoting
-        && ctx.now >= promoting.pausedAt() + pauseMillis(master);
-  }
-
-  /** Resumes writes, in any stage. */
-  static void stop(EngineContext ctx, MonitoredMaster master) {
-    if (master.drain() instanceof Pausing pausing) {
-      end(ctx, master, pausing.from());
-    } else if (master.drain() instanceof CatchingUp waiting) {
-      end(ctx, master, waiting.from());
-    } else if (master.drain() instanceof Promoting promoting) {
-      end(ctx, master, promoting.from());
-    } else {
-      master.endDrain();
-    }
-  }
-
-  private static void end(EngineContext ctx, MonitoredMaster master, DataNode from) {
-    master.endDrain();
-    pause(ctx, master, from, 0);
   }
 
   /** Replies to the waiting client when the master is removed. */
   public static void cancel(EngineContext ctx, MonitoredMaster master) {
-    Switchover.failed(
+    FailoverAbort.switchoverFailed(
         ctx, master, master.failover().switchover(), "the master is no longer monitored");
     if (master.drain() instanceof Pausing pausing && pausing.requestId() != 0) {
       refuse(ctx, master, pausing.requestId(), "the master is no longer monitored");

@@ -90,7 +90,7 @@ public final class PromiseRound {
       return;
     }
     servers.stream().filter(node -> !hasPromised(node)).forEach(this::askForPromise);
-    boolean late = deadline.due(ctx.now, stage.since() + LeaderElection.leaderTimeout(master));
+    boolean late = deadline.due(ctx.now, stage.since() + Candidacy.leaderTimeout(master));
     Optional<ReplicaSet> lacking = change.setWithoutQuorum();
     if (!late
         && servers.stream().anyMatch(lacking.isPresent() ? this::mayYetPromise : this::isAwaited)) {
@@ -174,7 +174,7 @@ public final class PromiseRound {
   }
 
   private boolean keepsMaster() {
-    return MasterReelection.isReelection(master, stage.switchover());
+    return master.isReelection(stage.switchover());
   }
 
   /** An operator wants another master. */
@@ -263,7 +263,7 @@ public final class PromiseRound {
     } else if (fetcher.isPresent()) {
       fetch(fetcher.get());
     } else if (candidates.isEmpty()) {
-      ReplicaPromotion.abort(
+      FailoverAbort.abort(
           ctx, master, "-failover-abort-no-good-slave", "no server is eligible for promotion");
       master.candidacy.lackedReplica(ctx.now);
     } else if (mayLoseWrites()) {
@@ -332,7 +332,7 @@ public final class PromiseRound {
   }
 
   private void abort(String why) {
-    ReplicaPromotion.abortAsUnsafe(ctx, master, why);
+    FailoverAbort.abortAsUnsafe(ctx, master, why);
   }
 
   /** A server refused a promise or a fetch, so the round goes on without waiting for it. */

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
@@ -24,21 +23,14 @@ import java.util.Optional;
  */
 public final class RedisFences {
 
-  /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
-  static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
-
   /** A working leader has reconfigured a fenced replica by then. */
   private static final long LEFT_BEHIND_MILLIS = 1_000;
 
   private RedisFences() {}
 
-  static boolean areUsed(MonitoredMaster master) {
-    return master.settings.isLossless() && ServerViews.mode(master) == ServerViews.Mode.NONE;
-  }
-
   /** Whether the node is fenced, so that only an elected leader may give it a master. */
   public static boolean holds(DataNode node) {
-    return areUsed(node.master) && NodeSnapshot.of(node).isFenced();
+    return ServerViews.usesRedisFences(node.master) && NodeSnapshot.of(node).isFenced();
   }
 
   /** Whether the replica has reported, since the election, that it acknowledges nothing. */
@@ -66,7 +58,7 @@ public final class RedisFences {
       }
     }
     return !awaited.isEmpty()
-        && !deadline.due(ctx.now, selecting.since() + LeaderElection.leaderTimeout(master) / 2);
+        && !deadline.due(ctx.now, selecting.since() + Candidacy.leaderTimeout(master) / 2);
   }
 
   private static void fence(EngineContext ctx, DataNode replica) {
@@ -75,7 +67,7 @@ public final class RedisFences {
     replica.pointedAt(Optional.empty()); // A refusal must not repeat an earlier REPLICAOF.
     replica.link.send(
         ctx,
-        new LinkRequest.ChangeRole(Optional.of(NO_MASTER), Guard.OFF, true),
+        new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true),
         master.settings.renamedCommands());
     replica.requestInfo(ctx, master.settings);
     ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-detached", master, replica));
@@ -86,14 +78,14 @@ public final class RedisFences {
    * saved a promotion, which must be superseded before this master confirms writes again.
    */
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (!areUsed(master) || !master.isIdle() || master.isDown()) {
+    if (!ServerViews.usesRedisFences(master) || !master.isIdle() || master.isDown()) {
       return;
     }
     if (RedisQuorum.answering(master).stream().noneMatch(RedisFences::isLeftBehind)) {
       master.candidacy.cancel();
     } else if (master.node().role().reported() == Role.PRIMARY
         && ctx.mayLead()
-        && LeaderElection.isDue(ctx, master, 0, deadline)) {
+        && Candidacy.isDue(ctx, master, 0, deadline)) {
       MasterReelection.start(ctx, master);
     }
   }

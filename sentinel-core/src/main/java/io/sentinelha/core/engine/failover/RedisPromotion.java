@@ -34,11 +34,14 @@ final class RedisPromotion {
     FailoverDelay.failoverIsDue(ctx, master);
     Optional<Restraint> wait = FailoverDelay.of(ctx, master);
     if (!selecting.forced() && wait.isPresent()) {
-      ReplicaPromotion.abort(ctx, master, "-failover-abort-no-good-slave", wait.get().reason());
+      FailoverAbort.abort(ctx, master, "-failover-abort-no-good-slave", wait.get().reason());
       return;
     }
     Optional<String> risk = best.flatMap(replica -> RedisQuorum.risk(replica, any -> true));
-    if (RedisFences.areUsed(master) && !selecting.forced() && best.isPresent() && risk.isEmpty()) {
+    if (ServerViews.usesRedisFences(master)
+        && !selecting.forced()
+        && best.isPresent()
+        && risk.isEmpty()) {
       if (RedisFences.await(ctx, master, selecting, deadline)) {
         return;
       }
@@ -46,7 +49,7 @@ final class RedisPromotion {
     }
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
     if (risk.isPresent() && !selecting.forced()) {
-      ReplicaPromotion.abortAsUnsafe(ctx, master, risk.get());
+      FailoverAbort.abortAsUnsafe(ctx, master, risk.get());
       return;
     }
     if (risk.isPresent()) {

@@ -4,14 +4,11 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
@@ -19,108 +16,19 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/**
- * The leader's stages after the election: selects a replica and promotes it. {@link
- * ReplicaReconfiguration} then reconfigures the other nodes.
- */
+/** The leader's stage after the choice: promotes the replica, and waits until it confirms that. */
 public final class ReplicaPromotion {
 
   private static final String LOADING = "LOADING";
   private static final String STALE = "STALEEPOCH";
 
   private ReplicaPromotion() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    Failover before;
-    do {
-      before = master.failover();
-      step(ctx, master, deadline);
-    } while (master.failover() != before);
-  }
-
-  private static void step(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (master.failover() instanceof Selecting selecting) {
-      if (selecting.switchover().isEmpty()) {
-        select(ctx, master, selecting, deadline);
-      } else {
-        switchOver(ctx, master, selecting);
-      }
-    } else if (master.failover() instanceof Promising promising) {
-      PromiseRound.run(ctx, master, promising, deadline);
-    } else if (master.failover() instanceof SendingPromotion sending) {
-      sendWhenConnected(ctx, master, sending, deadline);
-    } else if (master.failover() instanceof AwaitingPromotion awaiting) {
-      await(ctx, master, awaiting, deadline);
-    } else if (master.failover() instanceof Reconfiguring reconfiguring) {
-      ReplicaReconfiguration.run(ctx, master, reconfiguring, deadline);
-    }
-  }
-
-  private static void switchOver(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
-    boolean keepsMaster = MasterReelection.isReelection(master, selecting.switchover());
-    if (!keepsMaster && !PlannedFailover.isComplete(ctx, master)) {
-      return;
-    }
-    // A promise interrupts the writes of a master that is serving, even if it stays the master.
-    if (keepsMaster && isServing(master) && !ProxyCoordinator.areDrained(ctx, master)) {
-      return;
-    }
-    Optional<DataNode> target =
-        keepsMaster
-            ? Optional.of(master.node()).filter(node -> node.role().reported() == Role.PRIMARY)
-            : Switchover.target(ctx, master);
-    if (ServerViews.mode(master) != Mode.NONE && (keepsMaster || target.isPresent())) {
-      askForPromises(ctx, master, selecting, target);
-    } else if (keepsMaster) {
-      MasterReelection.won(ctx, master, selecting);
-      RedisFences.lift(ctx, master);
-    } else {
-      promote(ctx, master, selecting, target);
-    }
-  }
-
-  private static boolean isServing(MonitoredMaster master) {
-    return !master.isDown() && ServerViews.ledBy(master.node()).isPresent();
-  }
-
-  private static void askForPromises(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, Optional<DataNode> wanted) {
-    long nonce = 1 + (ctx.random.nextLong() >>> 33);
-    master.nodes().forEach(node -> node.asked(EngineTime.NEVER));
-    master.advance(selecting.toPromising(nonce, ServerViews.members(master), wanted, ctx.now));
-  }
-
-  private static void select(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
-    if (!selecting.forced() && !master.isObjectivelyDown()) {
-      // The master recovered after the election.
-      abort(
-          ctx,
-          master,
-          "-failover-abort-not-elected",
-          "the quorum no longer agrees that the master is down");
-      return;
-    }
-
-    if (ServerViews.mode(master) != Mode.NONE) {
-      askForPromises(ctx, master, selecting, Optional.empty());
-    } else {
-      RedisPromotion.select(ctx, master, selecting, deadline);
-    }
-  }
-
-  static void abortAsUnsafe(EngineContext ctx, MonitoredMaster master, String why) {
-    abort(ctx, master, "-failover-abort-unsafe", why);
-    master.candidacy.lackedReplica(ctx.now);
-  }
 
   static void warnUnsafe(EngineContext ctx, DataNode chosen, int answered, int needed) {
     chosen.master.observer.assessed(
@@ -150,7 +58,7 @@ public final class ReplicaPromotion {
           NoticeFactory.node(Level.NOTICE, "+failover-state-wait-promotion", master, chosen));
     }
     master.advance(stage.toAwaitingPromotion(chosen, lead, ctx.now));
-    sendPromotion(ctx, master, chosen, false);
+    RoleCommands.promote(ctx, master, chosen, false);
   }
 
   private static void announceChoice(EngineContext ctx, MonitoredMaster master, DataNode chosen) {
@@ -159,16 +67,6 @@ public final class ReplicaPromotion {
     ctx.announce(NoticeFactory.node(Level.WARNING, "+selected-slave", master, chosen));
     ctx.announce(
         NoticeFactory.node(Level.NOTICE, "+failover-state-send-slaveof-noone", master, chosen));
-  }
-
-  /** Whether a leader could promote a replica or restore the master now. */
-  static boolean isPossible(EngineContext ctx, MonitoredMaster master) {
-    if (ServerViews.mode(master) != Mode.NONE) {
-      return ServerViews.hasQuorum(master)
-          && (SelectionContextFactory.bestReplica(ctx, master).isPresent()
-              || DemotedMaster.runsAsReplica(ctx, master));
-    }
-    return RedisPromotion.isPossible(ctx, master);
   }
 
   /**
@@ -183,61 +81,38 @@ public final class ReplicaPromotion {
       restore(ctx, master, why + "; the demoted master is promoted again");
     } else if (runsAsReplica && DemotedMaster.replicatesFromOutside(master)) {
       Endpoint other = ctx.announced(master.node().info().replicatesFrom().orElseThrow());
-      abort(ctx, master, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
+      FailoverAbort.abort(
+          ctx, master, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
       ctx.announce(
           NoticeFactory.master(
               Level.WARNING, "+monitors-slave", master, " of " + NoticeFactory.hostAndPort(other)));
     } else {
-      abort(ctx, master, "-failover-abort-no-good-slave", why);
+      FailoverAbort.abort(ctx, master, "-failover-abort-no-good-slave", why);
     }
     master.candidacy.lackedReplica(ctx.now);
   }
 
   static void restore(EngineContext ctx, MonitoredMaster master, String why) {
-    abort(ctx, master, "-failover-abort-no-good-slave", why);
+    FailoverAbort.abort(ctx, master, "-failover-abort-no-good-slave", why);
     ctx.announce(NoticeFactory.master(Level.WARNING, "+restore-master", master));
-    sendPromotion(ctx, master, master.node(), false);
+    RoleCommands.promote(ctx, master, master.node(), false);
   }
 
-  private static void sendWhenConnected(
+  static void sendWhenConnected(
       EngineContext ctx, MonitoredMaster master, SendingPromotion sending, NextDeadline deadline) {
     DataNode chosen = sending.chosen();
     if (chosen.link.canSend(1)) {
-      sendPromotion(ctx, master, chosen, false);
+      RoleCommands.promote(ctx, master, chosen, false);
       ctx.announce(
           NoticeFactory.node(Level.NOTICE, "+failover-state-wait-promotion", master, chosen));
       master.advance(sending.toAwaitingPromotion(ctx.now));
     } else if (isLost(ctx, master, chosen, sending.since(), deadline)) {
-      abort(
+      FailoverAbort.abort(
           ctx,
           master,
           "-failover-abort-slave-timeout",
           "the chosen replica could not be promoted: no connection to it");
     }
-  }
-
-  /** Sends the promotion command, followed by INFO to confirm it. */
-  static void sendPromotion(
-      EngineContext ctx, MonitoredMaster master, DataNode chosen, boolean withoutTransaction) {
-    PrimarySettings settings = master.settings;
-    Optional<LinkRequest.Lead> lead =
-        master.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
-    // A master that only starts a new term keeps its clients.
-    if (lead.isEmpty() || chosen != master.node() || chosen.role().reported() != Role.PRIMARY) {
-      OptionalLong epoch = lead.stream().mapToLong(l -> l.view().term().epoch()).findAny();
-      master.observer.promotionSent(chosen);
-      chosen.link.send(
-          ctx,
-          new LinkRequest.ChangeRole(
-              Optional.empty(),
-              settings.enforcedGuard(),
-              withoutTransaction,
-              epoch,
-              RoleCommands.abortsFailover(ctx, chosen)),
-          settings.renamedCommands());
-    }
-    lead.ifPresent(request -> chosen.link.send(ctx, request, settings.renamedCommands()));
-    chosen.requestInfo(ctx, settings);
   }
 
   /**
@@ -252,7 +127,7 @@ public final class ReplicaPromotion {
       if (!again) {
         return;
       }
-      sendPromotion(ctx, master, node, true);
+      RoleCommands.promote(ctx, master, node, true);
       master.advance(a.retriedPlain());
       return;
     }
@@ -274,7 +149,7 @@ public final class ReplicaPromotion {
         && a.chosen() == node
         && a.lead().isPresent()
         && error.startsWith(STALE)) {
-      abort(
+      FailoverAbort.abort(
           ctx,
           node.master,
           "-failover-abort-slave-timeout",
@@ -288,7 +163,7 @@ public final class ReplicaPromotion {
     if (SelectionContextFactory.bestReplica(ctx, master)
         .filter(next -> !next.task().refusedPromotion())
         .isPresent()) {
-      abort(
+      FailoverAbort.abort(
           ctx,
           master,
           "-failover-abort-slave-timeout",
@@ -297,7 +172,7 @@ public final class ReplicaPromotion {
     }
   }
 
-  private static void await(
+  static void await(
       EngineContext ctx,
       MonitoredMaster master,
       AwaitingPromotion awaiting,
@@ -308,7 +183,7 @@ public final class ReplicaPromotion {
       } else if (awaiting.switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
         RoleCommands.replicaOf(ctx, awaiting.chosen(), master.node());
       }
-      abort(
+      FailoverAbort.abort(
           ctx,
           master,
           "-failover-abort-slave-timeout",
@@ -325,32 +200,11 @@ public final class ReplicaPromotion {
       DataNode chosen,
       long since,
       NextDeadline deadline) {
-    long timeout = LeaderElection.leaderTimeout(master);
+    long timeout = Candidacy.leaderTimeout(master);
     long most =
         master.failover().switchover().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
     boolean tooLong = deadline.due(ctx.now, since + most + 1);
     return (chosen.isDown() && chosen.link.isSilent()) || tooLong;
-  }
-
-  static void abort(EngineContext ctx, MonitoredMaster master, String event, String why) {
-    ctx.announce(NoticeFactory.master(Level.WARNING, event, master));
-    master.nodes().forEach(node -> node.beingPromoted(false));
-    Optional<SwitchoverRequest> switchover = master.abortFailover();
-    master.observer.aborted(why);
-    master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
-    Switchover.failed(ctx, master, switchover, why);
-  }
-
-  /** Aborts a switchover whose pause has expired, and undoes the promotion. */
-  static void undo(EngineContext ctx, MonitoredMaster master) {
-    if (master.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
-      RoleCommands.replicaOf(ctx, a.chosen(), master.node());
-    }
-    abort(
-        ctx,
-        master,
-        "-failover-abort-master-timeout",
-        "the pause of writes expired before the promotion was confirmed");
   }
 
   /** Advances a failover in progress by a node's INFO. */
@@ -388,8 +242,8 @@ public final class ReplicaPromotion {
       }
       return;
     }
-    if (PlannedFailover.hasPauseExpired(ctx, master)) {
-      undo(ctx, master);
+    if (WritePause.hasExpired(ctx, master)) {
+      FailoverAbort.undo(ctx, master);
       return;
     }
     master.configEpoch = awaiting.epoch();

@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
@@ -9,11 +10,13 @@ import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 
@@ -52,7 +55,7 @@ public final class ReplicaReconfiguration {
     }
     if (!stage.formerDemoted()) {
       if (awaitsPeers(ctx, master, stage, deadline)
-          || (!timedOut && !isManaged && SwitchoverRecovery.mayHaveUndone(ctx, master, stage))) {
+          || (!timedOut && !isManaged && mayHaveUndone(ctx, master, stage))) {
         return;
       }
       master.observer.saved();
@@ -121,7 +124,7 @@ public final class ReplicaReconfiguration {
     finish(ctx, master, stage);
     if (restorable) {
       ctx.announce(NoticeFactory.master(Level.WARNING, "+restore-master", master));
-      ReplicaPromotion.sendPromotion(ctx, master, promoted, false);
+      RoleCommands.promote(ctx, master, promoted, false);
     }
   }
 
@@ -165,7 +168,7 @@ public final class ReplicaReconfiguration {
     boolean allAtOnce =
         stage.switchover().isPresent()
             || ServerViews.isManaged(master)
-            || RedisFences.areUsed(master);
+            || ServerViews.usesRedisFences(master);
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE
@@ -220,7 +223,7 @@ public final class ReplicaReconfiguration {
     Endpoint to = stage.promoted().address;
     ctx.announce(NoticeFactory.switched(master, from, to));
     master.observer.switched(to);
-    Switchover.ended(ctx, stage);
+    answerSwitchover(ctx, stage);
     master.advance(stage.finish());
     master.moveTo(to);
     master.node().confirmedAsMaster(); // It reported the role when it was promoted.
@@ -241,5 +244,31 @@ public final class ReplicaReconfiguration {
       ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-done", master, replica));
       master.observer.noteNode(What.REPLICA_LINKED, replica);
     }
+  }
+
+  /** Replies to the client if that is still due: with few replicas, the failover ends first. */
+  private static void answerSwitchover(EngineContext ctx, Reconfiguring stage) {
+    long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
+    if (requestId != 0) {
+      ctx.answer(requestId, EngineReply.OK);
+    }
+  }
+
+  /**
+   * Whether the leader was stalled for so long that its voters may have re-elected the old master.
+   * It then demotes that master only after a majority has adopted the new address.
+   */
+  private static boolean mayHaveUndone(
+      EngineContext ctx, MonitoredMaster master, Failover.Reconfiguring stage) {
+    boolean isInTime =
+        master.votes.epoch().equals(stage.epoch())
+            && ctx.now <= master.votedAt + WritePause.millis(master) / 2;
+    // At lossless any leader waits: the new master must not confirm writes that a majority could
+    // undo.
+    if (!ServerViews.usesRedisFences(master)
+        && (master.failover().switchover().isEmpty() || isInTime)) {
+      return false;
+    }
+    return !master.hasMajority(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()));
   }
 }

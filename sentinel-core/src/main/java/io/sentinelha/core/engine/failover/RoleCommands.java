@@ -4,9 +4,11 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
@@ -108,5 +110,29 @@ public final class RoleCommands {
   /** Servers refuse a command whose epoch is lower than one that they have promised. */
   private static long epochOf(DataNode master) {
     return Math.max(master.master.configEpoch.value(), ServerViews.promised(master).epoch());
+  }
+
+  /** Sends the promotion command, followed by INFO to confirm it. */
+  static void promote(
+      EngineContext ctx, MonitoredMaster master, DataNode chosen, boolean withoutTransaction) {
+    PrimarySettings settings = master.settings;
+    Optional<LinkRequest.Lead> lead =
+        master.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
+    // A master that only starts a new term keeps its clients.
+    if (lead.isEmpty() || chosen != master.node() || chosen.role().reported() != Role.PRIMARY) {
+      OptionalLong epoch = lead.stream().mapToLong(l -> l.view().term().epoch()).findAny();
+      master.observer.promotionSent(chosen);
+      chosen.link.send(
+          ctx,
+          new LinkRequest.ChangeRole(
+              Optional.empty(),
+              settings.enforcedGuard(),
+              withoutTransaction,
+              epoch,
+              abortsFailover(ctx, chosen)),
+          settings.renamedCommands());
+    }
+    lead.ifPresent(request -> chosen.link.send(ctx, request, settings.renamedCommands()));
+    chosen.requestInfo(ctx, settings);
   }
 }

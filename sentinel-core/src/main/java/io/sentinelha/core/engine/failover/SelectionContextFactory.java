@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -8,6 +9,7 @@ import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Comparator;
 import java.util.List;
@@ -170,5 +172,15 @@ public final class SelectionContextFactory {
                     usual.replicas().stream()
                         .anyMatch(r -> r.info().replicationUp() && r.offset() > best.offset()))
             .isPresent();
+  }
+
+  /** The replica to promote: the requested one, or else the best. */
+  static Optional<DataNode> switchoverTarget(EngineContext ctx, MonitoredMaster master) {
+    SelectionContext selection = of(ctx, master);
+    Optional<Endpoint> to = master.failover().switchover().flatMap(SwitchoverRequest::to);
+    return to.isEmpty()
+        ? bestReplica(ctx, master)
+        : to.flatMap(master::replica)
+            .filter(r -> ReplicaSelection.isEligible(NodeSnapshot.of(r), selection));
   }
 }

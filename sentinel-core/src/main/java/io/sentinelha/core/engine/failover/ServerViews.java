@@ -239,4 +239,8 @@ public final class ServerViews {
         node -> isReachable(node) && node.info().report().isPresent() && !node.info().isLoading();
     return viewChange(master, Term.NONE, members(master), answers).setWithoutQuorum().isEmpty();
   }
+
+  static boolean usesRedisFences(MonitoredMaster master) {
+    return master.settings.isLossless() && mode(master) == ServerViews.Mode.NONE;
+  }
 }

@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -49,7 +48,7 @@ public final class Switchover {
             ? Optional.of("failovers are paused, so it stays the master")
             : refusal(ctx, master, Optional.empty());
     if (refusal.isPresent()) {
-      aborted(ctx, master, refusal.get());
+      FailoverAbort.announceSwitchoverAbort(ctx, master, refusal.get());
       return;
     }
     master.node().hello.sendNow(); // Without a hello, the master asks the next supervisor.
@@ -73,8 +72,7 @@ public final class Switchover {
       String details) {
 
     ctx.announce(NoticeFactory.master(Level.WARNING, "+switchover", master, details));
-    LeaderElection.start(
-        ctx, master, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
+    Candidacy.start(ctx, master, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
     master.scheduleEvaluation();
   }
 
@@ -86,7 +84,7 @@ public final class Switchover {
               + " another one");
     }
     if (ServerViews.mode(master) != ServerViews.Mode.NONE
-        && !isUnreachable(master)
+        && !FailoverAbort.isUnreachable(master)
         && !ServerViews.hasQuorum(master)) {
       return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");
     }
@@ -94,7 +92,7 @@ public final class Switchover {
       return Optional.of(
           "NOGOODPRIMARY No replica can reach the master to get its last writes: 'sentinel failover' replaces it without them");
     }
-    if (isUnreachable(master)) {
+    if (FailoverAbort.isUnreachable(master)) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
     SelectionContext selection = SelectionContextFactory.of(ctx, master);
@@ -111,20 +109,6 @@ public final class Switchover {
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 
-  private static boolean isUnreachable(MonitoredMaster master) {
-    return master.isDown() || !master.node().link.canSend(1);
-  }
-
-  /** The replica to promote: the requested one, or else the best. */
-  static Optional<DataNode> target(EngineContext ctx, MonitoredMaster master) {
-    SelectionContext selection = SelectionContextFactory.of(ctx, master);
-    Optional<Endpoint> to = master.failover().switchover().flatMap(SwitchoverRequest::to);
-    return to.isEmpty()
-        ? SelectionContextFactory.bestReplica(ctx, master)
-        : to.flatMap(master::replica)
-            .filter(r -> ReplicaSelection.isEligible(NodeSnapshot.of(r), selection));
-  }
-
   /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
     if (master.failover().switchover().isEmpty()) {
@@ -134,12 +118,13 @@ public final class Switchover {
     Failover stage = master.failover();
     if (stage instanceof Failover.Idle interrupted) {
       master.advance(interrupted.withoutSwitchover());
-      failed(ctx, master, interrupted.switchover(), "another failover or a reset interrupted it");
+      FailoverAbort.switchoverFailed(
+          ctx, master, interrupted.switchover(), "another failover or a reset interrupted it");
     } else if (stage instanceof Reconfiguring r && r.formerDemoted() && request.requestId() != 0) {
       ctx.answer(request.requestId(), EngineReply.OK);
       master.advance(r.withSwitchoverAnswered());
     } else if (isAbortable(stage) && deadline.due(ctx.now, request.until())) {
-      ReplicaPromotion.abort(
+      FailoverAbort.abort(
           ctx,
           master,
           "-failover-abort-master-timeout",
@@ -149,41 +134,9 @@ public final class Switchover {
     }
   }
 
-  /** Replies to the client if that is still due: with few replicas, the failover ends first. */
-  static void ended(EngineContext ctx, Reconfiguring stage) {
-    long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
-    if (requestId != 0) {
-      ctx.answer(requestId, EngineReply.OK);
-    }
-  }
-
   private static boolean isAbortable(Failover stage) {
     return stage instanceof Electing
         || stage instanceof Selecting
         || stage instanceof SendingPromotion;
-  }
-
-  /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
-  static void failed(
-      EngineContext ctx, MonitoredMaster master, Optional<SwitchoverRequest> ended, String why) {
-    if (ended.isPresent() && !MasterReelection.isReelection(master, ended)) {
-      long requestId = ended.get().requestId();
-      PlannedFailover.stop(ctx, master);
-      master.candidacy.reset(); // No backoff if the master fails now.
-      if (requestId != 0) {
-        String since =
-            isUnreachable(master)
-                ? "the master does not answer"
-                : "the master still accepts writes";
-        ctx.answer(requestId, new EngineReply.Refused("ABORTED " + why + "; " + since));
-      }
-      aborted(ctx, master, why);
-    }
-  }
-
-  private static void aborted(EngineContext ctx, MonitoredMaster master, String why) {
-    ctx.announce(
-        NoticeFactory.master(
-            Level.WARNING, "-switchover-abort", master, " reason=" + TextValidator.quoted(why)));
   }
 }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverVote;
@@ -69,23 +68,6 @@ public final class SwitchoverRecovery {
   }
 
   /**
-   * Whether the leader was stalled for so long that its voters may have re-elected the old master.
-   * It then demotes that master only after a majority has adopted the new address.
-   */
-  static boolean mayHaveUndone(
-      EngineContext ctx, MonitoredMaster master, Failover.Reconfiguring stage) {
-    boolean isInTime =
-        master.votes.epoch().equals(stage.epoch())
-            && ctx.now <= master.votedAt + PlannedFailover.pauseMillis(master) / 2;
-    // At lossless any leader waits: the new master must not confirm writes that a majority could
-    // undo.
-    if (!RedisFences.areUsed(master) && (master.failover().switchover().isEmpty() || isInTime)) {
-      return false;
-    }
-    return !master.hasMajority(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()));
-  }
-
-  /**
    * Triggers before the pause expires, staggered by id so that only one voter starts an election.
    */
   private static boolean isLeaderLost(
@@ -101,7 +83,7 @@ public final class SwitchoverRecovery {
         .filter(link -> link.isSilent())
         .filter(
             link -> {
-              long timeout = PlannedFailover.pauseMillis(master) / 2 + 2 * POLL_MILLIS * before;
+              long timeout = WritePause.millis(master) / 2 + 2 * POLL_MILLIS * before;
               return Math.min(link.silence(ctx.now), ctx.now - master.votedAt) > timeout;
             })
         .isPresent();

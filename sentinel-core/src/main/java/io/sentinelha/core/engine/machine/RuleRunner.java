@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.FailoverPauses;
+import io.sentinelha.core.engine.failover.FailoverStages;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
@@ -14,7 +15,6 @@ import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RedisFences;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
-import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ReplicatedWrites;
 import io.sentinelha.core.engine.failover.RoleReconciler;
 import io.sentinelha.core.engine.failover.Switchover;
@@ -71,7 +71,7 @@ final class RuleRunner {
       RedisFences.run(ctx, master, deadline);
       Failback.run(ctx, master, deadline);
       LeaderElection.run(ctx, master, deadline);
-      ReplicaPromotion.run(ctx, master, deadline);
+      FailoverStages.run(ctx, master, deadline);
       Switchover.run(ctx, master, deadline);
 
       SwitchoverRecovery.run(ctx, master, deadline);

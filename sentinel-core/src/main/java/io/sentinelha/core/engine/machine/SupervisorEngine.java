@@ -92,7 +92,7 @@ public final class SupervisorEngine {
    */
   public List<Effect> step(long now, Event event) {
     ctx.now = Math.max(ctx.now, now);
-    switch (ctx.tilt.observe(ctx)) {
+    switch (ctx.tilt.observe(ctx.now, ctx.tuning, ctx::announce)) {
       case ENDED -> directory.masters().forEach(MonitoredMaster::scheduleEvaluation);
       case SLOW_START -> operations.resetDownTimers();
       case NOTHING -> {}

@@ -546,6 +546,11 @@ public final class MonitoredMaster extends Schedulable {
     replicas.values().forEach(r -> r.followsSince(ctx.now));
   }
 
+  /** Whether a switchover only confirms the current master in a newer epoch. */
+  public boolean isReelection(Optional<SwitchoverRequest> switchover) {
+    return switchover.flatMap(SwitchoverRequest::to).equals(Optional.of(node.address));
+  }
+
   /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenForced() {
     return failover.switchover().isPresent()

@@ -175,7 +175,7 @@ record SourceMutation(
           engine(
               "retry without a new epoch",
               "each candidacy has an epoch of its own",
-              "failover.LeaderElection",
+              "failover.Candidacy",
               "boolean unusedHere =\n        ctx.currentEpoch.isAfter(master.votes.epoch())\n"
                   + "            && ctx.currentEpoch.isAfter(master.configEpoch);",
               "boolean unusedHere = true;"),
@@ -212,14 +212,14 @@ record SourceMutation(
           engine(
               "a pause is not ended",
               "a switchover that is given up ends its pause",
-              "failover.PlannedFailover",
+              "failover.WritePause",
               "    pause(ctx, master, from, 0);\n",
               ""),
           engine(
               "a pause outlives its switchover",
               "a switchover that is given up ends its pause",
-              "failover.Switchover",
-              "      PlannedFailover.stop(ctx, master);\n",
+              "failover.FailoverAbort",
+              "      WritePause.stop(ctx, master);\n",
               ""),
           engine(
               "dead voters ignored",

@@ -1,0 +1,104 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NoticeFactory;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts an election: chooses its epoch and votes for this supervisor, which is saved first. */
+final class Candidacy {
+
+  private Candidacy() {}
+
+  static boolean isDue(
+      EngineContext ctx, MonitoredMaster master, long delay, NextDeadline deadline) {
+    return master.candidacy.isDue(
+        ctx,
+        leaderTimeout(master),
+        isLeaderDown(master),
+        delay + ElectionStagger.delayMillis(ctx, master),
+        deadline);
+  }
+
+  /** How long a leader may take for one stage. */
+  static long leaderTimeout(MonitoredMaster master) {
+    long timeout = master.settings.failoverTimeoutMillis();
+    return ServerViews.mode(master) == ServerViews.Mode.NONE
+        ? timeout
+        : master.candidacy.viewChangeMillis(timeout);
+  }
+
+  private static boolean isLeaderDown(MonitoredMaster master) {
+    Optional<String> leader = master.candidacy.votedFor();
+    return leader.flatMap(master::peerState).map(PeerState::isDown).orElse(false);
+  }
+
+  /** Starts a failover's election. A forced one needs other votes only in a lossless group. */
+  static void start(EngineContext ctx, MonitoredMaster master, boolean forced) {
+    start(ctx, master, forced, master.failover().switchover());
+  }
+
+  /** Starts the election of a switchover, which always needs a majority. */
+  static void start(EngineContext ctx, MonitoredMaster master, SwitchoverRequest switchover) {
+    start(ctx, master, true, Optional.of(switchover));
+  }
+
+  private static void start(
+      EngineContext ctx,
+      MonitoredMaster master,
+      boolean forced,
+      Optional<SwitchoverRequest> switchover) {
+    if (!(master.failover() instanceof Failover.Idle idle)) {
+      throw new AssertionError("cannot start an election in " + master.failover());
+    }
+    List<Effect> effects = new ArrayList<>();
+    boolean alone = forced && switchover.isEmpty() && !master.needsVotesWhenForced();
+    Epoch epoch = chooseEpoch(ctx, master, alone, effects);
+    effects.add(new Effect.Announce(NoticeFactory.master(Level.WARNING, "+try-failover", master)));
+    master.candidacy.started();
+    master.replicas().forEach(DataNode::scheduleInfo);
+    Ballot ballot = voteForSelf(ctx, master, epoch, effects);
+    Failover.Attempt attempt = new Failover.Attempt(epoch, forced, switchover);
+    master.advance(idle.toElecting(attempt, ctx.now, ballot, master.votedVersion));
+    master.observer.electionStarted(epoch, forced);
+  }
+
+  /**
+   * Chooses an epoch in which this supervisor has not voted for this master. Votes are counted per
+   * master, so an epoch that was started for another master's election can be reused; otherwise
+   * hundreds of simultaneous elections would invalidate each other. A forced failover without votes
+   * always takes a new epoch, since nothing else would keep a peer from using the same one.
+   */
+  static Epoch chooseEpoch(
+      EngineContext ctx, MonitoredMaster master, boolean forced, List<Effect> effects) {
+    boolean unusedHere =
+        ctx.currentEpoch.isAfter(master.votes.epoch())
+            && ctx.currentEpoch.isAfter(master.configEpoch);
+    boolean isOver = ctx.electorate.filter(e -> !ctx.currentEpoch.isAfter(e.floor())).isPresent();
+    if (!forced && !isOver && unusedHere && ctx.currentEpoch.equals(ctx.electionEpoch)) {
+      return ctx.currentEpoch;
+    }
+    effects.add(master.adopt(ctx.currentEpoch.next()));
+    ctx.electionEpoch = forced ? ctx.electionEpoch : ctx.currentEpoch;
+    return ctx.currentEpoch;
+  }
+
+  static Ballot voteForSelf(
+      EngineContext ctx, MonitoredMaster master, Epoch epoch, List<Effect> effects) {
+    long version = master.vote(master.votes.request(ctx.myId, epoch, ctx.currentEpoch));
+    effects.add(new Effect.Announce(NoticeFactory.vote(master, ctx.myId, epoch)));
+    ctx.durability.whenSaved(version, effects);
+    return Ballot.open(epoch, master.voters(), master.settings.quorum()).with(ctx.myId, ctx.myId);
+  }
+}

@@ -1,0 +1,46 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.Failover.Promising;
+import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Failover.SendingPromotion;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+
+/**
+ * Runs the stages of this supervisor's failover until one has to wait. A stage hands over by a
+ * transition of {@link Failover}, so none needs to know the others.
+ */
+public final class FailoverStages {
+
+  private FailoverStages() {}
+
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    Failover before;
+    do {
+      before = master.failover();
+      step(ctx, master, deadline);
+    } while (master.failover() != before);
+  }
+
+  private static void step(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.failover() instanceof Selecting selecting) {
+      if (selecting.switchover().isEmpty()) {
+        ReplicaChoice.select(ctx, master, selecting, deadline);
+      } else {
+        ReplicaChoice.switchOver(ctx, master, selecting);
+      }
+    } else if (master.failover() instanceof Promising promising) {
+      PromiseRound.run(ctx, master, promising, deadline);
+    } else if (master.failover() instanceof SendingPromotion sending) {
+      ReplicaPromotion.sendWhenConnected(ctx, master, sending, deadline);
+    } else if (master.failover() instanceof AwaitingPromotion awaiting) {
+      ReplicaPromotion.await(ctx, master, awaiting, deadline);
+    } else if (master.failover() instanceof Reconfiguring reconfiguring) {
+      ReplicaReconfiguration.run(ctx, master, reconfiguring, deadline);
+    }
+  }
+}
