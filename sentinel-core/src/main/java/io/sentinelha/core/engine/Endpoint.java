@@ -56,4 +56,9 @@ public record Endpoint(String host, int port) {
   public String toString() {
     return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
   }
+
+  /** The form in event payloads. */
+  public String hostAndPort() {
+    return host + " " + port;
+  }
 }

@@ -311,7 +311,7 @@ public final class FailoverRecorder implements FailoverObserver {
     begin(in);
     if (replaced.isPresent()) {
       from = Optional.of(replaced.get().address);
-      lossTracker.count(LossEstimate.beginAfterReplacement(replaced.get(), where));
+      lossTracker.count(LossEstimate.beginAfterReplacement(master, replaced.get(), where));
     } else if (!lossTracker.isCounting()) { // Keep the estimate of this supervisor's promotion.
       lossTracker.count(countLoss(where));
     }

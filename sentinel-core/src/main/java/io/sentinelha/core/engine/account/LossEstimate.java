@@ -62,17 +62,24 @@ record LossEstimate(
     boolean isHeld = progress.isPaused() && master.drain() instanceof WriteDrain.Promoting;
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : EngineTime.NEVER;
     End end = new End(false, isHeld, isHeld ? progress.at() : gone);
-    return of(former, successor, progress, tracker.caughtUpAt(successor), end);
+    return of(master, former, successor, progress, tracker.caughtUpAt(successor), end);
   }
 
   /** The same for a node that was replaced before the failover that promoted it had ended. */
-  static LossEstimate beginAfterReplacement(DataNode promoted, Endpoint successor) {
+  static LossEstimate beginAfterReplacement(
+      MonitoredMaster master, DataNode promoted, Endpoint successor) {
     End end = new End(false, false, EngineTime.NEVER);
-    return of(promoted, successor, MasterProgress.of(promoted), EngineTime.NEVER, end);
+    return of(
+        master, promoted, successor, MasterProgress.of(master, promoted), EngineTime.NEVER, end);
   }
 
   private static LossEstimate of(
-      DataNode former, Endpoint successor, MasterProgress progress, long caughtUpAt, End end) {
+      MonitoredMaster master,
+      DataNode former,
+      Endpoint successor,
+      MasterProgress progress,
+      long caughtUpAt,
+      End end) {
     LossEstimate count =
         new LossEstimate(
             former.address,
@@ -82,7 +89,7 @@ record LossEstimate(
             OptionalLong.empty(),
             caughtUpAt,
             end);
-    for (DataNode replica : former.master.nodes()) {
+    for (DataNode replica : master.nodes()) {
       if (replica != former) {
         count = count.infoReceived(replica);
       }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
 
 /** Publishes the {@code +loss} event, and again whenever the estimate changes. */
@@ -37,8 +36,7 @@ final class LossPublisher {
     recordId = account.id();
     last = Optional.of(loss);
     if (!isKnown) {
-      ctx.announce(
-          NoticeFactory.loss(master, account.from(), account.to().orElse(account.from()), loss));
+      master.events.loss(account.from(), account.to().orElse(account.from()), loss);
     }
   }
 

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,7 +26,7 @@ record MasterProgress(
     OptionalLong keys,
     boolean isPaused) {
 
-  static MasterProgress of(DataNode node) {
+  static MasterProgress of(MonitoredMaster master, DataNode node) {
     return new MasterProgress(
         node.info().runId(),
         node.info().history().map(History::id),
@@ -33,8 +34,7 @@ record MasterProgress(
         node.info().receivedAt(),
         node.infoRequestedAt(),
         node.info().keys(),
-        WriteDrain.isPaused(node.master, node)
-            && !(node.master.drain() instanceof WriteDrain.Pausing));
+        master.drain().pauses(node) && !(master.drain() instanceof WriteDrain.Pausing));
   }
 
   /** Applies a later INFO of the same process. */

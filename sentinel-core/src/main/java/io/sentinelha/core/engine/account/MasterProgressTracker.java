@@ -32,7 +32,7 @@ final class MasterProgressTracker {
   /** Applies a node's INFO; returns whether it is the master's first after a restart. */
   boolean infoReceived(MonitoredMaster master, DataNode node) {
     if (node != master.node()) {
-      compare(node);
+      compare(master, node);
       return false;
     }
     if (node.role().reported() != Role.PRIMARY
@@ -46,7 +46,7 @@ final class MasterProgressTracker {
       previous = Optional.empty();
       caughtUp = List.of();
     }
-    MasterProgress now = MasterProgress.of(node);
+    MasterProgress now = MasterProgress.of(master, node);
     boolean isAnother = current.filter(p -> !p.runId().equals(now.runId())).isPresent();
     if (isAnother) {
       previous = current;
@@ -57,7 +57,7 @@ final class MasterProgressTracker {
     return isAnother;
   }
 
-  private void compare(DataNode replica) {
+  private void compare(MonitoredMaster master, DataNode replica) {
     long had =
         current
             .filter(p -> hasAllOf(replica, p))
@@ -69,7 +69,7 @@ final class MasterProgressTracker {
     List<CaughtUp> all = new ArrayList<>();
     caughtUp.stream()
         .filter(c -> !c.replica().equals(replica.address))
-        .filter(c -> replica.master.replica(c.replica()).isPresent())
+        .filter(c -> master.replica(c.replica()).isPresent())
         .forEach(all::add);
     all.add(new CaughtUp(replica.address, had));
     caughtUp = List.copyOf(all);
@@ -103,7 +103,7 @@ final class MasterProgressTracker {
         last.isPresent()
             && next.filter(n -> !last.get().isContinuedBy(n)).isPresent()
             && next.filter(n -> previous.filter(p -> p.isContinuedBy(n)).isPresent()).isPresent();
-    return (isOlder ? previous : last).orElseGet(() -> MasterProgress.of(former));
+    return (isOlder ? previous : last).orElseGet(() -> MasterProgress.of(master, former));
   }
 
   void checkpoint(StateCodec archive) {

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.context;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
@@ -61,10 +62,10 @@ public final class TiltDetector {
     if (gap) {
       since = now;
       count++;
-      events.accept(new Notice(Notice.Level.WARNING, "+tilt", "#tilt mode entered"));
+      events.accept(EventName.TILT.with("#tilt mode entered"));
     } else if (isActive() && now - since > tuning.of(TunablePeriod.TILT_PERIOD)) {
       since = EngineTime.NEVER;
-      events.accept(new Notice(Notice.Level.WARNING, "-tilt", "#tilt mode exited"));
+      events.accept(EventName.TILT_CLEARED.with("#tilt mode exited"));
       return TiltResult.ENDED;
     }
     return TiltResult.NOTHING;

@@ -1,13 +1,12 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
@@ -65,7 +64,7 @@ final class Candidacy {
     List<Effect> effects = new ArrayList<>();
     boolean alone = forced && switchover.isEmpty() && !master.needsVotesWhenForced();
     Epoch epoch = chooseEpoch(ctx, master, alone, effects);
-    effects.add(new Effect.Announce(NoticeFactory.master(Level.WARNING, "+try-failover", master)));
+    effects.add(new Effect.Announce(master.events.notice(EventName.TRY_FAILOVER, "")));
     master.candidacy.started();
     master.replicas().forEach(DataNode::scheduleInfo);
     Ballot ballot = voteForSelf(ctx, master, epoch, effects);
@@ -97,7 +96,7 @@ final class Candidacy {
   static Ballot voteForSelf(
       EngineContext ctx, MonitoredMaster master, Epoch epoch, List<Effect> effects) {
     long version = master.vote(master.votes.request(ctx.myId, epoch, ctx.currentEpoch));
-    effects.add(new Effect.Announce(NoticeFactory.vote(master, ctx.myId, epoch)));
+    effects.add(new Effect.Announce(master.events.vote(ctx.myId, epoch)));
     ctx.durability.whenSaved(version, effects);
     return Ballot.open(epoch, master.voters(), master.settings.quorum()).with(ctx.myId, ctx.myId);
   }

@@ -30,20 +30,21 @@ public final class DemotedMaster {
             .noneMatch(
                 r ->
                     r.info().isReplica()
-                        && !r.isUnrelated()
+                        && !master.topology.isUnrelated(r)
                         && DataOrder.of(own, r.data()).isLess());
   }
 
   /** Whether it is connected to a server outside the group, as in an import. */
   static boolean replicatesFromOutside(MonitoredMaster master) {
-    return master.node().info().replicationUp() && master.node().hasOutsideMaster();
+    return master.node().info().replicationUp() && master.topology.hasOutsideMaster();
   }
 
   /**
    * Whether a node was made a replica of a node that is down, and so still has its data. Redis
    * Sentinel does that to a promoted replica if it has not yet learned of the promotion.
    */
-  static boolean replicatesFromDownNode(DataNode node) {
-    return !node.info().replicationUp() && node.upstream().filter(DataNode::isDown).isPresent();
+  static boolean replicatesFromDownNode(MonitoredMaster master, DataNode node) {
+    return !node.info().replicationUp()
+        && master.topology.upstream(node).filter(DataNode::isDown).isPresent();
   }
 }

@@ -33,7 +33,13 @@ public final class DownQueries {
     }
     long period = period(ctx, master);
     for (PeerState peerState : master.peerStates()) {
-      peerState.query(ctx, period, query(ctx, master, peerState), deadline);
+      LinkRequest.IsDown query = query(ctx, master, peerState);
+      if (peerState.beginQuery(ctx, period, query, deadline)) {
+        if (query.candidate().isPresent()) {
+          master.observer.voteRequested(peerState.peer, query.epoch());
+        }
+        peerState.peer.link.send(ctx, query, master.settings.renamedCommands());
+      }
     }
   }
 

@@ -35,7 +35,7 @@ final class ElectionStagger {
         master.peerStates().stream()
             .filter(peer -> peer.peer.isSentinelHa && mayBeCandidate(peer))
             .filter(peer -> order.compare(peer.peer.runId, ctx.myId) < 0)
-            .mapToLong(peer -> isLikelyCandidate(ctx, peer) ? turn : shortTurn)
+            .mapToLong(peer -> isLikelyCandidate(ctx, master, peer) ? turn : shortTurn)
             .sum();
     return Math.min(MAX_DELAY_MILLIS, turns);
   }
@@ -49,8 +49,8 @@ final class ElectionStagger {
   }
 
   /** A peer that has voted for this supervisor waits for it, even if that attempt has failed. */
-  private static boolean isLikelyCandidate(EngineContext ctx, PeerState peer) {
-    MonitoredMaster master = peer.master();
+  private static boolean isLikelyCandidate(
+      EngineContext ctx, MonitoredMaster master, PeerState peer) {
     boolean awaitsUs =
         peer.votedFor().equals(Optional.of(ctx.myId)) && peer.votedIn().isAfter(master.configEpoch);
     boolean seesNeed = peer.reportedDown() || !master.isDown();

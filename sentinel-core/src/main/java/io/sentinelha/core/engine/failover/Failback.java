@@ -52,9 +52,9 @@ public final class Failback {
         .filter(healthy -> deadline.due(ctx.now, healthy.since() + wait))
         .flatMap(healthy -> master.replica(healthy.address()).stream())
         .min(
-            Comparator.comparing(Failback::place)
+            Comparator.comparing((DataNode node) -> place(master, node))
                 .thenComparing(
-                    NodeSnapshot::of,
+                    node -> NodeSnapshot.of(master, node),
                     ReplicaSelection.order(SelectionContextFactory.of(ctx, master))))
         .ifPresent(target -> Switchover.failBack(ctx, master, target));
   }
@@ -72,8 +72,8 @@ public final class Failback {
     }
     List<Healthy> healthy =
         master.replicas().stream()
-            .filter(replica -> place(replica).compareTo(place(master.node())) < 0)
-            .filter(replica -> isSteady(ctx, master) && isHealthy(ctx, replica))
+            .filter(replica -> place(master, replica).compareTo(place(master, master.node())) < 0)
+            .filter(replica -> isSteady(ctx, master) && isHealthy(ctx, master, replica))
             .map(
                 replica ->
                     continued(before, replica)
@@ -93,16 +93,18 @@ public final class Failback {
     return master.settings.zones().failbackAfterMillis() << master.failback.attempts();
   }
 
-  private static Place place(DataNode node) {
-    ZoneSettings settings = node.master.settings.zones();
+  private static Place place(MonitoredMaster master, DataNode node) {
+    ZoneSettings settings = master.settings.zones();
     if (settings
         .failbackNode()
-        .map(node.master::canonicalAddress)
+        .map(master.topology::canonicalAddress)
         .equals(Optional.of(node.address))) {
       return Place.NODE;
     }
     String zone = settings.failbackZone();
-    return !zone.isEmpty() && zone.equals(ZoneLookup.of(node)) ? Place.ZONE : Place.ELSEWHERE;
+    return !zone.isEmpty() && zone.equals(ZoneLookup.of(master, node))
+        ? Place.ZONE
+        : Place.ELSEWHERE;
   }
 
   /** Whether the master is up, and failovers are neither blocked nor in progress. */
@@ -118,10 +120,10 @@ public final class Failback {
         && master.node().role().reported() == Role.PRIMARY;
   }
 
-  private static boolean isHealthy(EngineContext ctx, DataNode replica) {
+  private static boolean isHealthy(EngineContext ctx, MonitoredMaster master, DataNode replica) {
     return replica.role().reported() == Role.REPLICA
         && replica.followsMaster()
         && replica.info().replicationUp()
-        && Switchover.refusal(ctx, replica.master, Optional.of(replica.address)).isEmpty();
+        && Switchover.refusal(ctx, master, Optional.of(replica.address)).isEmpty();
   }
 }

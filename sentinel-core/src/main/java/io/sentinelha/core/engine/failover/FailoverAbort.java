@@ -1,12 +1,11 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EngineReply;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import java.util.Optional;
 
@@ -15,8 +14,8 @@ final class FailoverAbort {
 
   private FailoverAbort() {}
 
-  static void abort(EngineContext ctx, MonitoredMaster master, String event, String why) {
-    ctx.announce(NoticeFactory.master(Level.WARNING, event, master));
+  static void abort(EngineContext ctx, MonitoredMaster master, EventName event, String why) {
+    master.events.publish(event);
     master.nodes().forEach(node -> node.beingPromoted(false));
     Optional<SwitchoverRequest> switchover = master.abortFailover();
     master.observer.aborted(why);
@@ -25,19 +24,19 @@ final class FailoverAbort {
   }
 
   static void abortAsUnsafe(EngineContext ctx, MonitoredMaster master, String why) {
-    abort(ctx, master, "-failover-abort-unsafe", why);
+    abort(ctx, master, EventName.ABORT_UNSAFE, why);
     master.candidacy.lackedReplica(ctx.now);
   }
 
   /** Aborts a switchover whose pause has expired, and undoes the promotion. */
   static void undo(EngineContext ctx, MonitoredMaster master) {
     if (master.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
-      RoleCommands.replicaOf(ctx, a.chosen(), master.node());
+      RoleCommands.replicaOf(ctx, master, a.chosen(), master.node());
     }
     abort(
         ctx,
         master,
-        "-failover-abort-master-timeout",
+        EventName.ABORT_MASTER_TIMEOUT,
         "the pause of writes expired before the promotion was confirmed");
   }
 
@@ -60,9 +59,7 @@ final class FailoverAbort {
   }
 
   static void announceSwitchoverAbort(EngineContext ctx, MonitoredMaster master, String why) {
-    ctx.announce(
-        NoticeFactory.master(
-            Level.WARNING, "-switchover-abort", master, " reason=" + TextValidator.quoted(why)));
+    master.events.publish(EventName.SWITCHOVER_ABORT, " reason=" + TextValidator.quoted(why));
   }
 
   static boolean isUnreachable(MonitoredMaster master) {

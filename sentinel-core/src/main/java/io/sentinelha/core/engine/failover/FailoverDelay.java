@@ -59,9 +59,9 @@ final class FailoverDelay {
     if (node.info().isReplica() && master.answers()) {
       boolean receivesData = node.info().replicationUp() || node.info().inFullSync();
       return Optional.of(Restraint.IMPORTING)
-          .filter(any -> node.hasOutsideMaster() && receivesData);
+          .filter(any -> master.topology.hasOutsideMaster() && receivesData);
     }
-    if (master.hasLostData()
+    if (master.topology.hasLostData()
         || eligible.stream().anyMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE)) {
       return Optional.empty();
     }

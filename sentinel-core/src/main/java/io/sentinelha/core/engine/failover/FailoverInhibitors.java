@@ -1,13 +1,12 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PollIntervals;
 import java.util.Optional;
 
@@ -51,7 +50,7 @@ public final class FailoverInhibitors {
                 + " command="
                 + TextValidator.quoted(
                     "sentinel " + restraint.get().subcommand() + " " + master.name);
-        ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-held-back", master, details));
+        master.events.publish(EventName.FAILOVER_HELD_BACK, details);
       }
     }
     return restraint.isPresent();

@@ -2,13 +2,12 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.FailoverPause;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PauseRequest;
 import io.sentinelha.core.engine.model.PeerState;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public final class FailoverPauses {
           FailoverInhibitors.of(ctx, master)
               .map(r -> FailoverInhibitors.details(ctx, r))
               .orElse("");
-      ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-paused", master, message));
+      master.events.publish(EventName.FAILOVER_PAUSED, message);
     } else if (wasActive) {
       master.resumedAt = ctx.now;
       announceEnd(ctx, master, "resumed by an operator");
@@ -67,13 +66,14 @@ public final class FailoverPauses {
   private static void announceEnd(EngineContext ctx, MonitoredMaster master, String why) {
     master.node().scheduleInfo(); // A restart after this INFO is not the operator's.
     String message = " reason=\"" + why + "\"";
-    ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-paused", master, message));
+    master.events.publish(EventName.FAILOVER_RESUMED, message);
   }
 
-  public static void answered(PeerState peerState, Event.FailoversPaused answer) {
+  public static void answered(
+      MonitoredMaster master, PeerState peerState, Event.FailoversPaused answer) {
     if (answer.accepted()) {
       peerState.pause.confirmed(answer.stamp());
-      peerState.master().scheduleEvaluation();
+      master.scheduleEvaluation();
     }
   }
 
@@ -93,7 +93,7 @@ public final class FailoverPauses {
     }
     FailoverInhibitors.of(ctx, master).ifPresent(restraint -> deadline.at(restraint.until()));
     if (ctx.now < master.pause.until()) {
-      master.peerStates().forEach(peerState -> forward(ctx, peerState, deadline));
+      master.peerStates().forEach(peerState -> forward(ctx, master, peerState, deadline));
     }
     if (master.pauseRequest.isPresent()) {
       PauseRequest command = master.pauseRequest.get();
@@ -107,8 +107,9 @@ public final class FailoverPauses {
     }
   }
 
-  private static void forward(EngineContext ctx, PeerState peerState, NextDeadline deadline) {
-    FailoverPause pause = peerState.master().pause;
+  private static void forward(
+      EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
+    FailoverPause pause = master.pause;
     boolean wants = peerState.peer.isSentinelHa && !peerState.pause.hasConfirmed(pause.stamp());
     if (wants
         && peerState.peer.link.canSend(peerState.peer.references())
@@ -118,8 +119,8 @@ public final class FailoverPauses {
       peerState.peer.link.send(
           ctx,
           new LinkRequest.PauseFailovers(
-              peerState.master().id, peerState.master().name, left, pause.stamp(), pause.reason()),
-          peerState.master().settings.renamedCommands());
+              master.id, master.name, left, pause.stamp(), pause.reason()),
+          master.settings.renamedCommands());
       deadline.at(peerState.pause.dueAt(pause.stamp()));
     }
   }

@@ -34,7 +34,7 @@ public final class IsolatedMaster {
           .forEach(r -> r.pollInfo(ctx, INFO_PERIOD_MILLIS, master.settings, deadline));
       isIsolated =
           isResponsive(ctx, master.node())
-              && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, r))
+              && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, master, r))
               && !healthyReplicas(ctx, master).isEmpty();
     }
     if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {
@@ -83,11 +83,12 @@ public final class IsolatedMaster {
   }
 
   /** The master lists a replica during its full sync, after which writes resume. */
-  private static boolean isSynchronizing(EngineContext ctx, DataNode replica) {
+  private static boolean isSynchronizing(
+      EngineContext ctx, MonitoredMaster master, DataNode replica) {
     return isResponsive(ctx, replica)
         && !replica.info().replicationUp()
         && (replica.info().isLoading()
-            || replica.master.node().info().attached().contains(replica.address));
+            || master.node().info().attached().contains(replica.address));
   }
 
   private static List<DataNode> healthyReplicas(EngineContext ctx, MonitoredMaster master) {
@@ -97,7 +98,7 @@ public final class IsolatedMaster {
             r ->
                 !r.isDown()
                     && isResponsive(ctx, r)
-                    && NodeSnapshot.of(r).wasLinkedTo(master.node().address))
+                    && NodeSnapshot.of(master, r).wasLinkedTo(master.node().address))
         .filter(r -> r.data().hasIdOf(master.node().data()))
         .toList();
   }

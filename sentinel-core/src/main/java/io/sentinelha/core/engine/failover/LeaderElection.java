@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
@@ -192,18 +191,18 @@ public final class LeaderElection {
   }
 
   private static Optional<SwitchoverRequest> giveUp(EngineContext ctx, MonitoredMaster master) {
-    ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-abort-not-elected", master));
+    master.events.publish(EventName.ABORT_NOT_ELECTED);
     return master.abortFailover();
   }
 
   private static void win(EngineContext ctx, MonitoredMaster master, Electing electing) {
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+elected-leader", master));
+    master.events.publish(EventName.ELECTED_LEADER);
     master.observer.elected();
     if (ctx.crashAfterElection) {
       ctx.emit(Effect.Exit.SIMULATED_CRASH);
       return;
     }
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-state-select-slave", master));
+    master.events.publish(EventName.STATE_SELECT_SLAVE);
     master.advance(electing.toSelecting(ctx.now));
   }
 

@@ -1,14 +1,13 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.view.Member;
@@ -38,7 +37,7 @@ public final class LosslessMaintenance {
     if (mode == Mode.NONE || !master.isIdle()) {
       return;
     }
-    if (master.nodes().stream().allMatch(LosslessMaintenance::isInPlace) && !master.isDown()) {
+    if (master.nodes().stream().allMatch(node -> isInPlace(master, node)) && !master.isDown()) {
       master.candidacy.cancel();
       master.replicas().forEach(replica -> replica.roleRetry.reset());
       return;
@@ -48,7 +47,7 @@ public final class LosslessMaintenance {
     if (master.isDown()) {
       return;
     }
-    Optional<View> led = ServerViews.ledBy(master.node());
+    Optional<View> led = ServerViews.ledBy(master, master.node());
     long epoch = Math.max(master.configEpoch.value(), led.map(v -> v.term().epoch()).orElse(0L));
     boolean needsViewChange =
         reachable.stream().anyMatch(node -> node.info().fencedIn() > epoch)
@@ -62,11 +61,11 @@ public final class LosslessMaintenance {
     master.candidacy.cancel();
     for (DataNode node : reachable) {
       if (node.info().fencedIn() != 0 && node.followsMaster() && isDue(ctx, node)) {
-        send(ctx, node, new LinkRequest.FenceReplica(epoch, false));
+        send(ctx, master, node, new LinkRequest.FenceReplica(epoch, false));
       }
       if (led.isPresent()) {
-        reattach(ctx, node, deadline);
-        admit(ctx, node, led.get());
+        reattach(ctx, master, node, deadline);
+        admit(ctx, master, node, led.get());
       }
     }
   }
@@ -114,11 +113,11 @@ public final class LosslessMaintenance {
   }
 
   /** Makes a server a replica of the master, which is known to lead the latest term. */
-  private static void reattach(EngineContext ctx, DataNode node, NextDeadline deadline) {
-    MonitoredMaster master = node.master;
+  private static void reattach(
+      EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
     boolean isReplica = node.role().reported() == Role.REPLICA;
     boolean mayStayDetached =
-        node.isDetached(ctx.now)
+        master.isDetached(node)
             && master.node().info().attached().size()
                 >= master.settings.enforcedGuard().syncReplicas();
     if (node == master.node() || node.isReplicaOfMaster() || mayStayDetached) {
@@ -133,16 +132,16 @@ public final class LosslessMaintenance {
     if (node.info().receivedAt() < from) {
       node.scheduleInfo();
     } else if (node.link.canSend(1)) {
-      RoleCommands.replicaOf(ctx, node, master.node());
+      RoleCommands.replicaOf(ctx, master, node, master.node());
       node.roleRetry.sent(ctx.now);
-      String event = isReplica ? "+fix-slave-config" : "+convert-to-slave";
-      ctx.announce(NoticeFactory.node(Level.NOTICE, event, master, node));
+      EventName event = isReplica ? EventName.FIX_SLAVE_CONFIG : EventName.CONVERT_TO_SLAVE;
+      master.events.publish(event, node);
     }
   }
 
   /** Asks the master to add a server that has caught up, or to update its address. */
-  private static void admit(EngineContext ctx, DataNode node, View led) {
-    DataNode master = node.master.node();
+  private static void admit(EngineContext ctx, MonitoredMaster master, DataNode node, View led) {
+
     List<Member> members = led.newestSet().members();
     boolean hasCaughtUp =
         node.info()
@@ -150,13 +149,13 @@ public final class LosslessMaintenance {
                 .flatMap(Report::view)
                 .filter(v -> v.term().equals(led.term()))
                 .isPresent()
-            && (node == master || node.info().replicationUp());
-    if (!hasCaughtUp || !isDue(ctx, master) || isInPlace(node)) {
+            && (node == master.node() || node.info().replicationUp());
+    if (!hasCaughtUp || !isDue(ctx, master.node()) || isInPlace(master, node)) {
       return;
     }
-    Member member = ServerViews.asMember(node, members);
+    Member member = ServerViews.asMember(master, node, members);
     if (!members.contains(member)) {
-      send(ctx, master, new LinkRequest.AddMember(member));
+      send(ctx, master, master.node(), new LinkRequest.AddMember(member));
     }
   }
 
@@ -164,23 +163,24 @@ public final class LosslessMaintenance {
     return node.link.canSend(2) && ctx.now >= node.task().requestedAt() + REPEAT_MILLIS;
   }
 
-  private static void send(EngineContext ctx, DataNode node, LinkRequest request) {
+  private static void send(
+      EngineContext ctx, MonitoredMaster master, DataNode node, LinkRequest request) {
     node.asked(ctx.now);
-    node.link.send(ctx, request, node.master.settings.renamedCommands());
-    node.requestInfo(ctx, node.master.settings);
+    master.send(node, request);
+    node.requestInfo(ctx, master.settings);
   }
 
   /** Whether a server is a member in the term that the master leads, and is attached to it. */
-  private static boolean isInPlace(DataNode node) {
-    DataNode master = node.master.node();
-    Report leader = master.info().report().filter(Report::leading).orElse(null);
+  private static boolean isInPlace(MonitoredMaster master, DataNode node) {
+
+    Report leader = master.node().info().report().filter(Report::leading).orElse(null);
     Report own = node.info().report().orElse(null);
     return leader != null
         && own != null
         && own.promised().equals(leader.promised())
         && node.info().fencedIn() == 0
-        && (node == master
-            || (node.isReplicaOfMaster() && master.info().attached().contains(node.address)))
+        && (node == master.node()
+            || (node.isReplicaOfMaster() && master.node().info().attached().contains(node.address)))
         && leader
             .view()
             .filter(
@@ -192,9 +192,9 @@ public final class LosslessMaintenance {
   }
 
   /** Whether a replica's INFO is needed often, because it does not confirm writes yet. */
-  public static boolean isAwaited(DataNode replica) {
-    return replica.master.settings.isLossless()
+  public static boolean isAwaited(MonitoredMaster master, DataNode replica) {
+    return master.settings.isLossless()
         && replica.info().report().isPresent()
-        && !isInPlace(replica);
+        && !isInPlace(master, replica);
   }
 }

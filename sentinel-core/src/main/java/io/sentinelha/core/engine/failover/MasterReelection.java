@@ -1,11 +1,10 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import java.util.Optional;
 
@@ -17,7 +16,7 @@ final class MasterReelection {
   private MasterReelection() {}
 
   static void start(EngineContext ctx, MonitoredMaster primary) {
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+affirm-master", primary));
+    primary.events.publish(EventName.AFFIRM_MASTER);
     Optional<Endpoint> master = Optional.of(primary.node().address);
     Candidacy.start(
         ctx, primary, new SwitchoverRequest(0, master, ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
@@ -28,7 +27,7 @@ final class MasterReelection {
     master.configEpoch = stage.epoch();
     master.scheduleSave();
     master.scheduleHellos();
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+master-affirmed", master));
+    master.events.publish(EventName.MASTER_AFFIRMED);
     master.advance(stage.abort());
     master.observer.kept();
     FailoverAbort.switchoverFailed(

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
+import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeHealth;
 import io.sentinelha.core.engine.model.ObservedRole;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
@@ -40,23 +41,23 @@ public record NodeSnapshot(
   /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
   static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
 
-  public static NodeSnapshot of(DataNode node) {
+  public static NodeSnapshot of(MonitoredMaster master, DataNode node) {
     return new NodeSnapshot(
         node.address,
         node.info(),
         node.role(),
         node.health(),
         node.link.view(),
-        node.isAliasOf(node.master.node()),
+        node.isAliasOf(master.node()),
         !node.recovery.isComplete(),
         node.task().refusedPromotion(),
-        ZoneLookup.of(node),
-        node.master
+        ZoneLookup.of(master, node),
+        master
             .failover()
             .switchover()
             .flatMap(SwitchoverRequest::to)
             .equals(Optional.of(node.address)),
-        node.isUnrelated());
+        master.topology.isUnrelated(node));
   }
 
   NodeSnapshot asRequested() {

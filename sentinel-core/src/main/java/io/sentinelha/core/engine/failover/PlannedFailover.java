@@ -1,15 +1,14 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.core.engine.model.WriteDrain.AwaitingProxies;
 import io.sentinelha.core.engine.model.WriteDrain.CatchingUp;
@@ -101,14 +100,14 @@ public final class PlannedFailover {
 
   private static void abort(EngineContext ctx, MonitoredMaster master, String why) {
     if (master.failover() instanceof Selecting) {
-      FailoverAbort.abort(ctx, master, "-failover-abort-master-timeout", why);
+      FailoverAbort.abort(ctx, master, EventName.ABORT_MASTER_TIMEOUT, why);
       master.scheduleEvaluation();
     }
   }
 
   /** A node replied to a request to pause or resume writes. */
-  public static void answered(EngineContext ctx, DataNode node, Optional<String> error) {
-    MonitoredMaster master = node.master;
+  public static void answered(
+      EngineContext ctx, MonitoredMaster master, DataNode node, Optional<String> error) {
     if (!(master.drain() instanceof Pausing pausing) || pausing.from() != node) {
       return;
     }
@@ -128,9 +127,9 @@ public final class PlannedFailover {
   }
 
   /** The master's INFO was requested after the pause, so its offset is final. */
-  public static void infoReceived(DataNode node) {
-    if (node.master.drain() instanceof CatchingUp c && c.from() == node && c.targetOffset() < 0) {
-      node.info().history().ifPresent(own -> node.master.advanceDrain(c.withGoal(own.offset())));
+  public static void infoReceived(MonitoredMaster master, DataNode node) {
+    if (master.drain() instanceof CatchingUp c && c.from() == node && c.targetOffset() < 0) {
+      node.info().history().ifPresent(own -> master.advanceDrain(c.withGoal(own.offset())));
     }
   }
 
@@ -180,7 +179,7 @@ public final class PlannedFailover {
       if (master.failover().switchover().isPresent()) {
         abort(ctx, master, "the replica did not catch up in time");
       } else if (waiting.mustCatchUp()) {
-        ctx.announce(NoticeFactory.master(Level.WARNING, "-failover-abort-master-timeout", master));
+        master.events.publish(EventName.ABORT_MASTER_TIMEOUT);
       } else if (master.isIdle()) {
         Candidacy.start(ctx, master, true);
       }

@@ -4,8 +4,8 @@ import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -14,7 +14,6 @@ import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
@@ -152,7 +151,7 @@ public final class PromiseRound {
                     askedAt + (stage.refused().contains(node) ? REFUSED_MILLIS : REPEAT_MILLIS)));
     if (isDue && node.link.canSend(2)) {
       node.asked(ctx.now);
-      node.link.send(ctx, request, master.settings.renamedCommands());
+      master.send(node, request);
       node.requestInfo(ctx, master.settings);
     }
   }
@@ -183,7 +182,7 @@ public final class PromiseRound {
   }
 
   private Report promise(DataNode node) {
-    return ServerViews.promise(node, stage.term(), stage.known());
+    return ServerViews.promise(master, node, stage.term(), stage.known());
   }
 
   /** The servers that may become master, the preferred one first. */
@@ -199,13 +198,15 @@ public final class PromiseRound {
             node ->
                 node == master.node()
                     ? isUsableMaster()
-                    : !onlyMaster && ReplicaSelection.isEligible(NodeSnapshot.of(node), context))
+                    : !onlyMaster
+                        && ReplicaSelection.isEligible(NodeSnapshot.of(master, node), context))
         .filter(node -> !isPlanned || isWanted(node) || node == master.node())
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
                 .thenComparing(node -> isSwitch() && node == master.node())
                 .thenComparing(node -> node.role().reported() != Role.PRIMARY)
-                .thenComparing(NodeSnapshot::of, ReplicaSelection.order(context)))
+                .thenComparing(
+                    node -> NodeSnapshot.of(master, node), ReplicaSelection.order(context)))
         .toList();
   }
 
@@ -213,7 +214,7 @@ public final class PromiseRound {
     return ReplicaSelection.verdicts(
         servers.stream()
             .filter(node -> hasPromised(node) && node != master.node())
-            .map(NodeSnapshot::of)
+            .map(node -> NodeSnapshot.of(master, node))
             .toList(),
         context);
   }
@@ -264,7 +265,7 @@ public final class PromiseRound {
       fetch(fetcher.get());
     } else if (candidates.isEmpty()) {
       FailoverAbort.abort(
-          ctx, master, "-failover-abort-no-good-slave", "no server is eligible for promotion");
+          ctx, master, EventName.ABORT_NO_GOOD_SLAVE, "no server is eligible for promotion");
       master.candidacy.lackedReplica(ctx.now);
     } else if (mayLoseWrites()) {
       lead(candidates.get(0), lacking);
@@ -276,7 +277,8 @@ public final class PromiseRound {
   /** A server in the master's zone gets a short time to catch up before another one is promoted. */
   private boolean isAwaitedInZone(DataNode server) {
     return server != master.node()
-        && ZoneRules.mayCatchUp(NodeSnapshot.of(server), SelectionContextFactory.of(ctx, master))
+        && ZoneRules.mayCatchUp(
+            NodeSnapshot.of(master, server), SelectionContextFactory.of(ctx, master))
         && !change.isUpToDate(promise(server))
         && !deadline.due(ctx.now, stage.since() + ZONE_CATCH_UP_MILLIS);
   }
@@ -291,12 +293,12 @@ public final class PromiseRound {
     Endpoint address = ctx.announced(from.address);
     if (!stage.fetching().equals(Optional.of(node))) {
       long bytes = Math.max(0, source.position().offset() - node.info().offset());
-      String details = " from " + NoticeFactory.hostAndPort(address) + " bytes " + bytes;
-      ctx.announce(NoticeFactory.node(Level.WARNING, "+slave-catch-up", master, node, details));
+      String details = " from " + address.hostAndPort() + " bytes " + bytes;
+      master.events.publish(EventName.SLAVE_CATCH_UP, node, details);
       master.advance(stage.fetchingBy(node));
       node.asked(EngineTime.NEVER);
       if (node.role().reported() == Role.PRIMARY) {
-        RoleCommands.replicaOf(ctx, node, from);
+        RoleCommands.replicaOf(ctx, master, node, from);
       }
     }
     String history = mode == Mode.FENCES ? "" : source.position().history();
@@ -314,7 +316,7 @@ public final class PromiseRound {
     View view = change.nextView();
     Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
-      ReplicaPromotion.warnUnsafe(ctx, chosen, witnesses.found, witnesses.needed);
+      ReplicaPromotion.warnUnsafe(ctx, master, chosen, witnesses.found, witnesses.needed);
     } else if (view.sets().stream()
         .allMatch(set -> change.witnessesIn(set) >= set.promiseQuorum())) {
       master.observer.assessed(
@@ -323,7 +325,7 @@ public final class PromiseRound {
       master.observer.assessed("acknowledged writes may be lost: too many servers had lost data");
     }
     ReplicaPromotion.promote(
-        ctx, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
+        ctx, master, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
   }
 
   private Witnesses witnesses(ReplicaSet set) {
@@ -336,8 +338,8 @@ public final class PromiseRound {
   }
 
   /** A server refused a promise or a fetch, so the round goes on without waiting for it. */
-  public static void answered(EngineContext ctx, DataNode node, Event.ProtocolAnswered answer) {
-    MonitoredMaster master = node.master;
+  public static void answered(
+      EngineContext ctx, MonitoredMaster master, DataNode node, Event.ProtocolAnswered answer) {
     if (answer.error().isEmpty()
         || master.activeFailover().filter(own -> own.epoch().value() == answer.epoch()).isEmpty()) {
       return;
@@ -345,7 +347,7 @@ public final class PromiseRound {
     if (master.failover() instanceof Promising stage) {
       master.advance(stage.refusedBy(node));
     } else {
-      ReplicaPromotion.leadRefused(ctx, node, answer.error().get());
+      ReplicaPromotion.leadRefused(ctx, master, node, answer.error().get());
     }
     master.scheduleEvaluation();
   }

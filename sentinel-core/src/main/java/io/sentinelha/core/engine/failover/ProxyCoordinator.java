@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
@@ -8,7 +9,6 @@ import io.sentinelha.core.engine.ProxyState.Status;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.ProxyHold;
 import io.sentinelha.core.engine.model.ProxyHold.Stage;
 import io.sentinelha.core.engine.model.WriteDrain;
@@ -42,7 +42,7 @@ public final class ProxyCoordinator {
     }
     master.proxies.put(status.id(), new Registration(status, ctx.now));
     if (isNew) {
-      announce(ctx, master, Level.NOTICE, "+proxy", status);
+      announce(ctx, master, Level.NOTICE, EventName.PROXY, status);
     }
     master.proxyHold =
         master.proxyHold.map(
@@ -61,7 +61,7 @@ public final class ProxyCoordinator {
   public static void left(EngineContext ctx, MonitoredMaster master, String id) {
     Registration gone = master.proxies.remove(id);
     if (gone != null) {
-      announce(ctx, master, Level.NOTICE, "-proxy", gone.status());
+      announce(ctx, master, Level.NOTICE, EventName.PROXY_LEFT, gone.status());
       master.scheduleEvaluation();
     }
   }
@@ -76,7 +76,7 @@ public final class ProxyCoordinator {
       ProxyHold hold = new ProxyHold(ctx.now + 1, epoch, Stage.DRAINING, ctx.now, List.of());
       master.proxyHold = Optional.of(hold);
       String count = " proxies " + master.proxies.size();
-      ctx.announce(NoticeFactory.master(Level.NOTICE, "+proxy-hold", master, count));
+      master.events.publish(EventName.PROXY_HOLD, count);
       master.scheduleEvaluation();
     }
     return master.proxyHold.orElseThrow().stage() == Stage.SWITCHING;
@@ -127,7 +127,7 @@ public final class ProxyCoordinator {
     if (before.stage() != Stage.MOVING) {
       master.proxyHold = Optional.of(hold);
       master.viewChanged();
-      ctx.announce(NoticeFactory.master(Level.NOTICE, "+proxy-move", master, " epoch " + epoch));
+      master.events.publish(EventName.PROXY_MOVE, " epoch " + epoch);
     }
     List<Status> pending =
         statuses(master)
@@ -148,7 +148,7 @@ public final class ProxyCoordinator {
     if (!pending.isEmpty() && !deadline.due(ctx.now, until)) {
       return false;
     }
-    pending.forEach(proxy -> announce(ctx, master, Level.WARNING, "-proxy-timeout", proxy));
+    pending.forEach(proxy -> announce(ctx, master, Level.WARNING, EventName.PROXY_TIMEOUT, proxy));
     return true;
   }
 
@@ -156,7 +156,7 @@ public final class ProxyCoordinator {
     master.proxyHold = Optional.empty();
     master.viewChanged();
     String duration = " ms " + (ctx.now + 1 - hold.id());
-    ctx.announce(NoticeFactory.master(Level.NOTICE, "-proxy-hold", master, duration));
+    master.events.publish(EventName.PROXY_RELEASE, duration);
   }
 
   public static ProxyState stateOf(MonitoredMaster master) {
@@ -171,8 +171,8 @@ public final class ProxyCoordinator {
   }
 
   private static void announce(
-      EngineContext ctx, MonitoredMaster master, Level level, String event, Status proxy) {
+      EngineContext ctx, MonitoredMaster master, Level level, EventName event, Status proxy) {
     String details = " proxy " + proxy.id() + " " + proxy.address();
-    ctx.announce(NoticeFactory.master(level, event, master, details));
+    master.events.publish(event, details);
   }
 }

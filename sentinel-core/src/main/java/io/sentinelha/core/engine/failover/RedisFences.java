@@ -1,15 +1,14 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,48 +28,47 @@ public final class RedisFences {
   private RedisFences() {}
 
   /** Whether the node is fenced, so that only an elected leader may give it a master. */
-  public static boolean holds(DataNode node) {
-    return ServerViews.usesRedisFences(node.master) && NodeSnapshot.of(node).isFenced();
+  public static boolean holds(MonitoredMaster master, DataNode node) {
+    return ServerViews.usesRedisFences(master) && NodeSnapshot.of(master, node).isFenced();
   }
 
   /** Whether the replica has reported, since the election, that it acknowledges nothing. */
-  static boolean hasStopped(DataNode replica, Selecting selecting) {
-    return replica.info().receivedAt() >= selecting.since() && !mayAcknowledge(replica);
+  static boolean hasStopped(MonitoredMaster master, DataNode replica, Selecting selecting) {
+    return replica.info().receivedAt() >= selecting.since() && !mayAcknowledge(master, replica);
   }
 
-  private static boolean mayAcknowledge(DataNode replica) {
+  private static boolean mayAcknowledge(MonitoredMaster master, DataNode replica) {
     // REPLICAOF would end a bundled replica's refusal, which protects its data.
     boolean refusesMaster =
         replica.info().masterLostWrites() || replica.info().refusesEmptyMaster();
-    return replica.role().reported() == Role.REPLICA && !holds(replica) && !refusesMaster;
+    return replica.role().reported() == Role.REPLICA && !holds(master, replica) && !refusesMaster;
   }
 
   /** Fences the replicas that answer, and returns whether one of them is still awaited. */
   static boolean await(
       EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
     List<DataNode> awaited =
-        RedisQuorum.answering(master).stream().filter(r -> !hasStopped(r, selecting)).toList();
+        RedisQuorum.answering(master).stream()
+            .filter(r -> !hasStopped(master, r, selecting))
+            .toList();
     for (DataNode replica : awaited) {
-      if (mayAcknowledge(replica)
+      if (mayAcknowledge(master, replica)
           && replica.task().requestedAt() < selecting.since()
           && replica.link.canSend(1)) {
-        fence(ctx, replica);
+        fence(ctx, master, replica);
       }
     }
     return !awaited.isEmpty()
         && !deadline.due(ctx.now, selecting.since() + Candidacy.leaderTimeout(master) / 2);
   }
 
-  private static void fence(EngineContext ctx, DataNode replica) {
-    MonitoredMaster master = replica.master;
+  private static void fence(EngineContext ctx, MonitoredMaster master, DataNode replica) {
     replica.asked(ctx.now);
     replica.pointedAt(Optional.empty()); // A refusal must not repeat an earlier REPLICAOF.
-    replica.link.send(
-        ctx,
-        new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true),
-        master.settings.renamedCommands());
+    master.send(
+        replica, new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
     replica.requestInfo(ctx, master.settings);
-    ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-detached", master, replica));
+    master.events.publish(EventName.SLAVE_DETACHED, replica);
   }
 
   /**
@@ -81,7 +79,7 @@ public final class RedisFences {
     if (!ServerViews.usesRedisFences(master) || !master.isIdle() || master.isDown()) {
       return;
     }
-    if (RedisQuorum.answering(master).stream().noneMatch(RedisFences::isLeftBehind)) {
+    if (RedisQuorum.answering(master).stream().noneMatch(r -> isLeftBehind(master, r))) {
       master.candidacy.cancel();
     } else if (master.node().role().reported() == Role.PRIMARY
         && ctx.mayLead()
@@ -90,21 +88,18 @@ public final class RedisFences {
     }
   }
 
-  private static boolean isLeftBehind(DataNode replica) {
-    long since =
-        Math.max(
-            replica.role().followsSince(),
-            Math.max(replica.master.movedAt, replica.master.votedAt));
-    return holds(replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
+  private static boolean isLeftBehind(MonitoredMaster master, DataNode replica) {
+    long since = Math.max(replica.role().followsSince(), Math.max(master.movedAt, master.votedAt));
+    return holds(master, replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
   }
 
   /** Returns the fenced replicas to a master that has just been re-elected. */
   static void lift(EngineContext ctx, MonitoredMaster master) {
     for (DataNode replica : master.replicas()) {
-      if (holds(replica)
+      if (holds(master, replica)
           && replica.link.canSend(1)
-          && RoleCommands.replicaOf(ctx, replica, master.node())) {
-        ctx.announce(NoticeFactory.node(Level.NOTICE, "+fix-slave-config", master, replica));
+          && RoleCommands.replicaOf(ctx, master, replica, master.node())) {
+        master.events.publish(EventName.FIX_SLAVE_CONFIG, replica);
       }
     }
   }

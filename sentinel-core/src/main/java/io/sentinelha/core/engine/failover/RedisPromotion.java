@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
 
 /** The leader's replica selection for Redis and Valkey, which lack the lossless protocol. */
@@ -34,10 +33,10 @@ final class RedisPromotion {
     FailoverDelay.failoverIsDue(ctx, master);
     Optional<Restraint> wait = FailoverDelay.of(ctx, master);
     if (!selecting.forced() && wait.isPresent()) {
-      FailoverAbort.abort(ctx, master, "-failover-abort-no-good-slave", wait.get().reason());
+      FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, wait.get().reason());
       return;
     }
-    Optional<String> risk = best.flatMap(replica -> RedisQuorum.risk(replica, any -> true));
+    Optional<String> risk = best.flatMap(replica -> RedisQuorum.risk(master, replica, any -> true));
     if (ServerViews.usesRedisFences(master)
         && !selecting.forced()
         && best.isPresent()
@@ -45,7 +44,9 @@ final class RedisPromotion {
       if (RedisFences.await(ctx, master, selecting, deadline)) {
         return;
       }
-      risk = RedisQuorum.risk(best.get(), replica -> RedisFences.hasStopped(replica, selecting));
+      risk =
+          RedisQuorum.risk(
+              master, best.get(), replica -> RedisFences.hasStopped(master, replica, selecting));
     }
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
     if (risk.isPresent() && !selecting.forced()) {
@@ -55,11 +56,12 @@ final class RedisPromotion {
     if (risk.isPresent()) {
       ReplicaPromotion.warnUnsafe(
           ctx,
+          master,
           best.orElseThrow(),
           RedisQuorum.answering(master).size(),
           RedisQuorum.needed(master));
     }
-    best.ifPresent(chosen -> announceRisk(ctx, selecting, chosen, selection));
+    best.ifPresent(chosen -> announceRisk(ctx, master, selecting, chosen, selection));
     ReplicaPromotion.promote(ctx, master, selecting, best);
   }
 
@@ -69,7 +71,7 @@ final class RedisPromotion {
     if (!master.candidacy.isFirstAttempt() || !DemotedMaster.canBeRestored(ctx, master)) {
       return false;
     }
-    return (!selecting.forced() && DemotedMaster.replicatesFromDownNode(master.node()))
+    return (!selecting.forced() && DemotedMaster.replicatesFromDownNode(master, master.node()))
         || ReplicaSelection.best(c.replicas(), c)
             .filter(best -> ReplicaData.doubt(best, c) != ReplicaData.Doubt.NONE)
             .isPresent();
@@ -77,11 +79,16 @@ final class RedisPromotion {
 
   /** Publishes and records what the deadline or an operator gives up. */
   private static void announceRisk(
-      EngineContext ctx, Selecting selecting, DataNode chosen, SelectionContext c) {
-    MonitoredMaster master = chosen.master;
-    NodeSnapshot replica = NodeSnapshot.of(chosen);
+      EngineContext ctx,
+      MonitoredMaster master,
+      Selecting selecting,
+      DataNode chosen,
+      SelectionContext c) {
+    NodeSnapshot replica = NodeSnapshot.of(master, chosen);
     Optional<String> doubt =
-        ReplicaSelection.eligibility(replica, c).doubt().filter(any -> !master.hasLostData());
+        ReplicaSelection.eligibility(replica, c)
+            .doubt()
+            .filter(any -> !master.topology.hasLostData());
     FailoverDelay.reason(ctx, master)
         .or(
             () ->
@@ -94,12 +101,9 @@ final class RedisPromotion {
               String by = selecting.forced() ? "an operator" : "max-failover-delay";
               master.observer.assessed(
                   "writes may be lost, because " + by + " overrode this: " + why);
-              ctx.announce(
-                  NoticeFactory.master(
-                      Level.WARNING,
-                      "+failover-overrides",
-                      master,
-                      " by=" + TextValidator.quoted(by) + " reason=" + TextValidator.quoted(why)));
+              master.events.publish(
+                  EventName.FAILOVER_OVERRIDES,
+                  " by=" + TextValidator.quoted(by) + " reason=" + TextValidator.quoted(why));
             });
   }
 
@@ -107,7 +111,7 @@ final class RedisPromotion {
   static boolean isPossible(EngineContext ctx, MonitoredMaster master) {
     return DemotedMaster.canBeRestored(ctx, master)
         || SelectionContextFactory.bestReplica(ctx, master)
-            .filter(best -> RedisQuorum.risk(best, any -> true).isEmpty())
+            .filter(best -> RedisQuorum.risk(master, best, any -> true).isEmpty())
             .isPresent();
   }
 }

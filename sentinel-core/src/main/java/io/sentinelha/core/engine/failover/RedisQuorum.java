@@ -29,8 +29,8 @@ final class RedisQuorum {
    *
    * @param hasStopped whether a replica's offset is final
    */
-  static Optional<String> risk(DataNode best, Predicate<DataNode> hasStopped) {
-    MonitoredMaster master = best.master;
+  static Optional<String> risk(
+      MonitoredMaster master, DataNode best, Predicate<DataNode> hasStopped) {
     if (!master.settings.isLossless()) {
       return Optional.empty();
     }

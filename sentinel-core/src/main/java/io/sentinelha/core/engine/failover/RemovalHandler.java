@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.Removal.State;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.RemovalRequest;
@@ -49,7 +48,9 @@ public final class RemovalHandler {
   private static Optional<String> removeReplica(
       EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
     Endpoint address =
-        Endpoint.parse(command.subject()).map(master::canonicalAddress).orElse(Endpoint.NOWHERE);
+        Endpoint.parse(command.subject())
+            .map(master.topology::canonicalAddress)
+            .orElse(Endpoint.NOWHERE);
     if (!master.isIdle() || master.drain() != WriteDrain.NONE) {
       return Optional.of("INPROG Failover already in progress");
     }
@@ -57,7 +58,7 @@ public final class RemovalHandler {
       return Optional.of(
           "ERR " + address + " is the master: run 'sentinel switchover " + master.name + "' first");
     }
-    Optional<View> view = ServerViews.ledBy(master.node());
+    Optional<View> view = ServerViews.ledBy(master, master.node());
     Optional<Member> member =
         view.stream()
             .flatMap(v -> v.sets().stream())
@@ -65,10 +66,10 @@ public final class RemovalHandler {
             .filter(
                 m ->
                     Endpoint.parse(m.address())
-                        .map(master::canonicalAddress)
+                        .map(master.topology::canonicalAddress)
                         .equals(Optional.of(address)))
             .findFirst();
-    if (!master.has(address)
+    if (!master.topology.has(address)
         && member.isEmpty()
         && !RemovalTracker.excludes(ctx, master, address)) {
       return unknown("replica", master, command);
@@ -148,16 +149,15 @@ public final class RemovalHandler {
   }
 
   /** The master has answered REPLICATION REMOVE. */
-  public static void answered(EngineContext ctx, DataNode master, Optional<String> error) {
-    if (error.isPresent()
-        && master.master.removalRequest.orElse(null) instanceof LeavingReplicaSet) {
-      answer(ctx, master.master, new EngineReply.Refused(error.get()));
+  public static void answered(EngineContext ctx, MonitoredMaster master, Optional<String> error) {
+    if (error.isPresent() && master.removalRequest.orElse(null) instanceof LeavingReplicaSet) {
+      answer(ctx, master, new EngineReply.Refused(error.get()));
     }
   }
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
     if (master.removalRequest.orElse(null) instanceof LeavingReplicaSet request) {
-      if (ServerViews.ledBy(master.node())
+      if (ServerViews.ledBy(master, master.node())
           .filter(v -> !v.hasMember(request.memberId()))
           .isPresent()) {
         propagate(ctx, master, request.requestId(), request.removal());
@@ -176,7 +176,7 @@ public final class RemovalHandler {
       boolean isSafe = ctx.durability.isSaved(request.version());
       boolean isKnown =
           sentinelHaPeers(master).stream()
-              .allMatch(p -> hasConfirmed(p) || p.isDown() || !p.peer.link.isOpen());
+              .allMatch(p -> hasConfirmed(master, p) || p.isDown() || !p.peer.link.isOpen());
       boolean isSettled = isSafe || ctx.durability.isFailing();
       if ((isSafe && isKnown) || (deadline.due(ctx.now, request.until()) && isSettled)) {
         answer(
@@ -201,13 +201,13 @@ public final class RemovalHandler {
     return master.peerStates().stream().filter(p -> p.peer.isSentinelHa).toList();
   }
 
-  private static boolean hasConfirmed(PeerState peerState) {
-    return peerState.removals.hasConfirmed(peerState.master().removals.revision());
+  private static boolean hasConfirmed(MonitoredMaster master, PeerState peerState) {
+    return peerState.removals.hasConfirmed(master.removals.revision());
   }
 
   private static String outcome(MonitoredMaster master) {
     long confirmed =
-        1 + sentinelHaPeers(master).stream().filter(RemovalHandler::hasConfirmed).count();
+        1 + sentinelHaPeers(master).stream().filter(p -> hasConfirmed(master, p)).count();
     long all = 1L + master.peerStates().size();
     return "Removed at "
         + confirmed

@@ -2,8 +2,8 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.Removal.Kind;
 import io.sentinelha.core.engine.Removal.State;
@@ -12,7 +12,6 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.List;
@@ -46,10 +45,11 @@ public final class RemovalTracker {
     return isNew;
   }
 
-  public static void answered(PeerState peerState, Event.RemovalsAnswered answer) {
+  public static void answered(
+      MonitoredMaster master, PeerState peerState, Event.RemovalsAnswered answer) {
     if (answer.accepted()) {
       peerState.removals.confirmed(answer.revision());
-      peerState.master().scheduleEvaluation();
+      master.scheduleEvaluation();
     }
   }
 
@@ -96,26 +96,25 @@ public final class RemovalTracker {
     for (PeerState peerState : List.copyOf(master.peerStates())) {
       String id = peerState.peer.runId;
       if (master.removals.find(Kind.SUPERVISOR, id).filter(Removal::isInEffect).isPresent()) {
-        ctx.announce(
-            NoticeFactory.peer(Level.WARNING, "-sentinel-removed", master, peerState.peer));
-        directory.removePeer(peerState);
+        master.events.publish(EventName.SENTINEL_REMOVED, peerState.peer);
+        directory.removePeer(master, peerState);
       } else {
-        forward(ctx, peerState, deadline);
+        forward(ctx, master, peerState, deadline);
       }
     }
     // A failover may be about to promote the replica, or to copy from it.
     if (master.isIdle() && master.drain() == WriteDrain.NONE) {
       for (DataNode replica : List.copyOf(master.replicas())) {
         if (excludes(ctx, master, replica.address)) {
-          ctx.announce(NoticeFactory.node(Level.WARNING, "-slave-removed", master, replica));
+          master.events.publish(EventName.SLAVE_REMOVED, replica);
           master.removeReplica(replica);
         }
       }
     }
   }
 
-  private static void forward(EngineContext ctx, PeerState peerState, NextDeadline deadline) {
-    MonitoredMaster master = peerState.master();
+  private static void forward(
+      EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
     long revision = master.removals.revision();
     if (peerState.peer.isSentinelHa
         && !peerState.removals.hasConfirmed(revision)

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -39,7 +40,7 @@ final class ReplicaChoice {
   }
 
   private static boolean isServing(MonitoredMaster master) {
-    return !master.isDown() && ServerViews.ledBy(master.node()).isPresent();
+    return !master.isDown() && ServerViews.ledBy(master, master.node()).isPresent();
   }
 
   private static void askForPromises(
@@ -56,7 +57,7 @@ final class ReplicaChoice {
       FailoverAbort.abort(
           ctx,
           master,
-          "-failover-abort-not-elected",
+          EventName.ABORT_NOT_ELECTED,
           "the quorum no longer agrees that the master is down");
       return;
     }

@@ -2,8 +2,8 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
@@ -15,7 +15,6 @@ import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
@@ -30,12 +29,12 @@ public final class ReplicaPromotion {
 
   private ReplicaPromotion() {}
 
-  static void warnUnsafe(EngineContext ctx, DataNode chosen, int answered, int needed) {
-    chosen.master.observer.assessed(
+  static void warnUnsafe(
+      EngineContext ctx, MonitoredMaster master, DataNode chosen, int answered, int needed) {
+    master.observer.assessed(
         "acknowledged writes may be lost: forced by an operator (+failover-unsafe)");
     String figures = " cut-off " + answered + "/" + needed;
-    ctx.announce(
-        NoticeFactory.node(Level.WARNING, "+failover-unsafe", chosen.master, chosen, figures));
+    master.events.publish(EventName.FAILOVER_UNSAFE, chosen, figures);
   }
 
   static void promote(
@@ -49,13 +48,16 @@ public final class ReplicaPromotion {
   }
 
   /** Makes the winner of a view change the master; it may be the master already. */
-  static void promote(EngineContext ctx, Promising stage, DataNode chosen, Optional<View> view) {
-    MonitoredMaster master = chosen.master;
+  static void promote(
+      EngineContext ctx,
+      MonitoredMaster master,
+      Promising stage,
+      DataNode chosen,
+      Optional<View> view) {
     Optional<LinkRequest.Lead> lead = view.map(v -> new LinkRequest.Lead(v, chosen.info().runId()));
     if (chosen != master.node()) {
       announceChoice(ctx, master, chosen);
-      ctx.announce(
-          NoticeFactory.node(Level.NOTICE, "+failover-state-wait-promotion", master, chosen));
+      master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
     }
     master.advance(stage.toAwaitingPromotion(chosen, lead, ctx.now));
     RoleCommands.promote(ctx, master, chosen, false);
@@ -64,9 +66,8 @@ public final class ReplicaPromotion {
   private static void announceChoice(EngineContext ctx, MonitoredMaster master, DataNode chosen) {
     chosen.beingPromoted(true);
     master.observer.selected(chosen);
-    ctx.announce(NoticeFactory.node(Level.WARNING, "+selected-slave", master, chosen));
-    ctx.announce(
-        NoticeFactory.node(Level.NOTICE, "+failover-state-send-slaveof-noone", master, chosen));
+    master.events.publish(EventName.SELECTED_SLAVE, chosen);
+    master.events.publish(EventName.STATE_SEND_SLAVEOF_NOONE, chosen);
   }
 
   /**
@@ -82,19 +83,17 @@ public final class ReplicaPromotion {
     } else if (runsAsReplica && DemotedMaster.replicatesFromOutside(master)) {
       Endpoint other = ctx.announced(master.node().info().replicatesFrom().orElseThrow());
       FailoverAbort.abort(
-          ctx, master, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
-      ctx.announce(
-          NoticeFactory.master(
-              Level.WARNING, "+monitors-slave", master, " of " + NoticeFactory.hostAndPort(other)));
+          ctx, master, EventName.ABORT_NO_GOOD_SLAVE, why + "; it is a replica of " + other);
+      master.events.publish(EventName.MONITORS_SLAVE, " of " + other.hostAndPort());
     } else {
-      FailoverAbort.abort(ctx, master, "-failover-abort-no-good-slave", why);
+      FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, why);
     }
     master.candidacy.lackedReplica(ctx.now);
   }
 
   static void restore(EngineContext ctx, MonitoredMaster master, String why) {
-    FailoverAbort.abort(ctx, master, "-failover-abort-no-good-slave", why);
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+restore-master", master));
+    FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, why);
+    master.events.publish(EventName.RESTORE_MASTER);
     RoleCommands.promote(ctx, master, master.node(), false);
   }
 
@@ -103,14 +102,13 @@ public final class ReplicaPromotion {
     DataNode chosen = sending.chosen();
     if (chosen.link.canSend(1)) {
       RoleCommands.promote(ctx, master, chosen, false);
-      ctx.announce(
-          NoticeFactory.node(Level.NOTICE, "+failover-state-wait-promotion", master, chosen));
+      master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
       master.advance(sending.toAwaitingPromotion(ctx.now));
     } else if (isLost(ctx, master, chosen, sending.since(), deadline)) {
       FailoverAbort.abort(
           ctx,
           master,
-          "-failover-abort-slave-timeout",
+          EventName.ABORT_SLAVE_TIMEOUT,
           "the chosen replica could not be promoted: no connection to it");
     }
   }
@@ -138,21 +136,21 @@ public final class ReplicaPromotion {
       return;
     }
     if (again) {
-      RoleCommands.repeatPlain(ctx, node);
+      RoleCommands.repeatPlain(ctx, master, node);
     }
     node.pointedAt(Optional.empty());
   }
 
   /** A server refused to lead. If it is still a replica, the role change is being retried. */
-  static void leadRefused(EngineContext ctx, DataNode node, String error) {
-    if (node.master.failover() instanceof AwaitingPromotion a
+  static void leadRefused(EngineContext ctx, MonitoredMaster master, DataNode node, String error) {
+    if (master.failover() instanceof AwaitingPromotion a
         && a.chosen() == node
         && a.lead().isPresent()
         && error.startsWith(STALE)) {
       FailoverAbort.abort(
           ctx,
-          node.master,
-          "-failover-abort-slave-timeout",
+          master,
+          EventName.ABORT_SLAVE_TIMEOUT,
           "the chosen server refused to lead: " + error);
     }
   }
@@ -164,10 +162,7 @@ public final class ReplicaPromotion {
         .filter(next -> !next.task().refusedPromotion())
         .isPresent()) {
       FailoverAbort.abort(
-          ctx,
-          master,
-          "-failover-abort-slave-timeout",
-          "the chosen replica refuses to be promoted");
+          ctx, master, EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica refuses to be promoted");
       master.scheduleEvaluation();
     }
   }
@@ -181,12 +176,12 @@ public final class ReplicaPromotion {
       if (ServerViews.mode(master) != Mode.NONE) {
         master.candidacy.timedOut();
       } else if (awaiting.switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
-        RoleCommands.replicaOf(ctx, awaiting.chosen(), master.node());
+        RoleCommands.replicaOf(ctx, master, awaiting.chosen(), master.node());
       }
       FailoverAbort.abort(
           ctx,
           master,
-          "-failover-abort-slave-timeout",
+          EventName.ABORT_SLAVE_TIMEOUT,
           awaiting.chosen().isDown()
               ? "the chosen replica went down"
               : "the chosen replica did not become a master in time");
@@ -208,8 +203,7 @@ public final class ReplicaPromotion {
   }
 
   /** Advances a failover in progress by a node's INFO. */
-  public static void infoReceived(EngineContext ctx, DataNode node) {
-    MonitoredMaster master = node.master;
+  public static void infoReceived(EngineContext ctx, MonitoredMaster master, DataNode node) {
     if (master.failover() instanceof AwaitingPromotion awaiting && awaiting.chosen() == node) {
       confirm(ctx, master, awaiting);
     } else if (master.failover() instanceof Reconfiguring stage
@@ -235,9 +229,9 @@ public final class ReplicaPromotion {
       MasterReelection.won(ctx, master, awaiting);
       for (DataNode replica : master.replicas()) {
         if (replica.info().fencedIn() == awaiting.epoch().value() && !replica.followsMaster()) {
-          RoleCommands.replicaOf(ctx, replica, promoted);
+          RoleCommands.replicaOf(ctx, master, replica, promoted);
         } else {
-          RoleCommands.resume(ctx, replica, promoted);
+          RoleCommands.resume(ctx, master, replica, promoted);
         }
       }
       return;
@@ -249,14 +243,16 @@ public final class ReplicaPromotion {
     master.configEpoch = awaiting.epoch();
     long version = master.scheduleSave();
     master.advance(awaiting.toReconfiguring(version, ctx.now));
-    ctx.announce(NoticeFactory.node(Level.WARNING, "+promoted-slave", master, promoted));
-    NoticeFactory.reconfiguration(ctx, master, true, master.node().address, promoted.address)
+    master.events.publish(EventName.PROMOTED_SLAVE, promoted);
+    master
+        .events
+        .reconfiguration(true, master.node().address, promoted.address)
         .ifPresent(script -> ctx.durability.whenSaved(version, List.of(script)));
     master.observer.promoted(promoted);
     if (ctx.crashAfterPromotion) {
       ctx.emit(Effect.Exit.SIMULATED_CRASH);
       return;
     }
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-state-reconf-slaves", master));
+    master.events.publish(EventName.STATE_RECONF_SLAVES);
   }
 }

@@ -3,8 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
-import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -14,7 +13,6 @@ import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WriteDrain;
@@ -39,9 +37,10 @@ public final class ReplicaReconfiguration {
     boolean timedOut =
         deadline.due(ctx.now, stage.since() + master.settings.failoverTimeoutMillis() + 1);
     boolean isManaged = ServerViews.isManaged(master);
-    if (isManaged && (stage.promoted().isDown() || ServerViews.ledBy(stage.promoted()).isEmpty())) {
+    if (isManaged
+        && (stage.promoted().isDown() || ServerViews.ledBy(master, stage.promoted()).isEmpty())) {
       master.observer.saved();
-      ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end", master));
+      master.events.publish(EventName.FAILOVER_END);
       finish(ctx, master, stage); // The next view change needs this supervisor's vote.
       master.scheduleEvaluation();
       return;
@@ -68,14 +67,14 @@ public final class ReplicaReconfiguration {
     } else if (timedOut) {
       master.observer.timedOut();
       reconfigureRest(ctx, master, stage);
-      ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end-for-timeout", master));
+      master.events.publish(EventName.FAILOVER_END_FOR_TIMEOUT);
     } else {
       reconfigureMore(ctx, master, stage);
       if (!isComplete(ctx, master, stage)) {
         return;
       }
     }
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end", master));
+    master.events.publish(EventName.FAILOVER_END);
     finish(ctx, master, stage);
   }
 
@@ -118,12 +117,13 @@ public final class ReplicaReconfiguration {
    */
   private static void undone(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     DataNode promoted = stage.promoted();
-    boolean restorable = DemotedMaster.replicatesFromDownNode(promoted) && promoted.link.canSend(1);
+    boolean restorable =
+        DemotedMaster.replicatesFromDownNode(master, promoted) && promoted.link.canSend(1);
     master.observer.saved();
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+failover-end-undone", master));
+    master.events.publish(EventName.FAILOVER_END_UNDONE);
     finish(ctx, master, stage);
     if (restorable) {
-      ctx.announce(NoticeFactory.master(Level.WARNING, "+restore-master", master));
+      master.events.publish(EventName.RESTORE_MASTER);
       RoleCommands.promote(ctx, master, promoted, false);
     }
   }
@@ -134,16 +134,9 @@ public final class ReplicaReconfiguration {
    */
   private static void demoteFormer(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     DataNode former = master.node();
-    if (former.link.canSend(1) && RoleCommands.replicaOf(ctx, former, stage.promoted())) {
+    if (former.link.canSend(1) && RoleCommands.replicaOf(ctx, master, former, stage.promoted())) {
       master.observer.noteNode(What.FORMER_TOLD, former);
-      Endpoint from = ctx.announced(former.address);
-      String subject = "slave " + from + " " + NoticeFactory.hostAndPort(from);
-      String at =
-          " @ "
-              + master.name
-              + " "
-              + NoticeFactory.hostAndPort(ctx.announced(stage.promoted().address));
-      ctx.announce(new Notice(Level.NOTICE, "+convert-to-slave", subject + at));
+      master.events.demoted(stage.promoted());
     }
     master.advance(stage.withFormerDemoted());
   }
@@ -154,8 +147,7 @@ public final class ReplicaReconfiguration {
     for (DataNode replica : master.replicas()) {
       if (replica.task().reconfiguration() == Reconfiguration.SENT
           && deadline.due(ctx.now, replica.task().since() + timeout + 1)) {
-        ctx.announce(
-            NoticeFactory.node(Level.NOTICE, "-slave-reconf-sent-timeout", master, replica));
+        master.events.publish(EventName.SLAVE_RECONF_SENT_TIMEOUT, replica);
         master.observer.noteNode(What.REPLICA_TIMED_OUT, replica);
         replica.reconfigure(Reconfiguration.DONE, ctx.now);
       }
@@ -177,12 +169,12 @@ public final class ReplicaReconfiguration {
                 .count();
     for (DataNode replica : master.replicas()) {
       boolean open =
-          isToFollow(ctx, replica, stage)
+          isToFollow(ctx, master, replica, stage)
               && replica.task().reconfiguration() == Reconfiguration.NONE;
       if (underWay < master.settings.parallelSyncs() && open && replica.link.canSend(1)) {
-        RoleCommands.replicaOf(ctx, replica, stage.promoted());
+        RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
         replica.reconfigure(Reconfiguration.SENT, ctx.now);
-        ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-sent", master, replica));
+        master.events.publish(EventName.SLAVE_RECONF_SENT, replica);
         master.observer.noteNode(What.REPLICA_TOLD, replica);
         underWay++;
       }
@@ -193,12 +185,12 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     for (DataNode replica : master.replicas()) {
       boolean isPending =
-          isToFollow(ctx, replica, stage)
+          isToFollow(ctx, master, replica, stage)
               && (replica.task().reconfiguration() == Reconfiguration.NONE
                   || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
       if (isPending && replica.link.canSend(1)) {
-        RoleCommands.replicaOf(ctx, replica, stage.promoted());
-        ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-sent-be", master, replica));
+        RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
+        master.events.publish(EventName.SLAVE_RECONF_SENT_BE, replica);
         master.observer.noteNode(What.REPLICA_TOLD, replica);
       }
     }
@@ -207,21 +199,22 @@ public final class ReplicaReconfiguration {
   private static boolean isComplete(
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     return master.replicas().stream()
-        .filter(r -> !r.isDown() && isToFollow(ctx, r, stage))
+        .filter(r -> !r.isDown() && isToFollow(ctx, master, r, stage))
         .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
   }
 
-  private static boolean isToFollow(EngineContext ctx, DataNode replica, Reconfiguring stage) {
+  private static boolean isToFollow(
+      EngineContext ctx, MonitoredMaster master, DataNode replica, Reconfiguring stage) {
     return replica != stage.promoted()
         && !replica.isAliasOf(stage.promoted())
-        && !replica.isDetached(ctx.now)
-        && RoleCommands.whyLeftAlone(replica, stage.promoted()).isEmpty();
+        && !master.isDetached(replica)
+        && RoleCommands.whyLeftAlone(master, replica, stage.promoted()).isEmpty();
   }
 
   private static void finish(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     Endpoint from = master.node().address;
     Endpoint to = stage.promoted().address;
-    ctx.announce(NoticeFactory.switched(master, from, to));
+    master.events.switched(from, to);
     master.observer.switched(to);
     answerSwitchover(ctx, stage);
     master.advance(stage.finish());
@@ -235,13 +228,13 @@ public final class ReplicaReconfiguration {
     if (replica.task().reconfiguration() == Reconfiguration.SENT
         && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {
       replica.reconfigure(Reconfiguration.IN_PROGRESS, ctx.now);
-      ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-inprog", master, replica));
+      master.events.publish(EventName.SLAVE_RECONF_INPROG, replica);
       master.observer.noteNode(What.REPLICA_FOLLOWS, replica);
     }
     if (replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS
         && replica.info().replicationUp()) {
       replica.reconfigure(Reconfiguration.DONE, ctx.now);
-      ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave-reconf-done", master, replica));
+      master.events.publish(EventName.SLAVE_RECONF_DONE, replica);
       master.observer.noteNode(What.REPLICA_LINKED, replica);
     }
   }

@@ -35,8 +35,8 @@ public final class ReplicatedWrites {
     long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(LONGEST_PERIOD_MILLIS, share));
     for (DataNode replica : connectedReplicas(master)) {
       replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings, deadline);
-      if (receivesWrites(ctx, replica)) {
-        deadline.at(heartbeatExpiresAt(replica));
+      if (receivesWrites(ctx, master, replica)) {
+        deadline.at(heartbeatExpiresAt(master, replica));
       }
     }
   }
@@ -44,7 +44,7 @@ public final class ReplicatedWrites {
   /** Whether clients have written to the master since it fell silent. */
   static boolean areArriving(EngineContext ctx, MonitoredMaster master) {
     return applies(ctx, master)
-        && connectedReplicas(master).stream().anyMatch(r -> receivesWrites(ctx, r));
+        && connectedReplicas(master).stream().anyMatch(r -> receivesWrites(ctx, master, r));
   }
 
   /** A master that answers with an error gives it to its clients too. */
@@ -68,12 +68,13 @@ public final class ReplicatedWrites {
         .toList();
   }
 
-  private static boolean receivesWrites(EngineContext ctx, DataNode replica) {
-    return replica.writes().writtenAfter() >= suspectedAt(ctx, replica.master)
-        && ctx.now < heartbeatExpiresAt(replica);
+  private static boolean receivesWrites(
+      EngineContext ctx, MonitoredMaster master, DataNode replica) {
+    return replica.writes().writtenAfter() >= suspectedAt(ctx, master)
+        && ctx.now < heartbeatExpiresAt(master, replica);
   }
 
-  private static long heartbeatExpiresAt(DataNode replica) {
-    return replica.writes().writtenBy() + replica.master.settings.downAfterMillis();
+  private static long heartbeatExpiresAt(MonitoredMaster master, DataNode replica) {
+    return replica.writes().writtenBy() + master.settings.downAfterMillis();
   }
 }

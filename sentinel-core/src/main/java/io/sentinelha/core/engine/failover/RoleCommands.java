@@ -1,16 +1,15 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -20,61 +19,64 @@ public final class RoleCommands {
   private RoleCommands() {}
 
   /** Why a node must not be made a replica of another; empty if it may. */
-  public static Optional<LeftAlone> whyLeftAlone(DataNode node, DataNode target) {
-    MonitoredMaster master = node.master;
+  public static Optional<LeftAlone> whyLeftAlone(
+      MonitoredMaster master, DataNode node, DataNode target) {
     if (ServerViews.mode(master) != ServerViews.Mode.NONE) {
       // A view change knows whose data counts.
       return Optional.of(LeftAlone.UNRELATED)
-          .filter(any -> node != master.node() && master.isAddressReassigned(node));
+          .filter(any -> master.topology.isAddressReassigned(node));
     }
     if (node.info().isReplica()
         && node.info().replicatesFrom().equals(Optional.of(target.address))) {
       return Optional.empty();
     }
-    if (node.isUnrelated()) {
+    if (master.topology.isUnrelated(node)) {
       return Optional.of(LeftAlone.UNRELATED);
     }
     return Optional.of(LeftAlone.ONLY_COPY).filter(any -> node.holdsOnlyCopyFor(target));
   }
 
   /** Sends REPLICAOF unless the node is left alone, and returns whether it did. */
-  static boolean replicaOf(EngineContext ctx, DataNode node, DataNode target) {
-    boolean isSent = send(ctx, node, target, false);
+  static boolean replicaOf(
+      EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
+    boolean isSent = send(ctx, master, node, target, false);
     node.pointedAt(Optional.of(target.address).filter(any -> isSent));
     return isSent;
   }
 
   /** Repeats the last REPLICAOF without the transaction, which one forbidden command may abort. */
-  static void repeatPlain(EngineContext ctx, DataNode node) {
-    node.master.nodes().stream()
+  static void repeatPlain(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    master.nodes().stream()
         .filter(target -> node.task().replicaOfTarget().equals(Optional.of(target.address)))
-        .forEach(target -> send(ctx, node, target, true));
+        .forEach(target -> send(ctx, master, node, target, true));
   }
 
   private static boolean send(
-      EngineContext ctx, DataNode node, DataNode target, boolean withoutTransaction) {
-    MonitoredMaster master = node.master;
+      EngineContext ctx,
+      MonitoredMaster master,
+      DataNode node,
+      DataNode target,
+      boolean withoutTransaction) {
     boolean isItself =
         ctx.names.resolve(target.address).equals(ctx.names.resolve(node.address))
             || target.isAliasOf(node);
-    if (isItself || whyLeftAlone(node, target).isPresent()) {
+    if (isItself || whyLeftAlone(master, node, target).isPresent()) {
       return false;
     }
     OptionalLong epoch =
         ServerViews.mode(master) == ServerViews.Mode.NONE
             ? OptionalLong.empty()
-            : OptionalLong.of(epochOf(target));
-    node.link.send(
-        ctx,
+            : OptionalLong.of(epochOf(master, target));
+    master.send(
+        node,
         new LinkRequest.ChangeRole(
             Optional.of(ctx.announced(target.address)),
             Guard.OFF,
             withoutTransaction,
             epoch,
-            abortsFailover(ctx, node)),
-        master.settings.renamedCommands());
+            abortsFailover(ctx, master, node)));
     if (epoch.isPresent()) {
-      resume(ctx, node, target);
+      resume(ctx, master, node, target);
     }
     if (node.role().reported() == Role.PRIMARY) {
       node.requestInfo(ctx, master.settings); // Read its last offset before the sync replaces it.
@@ -85,9 +87,9 @@ public final class RoleCommands {
   }
 
   /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
-  static boolean abortsFailover(EngineContext ctx, DataNode node) {
+  static boolean abortsFailover(EngineContext ctx, MonitoredMaster master, DataNode node) {
     if (node.info().isFailingOver()) {
-      ctx.announce(NoticeFactory.node(Level.WARNING, "+abort-pending-failover", node.master, node));
+      master.events.publish(EventName.ABORT_PENDING_FAILOVER, node);
     }
     return node.info().isFailingOver();
   }
@@ -95,21 +97,18 @@ public final class RoleCommands {
   /**
    * Makes a bundled replica that already has this master connect now; REPLICAOF would do nothing.
    */
-  static void resume(EngineContext ctx, DataNode node, DataNode master) {
+  static void resume(EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
     if (node.role().reported() == Role.REPLICA
-        && node.info().replicatesFrom().equals(Optional.of(master.address))
+        && node.info().replicatesFrom().equals(Optional.of(target.address))
         && node.link.canSend(1)) {
-      node.link.send(
-          ctx,
-          new LinkRequest.FenceReplica(epochOf(master), false),
-          node.master.settings.renamedCommands());
+      master.send(node, new LinkRequest.FenceReplica(epochOf(master, target), false));
       node.scheduleInfo();
     }
   }
 
   /** Servers refuse a command whose epoch is lower than one that they have promised. */
-  private static long epochOf(DataNode master) {
-    return Math.max(master.master.configEpoch.value(), ServerViews.promised(master).epoch());
+  private static long epochOf(MonitoredMaster master, DataNode target) {
+    return Math.max(master.configEpoch.value(), ServerViews.promised(target).epoch());
   }
 
   /** Sends the promotion command, followed by INFO to confirm it. */
@@ -122,17 +121,16 @@ public final class RoleCommands {
     if (lead.isEmpty() || chosen != master.node() || chosen.role().reported() != Role.PRIMARY) {
       OptionalLong epoch = lead.stream().mapToLong(l -> l.view().term().epoch()).findAny();
       master.observer.promotionSent(chosen);
-      chosen.link.send(
-          ctx,
+      master.send(
+          chosen,
           new LinkRequest.ChangeRole(
               Optional.empty(),
               settings.enforcedGuard(),
               withoutTransaction,
               epoch,
-              abortsFailover(ctx, chosen)),
-          settings.renamedCommands());
+              abortsFailover(ctx, master, chosen)));
     }
-    lead.ifPresent(request -> chosen.link.send(ctx, request, settings.renamedCommands()));
+    lead.ifPresent(request -> master.send(chosen, request));
     chosen.requestInfo(ctx, settings);
   }
 }

@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.Optional;
 
 /**
@@ -39,11 +38,12 @@ public final class RoleReconciler {
       return;
     }
     DataNode current = master.node();
-    boolean hasLostData = master.isDown() && !current.info().isReplica() && master.hasLostData();
+    boolean hasLostData =
+        master.isDown() && !current.info().isReplica() && master.topology.hasLostData();
     if (hasLostData && isBeingReplaced(ctx, master)) {
-      pause(ctx, current);
+      pause(ctx, master, current);
     } else if (!hasLostData && master.isIdle()) {
-      resume(ctx, current);
+      resume(ctx, master, current);
     }
     for (DataNode node : master.replicas()) {
       if (node.hasInfoSince(ctx.now, master.batchMillis())) {
@@ -64,22 +64,22 @@ public final class RoleReconciler {
 
   private static void reconcile(EngineContext ctx, MonitoredMaster master, DataNode node) {
     boolean isMaster = node.role().reported() == Role.PRIMARY;
-    Optional<LeftAlone> leftAlone = RoleCommands.whyLeftAlone(node, master.current());
+    Optional<LeftAlone> leftAlone = RoleCommands.whyLeftAlone(master, node, master.current());
     if (master.isIdle() && !master.isDown() && node.leaveAlone(leftAlone)) {
       String reason = " reason=" + TextValidator.quoted(leftAlone.orElseThrow().text());
-      ctx.announce(NoticeFactory.node(Level.WARNING, "+slave-left-alone", master, node, reason));
+      master.events.publish(EventName.SLAVE_LEFT_ALONE, node, reason);
     }
-    if (!isMaster || node.isUnrelated() || node.isDetached(ctx.now)) {
-      resume(ctx, node);
+    if (!isMaster || master.topology.isUnrelated(node) || master.isDetached(node)) {
+      resume(ctx, master, node);
     }
     if (!isMaster
         && (node.info().replicatesFrom().isEmpty()
             || node.followsMaster()
-            || RedisFences.holds(node))) {
+            || RedisFences.holds(master, node))) {
       node.roleRetry.reset();
-    } else if (master.isIdle() && !node.isUnrelated() && !node.isDetached(ctx.now)) {
+    } else if (master.isIdle() && !master.topology.isUnrelated(node) && !master.isDetached(node)) {
       if (!isMaster) {
-        correct(ctx, node, isAstray(ctx, master, node), "+fix-slave-config");
+        correct(ctx, master, node, isAstray(ctx, master, node), EventName.FIX_SLAVE_CONFIG);
       } else if (!node.task().beingPromoted()
           && master.nodes().stream().noneMatch(node::isAliasOf)) {
         demote(ctx, master, node);
@@ -99,7 +99,7 @@ public final class RoleReconciler {
         && downAt != EngineTime.NEVER
         && !master.isDown()
         && isConfirmedSince(master, downAt)) {
-      pause(ctx, node);
+      pause(ctx, master, node);
     }
     long usualWait = HELLOS_BEFORE_CORRECTION * ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
     boolean isStable =
@@ -110,7 +110,7 @@ public final class RoleReconciler {
             && !EngineTime.passed(ctx.now, master.votedAt, usualWait);
     boolean isDue =
         isStable || (isBack && isConfirmedSince(master, node.role().since() + ROLE_SEEN_MILLIS));
-    correct(ctx, node, isDue && !expectsSwitch, "+convert-to-slave");
+    correct(ctx, master, node, isDue && !expectsSwitch, EventName.CONVERT_TO_SLAVE);
   }
 
   private static boolean isConfirmedSince(MonitoredMaster master, long moment) {
@@ -132,23 +132,23 @@ public final class RoleReconciler {
     return node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
   }
 
-  private static void correct(EngineContext ctx, DataNode node, boolean isDue, String event) {
-    MonitoredMaster master = node.master;
+  private static void correct(
+      EngineContext ctx, MonitoredMaster master, DataNode node, boolean isDue, EventName event) {
     if (isDue
         && looksSane(ctx, master)
-        && isMyTurn(ctx, node)
+        && isMyTurn(ctx, master, node)
         && node.link.canSend(1)
-        && RoleCommands.replicaOf(ctx, node, master.node())) {
+        && RoleCommands.replicaOf(ctx, master, node, master.node())) {
       node.roleRetry.sent(ctx.now);
-      ctx.announce(NoticeFactory.node(Level.NOTICE, event, master, node));
+      master.events.publish(event, node);
     }
   }
 
   /** Staggers role corrections by supervisor id, since one REPLICAOF is enough. */
-  private static boolean isMyTurn(EngineContext ctx, DataNode node) {
+  private static boolean isMyTurn(EngineContext ctx, MonitoredMaster master, DataNode node) {
     long needed = Math.max(node.roleRetry.neededSince(ctx.now), node.info().lastLoadingAt());
     return !node.info().isLoading()
-        && ctx.now >= needed + node.master.peersAhead() * ROLE_SEEN_MILLIS
+        && ctx.now >= needed + master.peersAhead() * ROLE_SEEN_MILLIS
         && node.roleRetry.isDue(ctx.now);
   }
 
@@ -161,29 +161,24 @@ public final class RoleReconciler {
   }
 
   /** Starts or renews the pause of a node whose writes would be discarded. */
-  private static void pause(EngineContext ctx, DataNode node) {
-    MonitoredMaster master = node.master;
+  private static void pause(EngineContext ctx, MonitoredMaster master, DataNode node) {
     if (EngineTime.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2)
         && node.link.canSend(1)) {
       boolean isFirst = node.pausedUntil() == EngineTime.NEVER;
       node.pauseUntil(ctx.now + PAUSE_MILLIS);
       // Clients are disconnected only once, and only when there is another master to find.
       boolean disconnectsClients = isFirst && master.peersAhead() == 0 && node != master.node();
-      node.link.send(
-          ctx,
-          new LinkRequest.PauseWrites(PAUSE_MILLIS, disconnectsClients),
-          master.settings.renamedCommands());
+      master.send(node, new LinkRequest.PauseWrites(PAUSE_MILLIS, disconnectsClients));
       if (isFirst) {
-        ctx.announce(NoticeFactory.node(Level.WARNING, "+fence", master, node));
+        master.events.publish(EventName.FENCE, node);
       }
     }
   }
 
-  private static void resume(EngineContext ctx, DataNode node) {
+  private static void resume(EngineContext ctx, MonitoredMaster master, DataNode node) {
     if (node.pausedUntil() != EngineTime.NEVER && node.link.canSend(1)) {
       node.pauseUntil(EngineTime.NEVER);
-      node.link.send(
-          ctx, new LinkRequest.PauseWrites(0, false), node.master.settings.renamedCommands());
+      master.send(node, new LinkRequest.PauseWrites(0, false));
     }
   }
 }

@@ -70,8 +70,9 @@ public final class SelectionContextFactory {
       Occasion occasion,
       boolean isGone,
       boolean offsetFirst) {
-    NodeSnapshot master = NodeSnapshot.of(group.node());
-    List<NodeSnapshot> replicas = group.replicas().stream().map(NodeSnapshot::of).toList();
+    NodeSnapshot master = NodeSnapshot.of(group, group.node());
+    List<NodeSnapshot> replicas =
+        group.replicas().stream().map(node -> NodeSnapshot.of(group, node)).toList();
     boolean byRank = ServerViews.mode(group) != ServerViews.Mode.NONE;
     return new SelectionContext(
         ctx.now,
@@ -94,7 +95,7 @@ public final class SelectionContextFactory {
 
   private static NodeData groupData(
       MonitoredMaster group, NodeSnapshot master, List<NodeSnapshot> replicas) {
-    boolean hasLostData = group.hasLostData();
+    boolean hasLostData = group.topology.hasLostData();
     NodeData seen = hasLostData ? group.node().restartTracker.before() : master.data();
     Stream<NodeSnapshot> others =
         replicas.stream()
@@ -143,19 +144,19 @@ public final class SelectionContextFactory {
                 .filter(r -> r.isReachable() && r.info().isReplica())
                 .toList();
     List<Optional<DataNode>> roots =
-        followers.stream().map(SelectionContextFactory::root).distinct().toList();
+        followers.stream().map(node -> root(group, node)).distinct().toList();
     return (roots.size() == 1 ? roots.get(0) : Optional.<DataNode>empty())
         .filter(root -> root != group.node() && root.isReachable())
         .filter(root -> followers.stream().noneMatch(node -> node.holdsOnlyCopyFor(root)));
   }
 
   /** The master at the end of a node's chain of replicas; empty for a cycle or an outside one. */
-  private static Optional<DataNode> root(DataNode start) {
+  private static Optional<DataNode> root(MonitoredMaster master, DataNode start) {
     Optional<DataNode> node = Optional.of(start);
     for (int i = 0;
-        i <= start.master.replicas().size() && node.filter(n -> n.info().isReplica()).isPresent();
+        i <= master.replicas().size() && node.filter(n -> n.info().isReplica()).isPresent();
         i++) {
-      node = node.flatMap(DataNode::upstream);
+      node = node.flatMap(master.topology::upstream);
     }
     return node.filter(n -> !n.info().isReplica());
   }
@@ -181,6 +182,6 @@ public final class SelectionContextFactory {
     return to.isEmpty()
         ? bestReplica(ctx, master)
         : to.flatMap(master::replica)
-            .filter(r -> ReplicaSelection.isEligible(NodeSnapshot.of(r), selection));
+            .filter(r -> ReplicaSelection.isEligible(NodeSnapshot.of(master, r), selection));
   }
 }

@@ -90,13 +90,12 @@ public final class ServerViews {
   /**
    * The view that a node leads, unless a reachable server of its group has promised a later one.
    */
-  public static Optional<View> ledBy(DataNode node) {
+  public static Optional<View> ledBy(MonitoredMaster master, DataNode node) {
     return node.info()
         .report()
         .filter(Report::leading)
         .flatMap(Report::view)
-        .filter(
-            led -> reachable(node.master).stream().noneMatch(n -> promised(n).isAfter(led.term())));
+        .filter(led -> reachable(master).stream().noneMatch(n -> promised(n).isAfter(led.term())));
   }
 
   /**
@@ -115,7 +114,7 @@ public final class ServerViews {
       boolean isInGroup =
           view.isPresent()
               ? view.get().era() == era
-              : node == master.node() || !master.isAddressReassigned(node);
+              : node == master.node() || !master.topology.isAddressReassigned(node);
       if (isInGroup && !isAlias && master.canOutbid(promised(node).epoch())) {
         servers.add(node);
       }
@@ -168,7 +167,7 @@ public final class ServerViews {
   /**
    * The node as a member. Its address is spelled as in the views, where it may have another name.
    */
-  static Member asMember(DataNode node, List<Member> known) {
+  static Member asMember(MonitoredMaster master, DataNode node, List<Member> known) {
     String own = node.address.toString();
     List<String> addresses = known.stream().map(Member::address).toList();
     String address =
@@ -178,7 +177,7 @@ public final class ServerViews {
                 .filter(
                     text ->
                         Endpoint.parse(text)
-                            .map(node.master::canonicalAddress)
+                            .map(master.topology::canonicalAddress)
                             .equals(Optional.of(node.address)))
                 .findFirst()
                 .orElse(own);
@@ -199,13 +198,18 @@ public final class ServerViews {
     Map<String, Report> promises = new LinkedHashMap<>();
     servers.stream()
         .filter(hasPromised)
-        .forEach(node -> promises.put(asMember(node, known).address(), promise(node, term, known)));
+        .forEach(
+            node ->
+                promises.put(
+                    asMember(master, node, known).address(), promise(master, node, term, known)));
     // A master with a rank has confirmed all writes so far: absent servers can be added later.
     boolean withMaster = hasPromised.test(master.node()) && !rank(master.node()).equals(Rank.NONE);
     boolean isFirstView = mode(master) == Mode.PROMISES && withMaster && known.isEmpty();
     Stream<Member> initial =
         known.isEmpty()
-            ? servers.stream().filter(n -> !isFirstView || !n.isDown()).map(n -> asMember(n, known))
+            ? servers.stream()
+                .filter(n -> !isFirstView || !n.isDown())
+                .map(n -> asMember(master, n, known))
             : known.stream();
     int k = Math.max(1, master.settings.enforcedGuard().syncReplicas());
     return new ViewChange(term, promises, new ReplicaSet(k, initial.toList()), Set.copyOf(known));
@@ -215,16 +219,16 @@ public final class ServerViews {
    * A node's last INFO as a promise. Before its first promise a server is a witness if it has a
    * rank, or if it has data and is of a release without ranks.
    */
-  static Report promise(DataNode node, Term term, List<Member> known) {
+  static Report promise(MonitoredMaster master, DataNode node, Term term, List<Member> known) {
     Report last = node.info().report().orElseThrow();
     boolean witness =
         hasPromised(node)
             ? last.witness()
             : !last.rank().equals(Rank.NONE)
                 || (node.info().keys().orElse(0) > 0
-                    && node.master.nodes().stream().allMatch(n -> rank(n).equals(Rank.NONE)));
+                    && master.nodes().stream().allMatch(n -> rank(n).equals(Rank.NONE)));
     return new Report(
-        asMember(node, known).id(),
+        asMember(master, node, known).id(),
         term,
         last.view(),
         last.rank(),

@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -13,7 +13,6 @@ import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import java.util.Optional;
 
@@ -31,13 +30,13 @@ public final class Switchover {
 
   /** Starts a switchover for an operator. No failover may be in progress. */
   public static void begin(EngineContext ctx, MonitoredMaster master, Event.Switchover request) {
-    Optional<Endpoint> to = request.to().map(master::canonicalAddress);
+    Optional<Endpoint> to = request.to().map(master.topology::canonicalAddress);
     Optional<String> refusal = refusal(ctx, master, to);
     if (refusal.isPresent()) {
       ctx.answer(request.requestId(), new EngineReply.Refused(refusal.get()));
       return;
     }
-    String wanted = to.map(t -> " to " + NoticeFactory.hostAndPort(ctx.announced(t))).orElse("");
+    String wanted = to.map(t -> " to " + master.events.words(t)).orElse("");
     begin(ctx, master, request.requestId(), to, request.timeoutMillis(), wanted);
   }
 
@@ -58,8 +57,7 @@ public final class Switchover {
 
   /** Starts the switchover of a {@link Failback}, which has already checked the target. */
   static void failBack(EngineContext ctx, MonitoredMaster master, DataNode to) {
-    String details =
-        " to " + NoticeFactory.hostAndPort(ctx.announced(to.address)) + " reason=\"failback\"";
+    String details = " to " + master.events.words(to.address) + " reason=\"failback\"";
     begin(ctx, master, 0, Optional.of(to.address), UNATTENDED_MILLIS, details);
   }
 
@@ -71,7 +69,7 @@ public final class Switchover {
       long millis,
       String details) {
 
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+switchover", master, details));
+    master.events.publish(EventName.SWITCHOVER, details);
     Candidacy.start(ctx, master, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
     master.scheduleEvaluation();
   }
@@ -105,7 +103,8 @@ public final class Switchover {
     if (wanted.isEmpty()) {
       return Optional.of("NOGOODSLAVE " + to.get() + " is not a replica of this master");
     }
-    return ReplicaSelection.whyIneligible(NodeSnapshot.of(wanted.get()).asRequested(), selection)
+    return ReplicaSelection.whyIneligible(
+            NodeSnapshot.of(master, wanted.get()).asRequested(), selection)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 
@@ -127,7 +126,7 @@ public final class Switchover {
       FailoverAbort.abort(
           ctx,
           master,
-          "-failover-abort-master-timeout",
+          EventName.ABORT_MASTER_TIMEOUT,
           stage instanceof Electing
               ? "no majority agreed in time"
               : "the replica did not catch up in time");

@@ -1,12 +1,11 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.SwitchoverVote;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
@@ -115,8 +114,8 @@ public final class SwitchoverRecovery {
           .forEach(DataNode::scheduleInfo);
     } else if (master.node().role().reported() == Role.PRIMARY && former.link.canSend(1)) {
       master.endSwitchoverVote();
-      if (RoleCommands.replicaOf(ctx, former, master.node())) {
-        ctx.announce(NoticeFactory.node(Level.NOTICE, "+convert-to-slave", master, former));
+      if (RoleCommands.replicaOf(ctx, master, former, master.node())) {
+        master.events.publish(EventName.CONVERT_TO_SLAVE, former);
       }
     }
   }

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.quorum.Epoch;
@@ -96,7 +95,7 @@ public final class VoteHandler {
             : master.votes;
     if (!after.equals(master.votes)) {
       master.vote(after);
-      effects.add(new Effect.Announce(NoticeFactory.vote(master, candidate, asked)));
+      effects.add(new Effect.Announce(master.events.vote(candidate, asked)));
       if (!candidate.equals(ctx.myId)) {
         LeaderElection.supersededBy(ctx, master, candidate, asked);
       }
@@ -127,13 +126,8 @@ public final class VoteHandler {
   }
 
   /** Processes a peer's answer to this supervisor's query. */
-  public void answered(PeerSupervisor peer, Event.IsDownAnswered answer) {
-    Optional<PeerState> found = peer.stateOf(answer.masterId());
-    if (found.isEmpty()) {
-      return; // The master was removed meanwhile.
-    }
-    PeerState peerState = found.get();
-    MonitoredMaster master = peerState.master();
+  public void answered(MonitoredMaster master, PeerState peerState, Event.IsDownAnswered answer) {
+    PeerSupervisor peer = peerState.peer;
     boolean isAboutPresent = peerState.answered(ctx.now, answer.down());
     boolean named = !answer.leader().equals(NO_VOTE);
     if (isAboutPresent) {

@@ -23,10 +23,7 @@ final class WritePause {
     if (node.link.canSend(1)) {
       boolean mustFollow =
           master.drain() instanceof Pausing pausing && mustLoseNothing(master, pausing);
-      node.link.send(
-          ctx,
-          new LinkRequest.PauseWrites(millis, false, mustFollow),
-          master.settings.renamedCommands());
+      master.send(node, new LinkRequest.PauseWrites(millis, false, mustFollow));
     }
   }
 

@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.HostName;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
@@ -27,7 +27,6 @@ import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.quorum.Epoch;
@@ -96,14 +95,14 @@ final class OperatorCommands {
 
   static void announceMonitored(EngineContext ctx, MonitoredMaster master) {
     String quorum = " quorum " + master.settings.quorum();
-    ctx.announce(NoticeFactory.master(Level.WARNING, "+monitor", master, quorum));
+    master.events.publish(EventName.MONITOR, quorum);
   }
 
   void remove(Event.Remove command) {
     Optional<MonitoredMaster> master = find(command.requestId(), command.name());
     master.ifPresent(
         p -> {
-          ctx.announce(NoticeFactory.master(Level.WARNING, "-monitor", p));
+          p.events.publish(EventName.UNMONITOR);
           PlannedFailover.cancel(ctx, p);
           FailoverPauses.answer(ctx, p);
           RemovalHandler.answer(ctx, p, new EngineReply.Refused(NO_SUCH_MASTER));
@@ -129,7 +128,7 @@ final class OperatorCommands {
             || !before.renamedCommands().equals(master.settings.renamedCommands())) {
           master.nodes().forEach(node -> node.link.closeAll(ctx));
         }
-        ctx.announce(NoticeFactory.master(Level.WARNING, "+set", master, " " + applied.shown()));
+        master.events.publish(EventName.SET, " " + applied.shown());
         master.observer.noteDuringOutage(Account.What.SETTING_CHANGED, "", applied.shown());
         i += applied.consumed();
       }
@@ -157,10 +156,11 @@ final class OperatorCommands {
     for (String name : command.names()) {
       Optional<MonitoredMaster> master = directory.master(name);
       if (master.isPresent()) {
-        List.copyOf(master.get().peerStates()).forEach(directory::removePeer);
+        List.copyOf(master.get().peerStates())
+            .forEach(state -> directory.removePeer(master.get(), state));
         master.get().reset();
         master.get().scheduleEvaluation();
-        ctx.announce(NoticeFactory.master(Level.WARNING, "+reset-master", master.get()));
+        master.get().events.publish(EventName.RESET_MASTER);
         count++;
       }
     }
@@ -200,8 +200,7 @@ final class OperatorCommands {
   }
 
   /** Starts a switchover that a master requested because it is shutting down. */
-  void handOver(DataNode node, HandoverRequest farewell) {
-    MonitoredMaster master = node.master;
+  void handOver(MonitoredMaster master, DataNode node, HandoverRequest farewell) {
     boolean isAddressed =
         farewell.supervisor().equals(ctx.myId)
             && farewell.primaryName().equals(master.name)
@@ -303,8 +302,8 @@ final class OperatorCommands {
       if (address.equals(new Endpoint(name, address.port()))) {
         Endpoint before = new Endpoint(from, address.port());
         Endpoint now = new Endpoint(to, address.port());
-        ctx.announce(NoticeFactory.switched(master, before, now));
-        NoticeFactory.reconfiguration(ctx, master, false, before, now).ifPresent(ctx::emit);
+        master.events.switched(before, now);
+        master.events.reconfiguration(false, before, now).ifPresent(ctx::emit);
       }
     }
   }

@@ -48,7 +48,7 @@ final class RuleRunner {
     if (scheduled instanceof MonitoredMaster master) {
       evaluate(master, deadline);
     } else if (scheduled instanceof PeerSupervisor peer) {
-      heartbeats.run(peer, deadline);
+      heartbeats.run(peer, directory.mastersOf(peer), deadline);
     } else {
       throw new AssertionError("no rules for " + scheduled);
     }

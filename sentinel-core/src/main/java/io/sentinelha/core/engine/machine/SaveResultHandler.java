@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -33,11 +33,7 @@ final class SaveResultHandler {
    */
   void failed(Event.SaveFailed e) {
     if (!ctx.durability.isFailing()) {
-      ctx.announce(
-          new Notice(
-              Notice.Level.WARNING,
-              "-state-save-failed",
-              "reason=" + TextValidator.quoted(e.reason())));
+      ctx.announce(EventName.STATE_SAVE_FAILED.with("reason=" + TextValidator.quoted(e.reason())));
     }
     for (MonitoredMaster master : directory.masters()) {
       if (!ctx.durability.isSaved(master.votedVersion)) {
@@ -53,7 +49,7 @@ final class SaveResultHandler {
     boolean wasFailing = ctx.durability.isFailing();
     ctx.emitAll(ctx.durability.onSaved(e.version(), ctx.now));
     if (wasFailing && !ctx.durability.isFailing()) {
-      ctx.announce(new Notice(Notice.Level.NOTICE, "+state-saved", ""));
+      ctx.announce(EventName.STATE_SAVED.with(""));
     }
     for (MonitoredMaster master : directory.masters()) {
       DurableState.Primary was = before.get(master.name);

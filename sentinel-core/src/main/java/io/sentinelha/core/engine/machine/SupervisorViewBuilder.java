@@ -101,8 +101,12 @@ final class SupervisorViewBuilder {
 
   private Map<Endpoint, String> zones(MonitoredMaster master) {
     Map<Endpoint, String> zones = new LinkedHashMap<>();
-    master.nodes().forEach(node -> zones.put(ctx.announced(node.address), ZoneLookup.of(node)));
-    master.peerStates().forEach(p -> zones.put(ctx.announced(p.peer.address), ZoneLookup.of(p)));
+    master
+        .nodes()
+        .forEach(node -> zones.put(ctx.announced(node.address), ZoneLookup.of(master, node)));
+    master
+        .peerStates()
+        .forEach(p -> zones.put(ctx.announced(p.peer.address), ZoneLookup.of(master, p)));
     zones.values().removeIf(String::isEmpty);
     return zones.isEmpty() ? Map.of() : Collections.unmodifiableMap(zones);
   }

@@ -15,11 +15,10 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A master or a replica as this supervisor knows it. The state is held in immutable records, which
- * only this class replaces.
+ * only this package replaces.
  */
 public final class DataNode {
 
@@ -37,7 +36,7 @@ public final class DataNode {
   /** A replica's INFO is used for three periods, and compared with a sample before it. */
   private static final long LOGGED_INFO_PERIODS = 4;
 
-  public final MonitoredMaster master;
+  final GroupHandle group;
   public final Endpoint address;
   public final MonitorLink link;
   public final HelloSchedule hello = new HelloSchedule();
@@ -59,13 +58,13 @@ public final class DataNode {
   /** Whether the node has not been seen replicating from the master since the last failover. */
   private boolean awaitsRepointing;
 
-  private Affiliation affiliation = Affiliation.UNKNOWN;
+  Affiliation affiliation = Affiliation.UNKNOWN;
 
   /** Whether it was ever the group's master, so that clients may still write to its address. */
-  private boolean hasBeenMaster;
+  boolean hasBeenMaster;
 
   /** Whether it holds data of the group that the master has never received. */
-  private boolean holdsOnlyCopy;
+  boolean holdsOnlyCopy;
 
   private Optional<LeftAlone> leftAlone = Optional.empty();
   private NodeHealth health = NodeHealth.UNKNOWN;
@@ -75,12 +74,12 @@ public final class DataNode {
   private GuardPoll guardPoll = new GuardPoll(EngineTime.NEVER, EngineTime.NEVER, false);
   private WritePause writePause = new WritePause(EngineTime.NEVER, EngineTime.NEVER);
 
-  DataNode(EngineContext ctx, MonitoredMaster master, Endpoint address, Role assumed, LinkId link) {
-    this.master = master;
+  DataNode(GroupHandle group, Endpoint address, Role assumed, LinkId link, long now) {
+    this.group = group;
     this.address = address;
-    this.link = new MonitorLink(link, Audience.DATA_NODE, ctx.now);
+    this.link = new MonitorLink(link, Audience.DATA_NODE, now);
     this.hasBeenMaster = assumed == Role.PRIMARY;
-    this.role = new ObservedRole(assumed, ctx.now, false, ctx.now, false, false);
+    this.role = new ObservedRole(assumed, now, false, now, false, false);
   }
 
   public LastInfo info() {
@@ -89,12 +88,6 @@ public final class DataNode {
 
   public NodeData data() {
     return info.data();
-  }
-
-  /** Whether an unrelated server has taken its address. */
-  public boolean isUnrelated() {
-    return this != master.node()
-        && (affiliation == Affiliation.UNRELATED || master.isAddressReassigned(this));
   }
 
   /** Whether clients that missed a failover may take it for the master. */
@@ -123,10 +116,6 @@ public final class DataNode {
     return isNew;
   }
 
-  void holdsOnlyCopy(boolean value) {
-    holdsOnlyCopy = value;
-  }
-
   public String infoText() {
     return infoText;
   }
@@ -136,8 +125,8 @@ public final class DataNode {
   }
 
   /** Logs the offset in the master's last INFO, dated by the request: the reply may be late. */
-  public void logOffset(long infoPeriod) {
-    long keptMillis = master.settings.priorityMaxLagMillis() + LOGGED_INFO_PERIODS * infoPeriod;
+  public void logOffset(long infoPeriod, PrimarySettings settings) {
+    long keptMillis = settings.priorityMaxLagMillis() + LOGGED_INFO_PERIODS * infoPeriod;
     if (infoRequestedAt() != EngineTime.NEVER) {
       info.history().ifPresent(own -> offsets = offsets.with(own, infoRequestedAt(), keptMillis));
     }
@@ -293,10 +282,9 @@ public final class DataNode {
     return hello.answered(ctx, accepted ? period : Math.min(period, REFUSED_HELLO_MILLIS));
   }
 
-  /** Applies an INFO reply, except for the role in it. */
-  public void applyInfo(NodeInfo reply, long now) {
+  void apply(LastInfo updated, NodeInfo reply) {
     LastInfo before = info;
-    info = before.updatedBy(reply, address, master, now);
+    info = updated;
     infoText = reply.text();
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
@@ -304,7 +292,7 @@ public final class DataNode {
       affiliation = before.runId().isEmpty() ? affiliation : affiliation.afterRestart();
     }
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
-      followsSince(now);
+      followsSince(info.receivedAt());
     }
     if (followsMaster()) {
       role =
@@ -313,82 +301,11 @@ public final class DataNode {
     if (followsMaster() && reply.role().equals(Optional.of(Role.REPLICA))) {
       awaitsRepointing = false;
     }
-    boolean lostMaster = before.replicationUp() && !info.replicationUp() && followsMaster();
-    if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
-      master
-          .node()
-          .scheduleInfo(); // The master may have been demoted, or restarted with less data.
-    }
-
-    boolean hasNewData =
-        (info.replicationUp() && upstream().filter(n -> n.holdsOnlyCopy).isEmpty())
-            || !data().hasKeys()
-            || (affiliation == Affiliation.NEWCOMER && data().startedEmpty());
-    holdsOnlyCopy &= !hasNewData;
-    if (this == master.node()) {
-      affiliation = Affiliation.MEMBER;
-      restartTracker.masterReported(info, now);
-    } else {
-      affiliation =
-          affiliation.updatedBy(info, isRelated(before), isLinkedOutside(), hasBeenMaster);
-      if (info.replicationUp() && data().hasIdOf(master.node().data())) {
-        master.node().restartTracker.replicaSynced(address);
-      }
-    }
-    master.noteOnlyCopies(this);
   }
 
-  private boolean isRelated(LastInfo before) {
-    boolean hasJustLoaded = before.isLoading() || !before.runId().equals(info.runId());
-    return affiliation == Affiliation.MEMBER
-        || (affiliation == Affiliation.NEWCOMER
-            && hasJustLoaded
-            && data().progressIn(before.data()).isPresent())
-        || (info.isReplica() && followsMaster())
-        || data().progressIn(master.node().data()).isPresent();
-  }
-
-  /** Without the master's replication ID, a link to it under another name would look the same. */
-  private boolean isLinkedOutside() {
-    Stream<Endpoint> linked =
-        info.isReplica()
-            ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
-            : info.attached().stream();
-    return master.node().data().history().isPresent() && linked.anyMatch(at -> !master.has(at));
-  }
-
-  /** The group's node that this replica replicates from, possibly under another name. */
-  public Optional<DataNode> upstream() {
-    if (!info.isReplica()) {
-      return Optional.empty();
-    }
-    return master.nodes().stream()
-        .filter(n -> n != this)
-        .filter(n -> info.replicatesFrom().equals(Optional.of(n.address)))
-        .findFirst()
-        .or(
-            () ->
-                master.nodes().stream()
-                    .filter(
-                        n ->
-                            info.replicationUp() && !n.info.isReplica() && data().hasIdOf(n.data()))
-                    .findFirst());
-  }
-
-  /** Whether it is configured to replicate from a server outside the group. */
-  public boolean hasOutsideMaster() {
-    return info.isReplica()
-        && info.replicatesFrom().filter(at -> at.isReachable() && !master.has(at)).isPresent()
-        && upstream().isEmpty();
-  }
-
-  /**
-   * Whether failovers are paused and this replica has left the master, though no failover explains
-   * that. An operator did it, so its role is left alone until the pause ends.
-   */
-  public boolean isDetached(long now) {
-    return master.pause.isActive(now)
-        && this != master.node()
+  /** Whether this replica has left the master, though no failover explains that. */
+  boolean hasLeftMaster() {
+    return !isMaster()
         && !awaitsRepointing
         && !task.beingPromoted()
         && task.reconfiguration() == NodeTask.Reconfiguration.NONE
@@ -409,7 +326,7 @@ public final class DataNode {
    * its hellos regardless: if it stays blocked, that is how it is marked as down.
    */
   public boolean blocksHellos() {
-    return info.isFailingOver() && this != master.node();
+    return info.isFailingOver() && !isMaster();
   }
 
   /** Whether the node reports the replica role and names the group's master. */
@@ -418,13 +335,18 @@ public final class DataNode {
   }
 
   public boolean followsMaster() {
-    return info.replicatesFrom().equals(Optional.of(master.node().address));
+    return info.replicatesFrom().equals(Optional.of(group.master));
+  }
+
+  /** Whether it is the group's master by the configuration, whatever it reports. */
+  boolean isMaster() {
+    return address.equals(group.master);
   }
 
   /** The node reports a different role; {@code returned} if in its first reply after an outage. */
   public void changedRole(Role applyInfo, boolean returned, long now) {
     role = role.changed(applyInfo, returned, now);
-    if (this != master.node()) {
+    if (!isMaster()) {
       followsSince(now);
     }
   }

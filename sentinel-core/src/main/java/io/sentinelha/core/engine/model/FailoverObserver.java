@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.StateCodec;
-import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -17,11 +16,6 @@ import java.util.Optional;
  * decision depends on it.
  */
 public interface FailoverObserver {
-
-  @FunctionalInterface
-  interface Factory {
-    FailoverObserver make(EngineContext ctx, MonitoredMaster master);
-  }
 
   // Failure detection.
 

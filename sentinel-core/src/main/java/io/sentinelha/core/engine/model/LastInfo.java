@@ -10,6 +10,7 @@ import io.sentinelha.quorum.view.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /**
  * A node's last INFO reply. Where the reply omits a field, an earlier value may remain: a promoted
@@ -59,6 +60,19 @@ public record LastInfo(
     NodeData data,
     long promotedAt) {
 
+  /**
+   * The state of a full sync that a replica has not finished. The replica's INFO is not enough to
+   * know it: Redis reports a sync as soon as it has sent SYNC, even if the master then refuses, and
+   * stops reporting one that broke off.
+   */
+  public enum FullSync {
+    NONE,
+    /** The replica reported a sync, and the master's INFO has not confirmed or refuted it yet. */
+    REQUESTED,
+    /** The master listed the replica during the sync. */
+    ACCEPTED
+  }
+
   private static final int DEFAULT_PRIORITY = 100;
 
   static final LastInfo NONE =
@@ -91,16 +105,21 @@ public record LastInfo(
           NodeData.UNKNOWN,
           EngineTime.NEVER);
 
-  LastInfo updatedBy(NodeInfo reply, Endpoint address, MonitoredMaster group, long now) {
-    Optional<Endpoint> master =
-        reply.primary().map(group::canonicalAddress).or(() -> replicatesFrom);
+  LastInfo updatedBy(
+      NodeInfo reply,
+      Endpoint address,
+      UnaryOperator<Endpoint> canonical,
+      Endpoint groupMaster,
+      LastInfo ofMaster,
+      long now) {
+    Optional<Endpoint> master = reply.primary().map(canonical).or(() -> replicatesFrom);
     boolean isMaster = reply.role().equals(Optional.of(Role.PRIMARY));
     long replicaOffset = reply.replicaOffset().orElse(offset);
     // A promoted replica no longer reports its refusal, which holds as long as it has data.
     boolean stillKeepsMore =
         masterLostWrites
             && isMaster
-            && master.equals(Optional.of(group.node().address))
+            && master.equals(Optional.of(groupMaster))
             && reply.keys().orElse(0) > 0;
     boolean isSameProcess = reply.runId().orElse(runId).equals(runId);
     long promoted = isReplica ? now : promotedAt;
@@ -112,7 +131,7 @@ public record LastInfo(
         reply.report(),
         reply.fencedIn(),
         reply.goodReplicas().orElse(-1),
-        reply.replicas().stream().map(group::canonicalAddress).toList(),
+        reply.replicas().stream().map(canonical).toList(),
         master,
         reply.linkUp().orElse(replicationUp),
         reply.linkDownSeconds() * 1_000,
@@ -124,7 +143,7 @@ public record LastInfo(
         reply.isIncomplete(),
         reply.isLoading(),
         reply.isLoading() ? now : lastLoadingAt,
-        FullSync.after(this, reply, address, group.node().info()),
+        fullSyncAfter(reply, address, ofMaster),
         reply.isLongUp(),
         reply.isInCluster(),
         reply.keys().isPresent() ? reply.keys() : keys,
@@ -132,6 +151,24 @@ public record LastInfo(
         reply.role().equals(Optional.of(Role.REPLICA)),
         data.updatedBy(reply, isSameProcess),
         isMaster && isSameProcess ? promoted : EngineTime.NEVER);
+  }
+
+  private FullSync fullSyncAfter(NodeInfo reply, Endpoint address, LastInfo master) {
+    // A sync that finished between two replies has changed the replication ID or the offset.
+    boolean hasEnded =
+        reply.role().equals(Optional.of(Role.PRIMARY))
+            || reply.linkUp().orElse(false)
+            || !reply.history().equals(history);
+    FullSync state = hasEnded ? FullSync.NONE : fullSync;
+    if (state == FullSync.REQUESTED && master.receivedAt >= receivedAt) {
+      // A master with another ID may have restarted, and forgotten a sync that it had accepted.
+      if (master.attached.contains(address)) {
+        state = FullSync.ACCEPTED;
+      } else if (master.history.map(History::id).equals(history.map(History::id))) {
+        state = FullSync.NONE;
+      }
+    }
+    return state == FullSync.NONE && reply.isSyncing() ? FullSync.REQUESTED : state;
   }
 
   /** Whether the replica began a full sync, and still has the data from before it. */

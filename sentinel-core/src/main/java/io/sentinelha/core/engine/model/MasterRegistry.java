@@ -14,22 +14,26 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The registry of monitored masters and peers, indexed by name, address, id and link. */
 public final class MasterRegistry {
 
   private final EngineContext ctx;
-  private final FailoverObserver.Factory observers;
+  private final BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers;
   private final NodeIndex nodes = new NodeIndex();
   private final Map<String, MonitoredMaster> masters = new LinkedHashMap<>();
+  private final Map<Long, MonitoredMaster> byId = new HashMap<>();
   private final Map<String, PeerSupervisor> peers = new LinkedHashMap<>();
   private final Map<LinkId, PeerSupervisor> peerByLink = new HashMap<>();
   private final Map<Endpoint, MonitoredMaster> byAddress = new HashMap<>();
   private long indexVersion = -1;
 
-  public MasterRegistry(EngineContext ctx, FailoverObserver.Factory observers) {
+  public MasterRegistry(
+      EngineContext ctx, BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
     this.ctx = ctx;
     this.observers = observers;
   }
@@ -44,6 +48,19 @@ public final class MasterRegistry {
 
   public Optional<MonitoredMaster> master(String name) {
     return Optional.ofNullable(masters.get(name));
+  }
+
+  public Optional<MonitoredMaster> master(long id) {
+    return Optional.ofNullable(byId.get(id));
+  }
+
+  public MonitoredMaster masterOf(DataNode node) {
+    return Objects.requireNonNull(byId.get(node.group.id));
+  }
+
+  /** The masters that share the link to a peer. */
+  public List<MonitoredMaster> mastersOf(PeerSupervisor peer) {
+    return peer.masterIds.stream().map(id -> Objects.requireNonNull(byId.get(id))).toList();
   }
 
   /** Finds a master by the address that peers use: during a failover, the former one. */
@@ -64,6 +81,7 @@ public final class MasterRegistry {
   public MonitoredMaster add(DurableState.Primary from) {
     MonitoredMaster master = make(ctx.newMasterId(), from, ctx.newLink());
     masters.put(master.name, master);
+    byId.put(master.id, master);
     from.replicas().forEach(master::addReplica);
     from.peers().forEach(peer -> addPeer(master, peer.runId(), peer.address()));
     ctx.addressesChanged();
@@ -78,8 +96,9 @@ public final class MasterRegistry {
   public void remove(MonitoredMaster master) {
     master.observer.close("an operator removed the master");
     masters.remove(master.name);
-    List.copyOf(master.peerStates()).forEach(this::removePeer);
-    master.dropNodes();
+    byId.remove(master.id);
+    List.copyOf(master.peerStates()).forEach(state -> removePeer(master, state));
+    master.topology.dropAll();
     ctx.addressesChanged();
     ctx.timers.cancel(master);
     ctx.durability.change();
@@ -93,17 +112,17 @@ public final class MasterRegistry {
       peers.put(runId, peer);
       peerByLink.put(peer.link.id, peer);
     }
-    PeerState peerState = PeerState.discovered(ctx, master, peer);
+    PeerState peerState = new PeerState(peer, ctx.now);
     master.addPeerState(peerState);
     ctx.timers.set(peer, ctx.now);
     return peerState;
   }
 
   /** Removes a peer from one master, and closes its link if no other master uses it. */
-  public void removePeer(PeerState peerState) {
+  public void removePeer(MonitoredMaster master, PeerState peerState) {
     PeerSupervisor peer = peerState.peer;
-    peerState.master().removePeerState(peerState);
-    if (peer.isUnused()) {
+    master.removePeerState(peerState);
+    if (peer.references() == 0) {
       peers.remove(peer.runId, peer);
       peerByLink.remove(peer.link.id);
       peer.link.closeAll(ctx);
@@ -112,7 +131,7 @@ public final class MasterRegistry {
   }
 
   public void removePeerEverywhere(PeerSupervisor peer) {
-    List.copyOf(peer.peerStates()).forEach(this::removePeer);
+    mastersOf(peer).forEach(master -> removePeer(master, master.stateOf(peer).orElseThrow()));
   }
 
   /** Applies a peer's new address to the other masters, and returns how many were updated. */
@@ -122,7 +141,7 @@ public final class MasterRegistry {
       Optional<PeerState> stale =
           other.peerState(moved.runId).filter(o -> o.peer != moved && other != master);
       if (stale.isPresent()) {
-        removePeer(stale.get());
+        removePeer(other, stale.get());
         addPeer(other, moved.runId, moved.address);
         updated++;
       }
@@ -159,6 +178,7 @@ public final class MasterRegistry {
     for (int i = 0; i < count; i++) {
       MonitoredMaster master = checkpoint(archive, at(monitored, i));
       masters.put(master.name, master);
+      byId.put(master.id, master);
     }
     checkpointPeers(archive);
     for (MonitoredMaster master : masters.values()) {
@@ -193,7 +213,6 @@ public final class MasterRegistry {
     for (int i = 0; i < count; i++) {
       PeerSupervisor peer = PeerSupervisor.checkpoint(ctx, archive, at(linked, i));
       peerByLink.put(peer.link.id, peer);
-      checkpointPeerStates(archive, peer);
     }
     List<LinkId> named =
         archive.list(LinkId.class, peers.values().stream().map(p -> p.link.id).toList());
@@ -202,24 +221,9 @@ public final class MasterRegistry {
     }
   }
 
-  private void checkpointPeerStates(StateCodec archive, PeerSupervisor peer) {
-    List<PeerState> known = List.copyOf(peer.peerStates());
-    int count = archive.integer(known.size());
-    for (int i = 0; i < count; i++) {
-      long id = archive.number(at(known, i).map(o -> o.master().id).orElse(0L));
-      PeerState peerState = at(known, i).orElseGet(() -> new PeerState(requireMaster(id), peer));
-      peerState.checkpoint(archive);
-      peer.add(peerState);
-    }
-  }
-
   /** Empty while loading, when the list has no elements yet. */
   private static <T> Optional<T> at(List<T> all, int i) {
     return i < all.size() ? Optional.of(all.get(i)) : Optional.empty();
-  }
-
-  private MonitoredMaster requireMaster(long id) {
-    return masters.values().stream().filter(p -> p.id == id).findFirst().orElseThrow();
   }
 
   private PeerSupervisor requirePeer(LinkId link) {

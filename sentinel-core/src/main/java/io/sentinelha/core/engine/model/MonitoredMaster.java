@@ -1,13 +1,13 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LinkId;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -52,11 +53,11 @@ public final class MonitoredMaster extends Schedulable {
   public final CandidacySchedule candidacy = new CandidacySchedule();
 
   public final FailoverObserver observer;
+  public final Topology topology;
+  public final GroupEvents events;
 
   private final EngineContext ctx;
-  private final NodeIndex registry;
-  private DataNode node;
-  private final Map<Endpoint, DataNode> replicas = new LinkedHashMap<>();
+
   private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
   private Failover failover = Failover.IDLE;
 
@@ -114,35 +115,23 @@ public final class MonitoredMaster extends Schedulable {
       DurableState.Primary from,
       LinkId link,
       NodeIndex registry,
-      FailoverObserver.Factory observers) {
+      BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
     this.ctx = ctx;
-    this.registry = registry;
+
     this.id = id;
-    this.observer = observers.make(ctx, this);
+    this.observer = observers.apply(ctx, this);
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
     this.settings = from.settings();
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
-    this.node = createNode(from.address(), Role.PRIMARY, link);
-  }
-
-  /** Creates a node and registers its link. */
-  private DataNode createNode(Endpoint address, Role assumed, LinkId link) {
-    DataNode met = new DataNode(ctx, this, address, assumed, link);
-    registry.add(met);
-    return met;
-  }
-
-  private void drop(DataNode gone) {
-    gone.link.closeAll(ctx);
-    registry.remove(gone);
+    this.topology = new Topology(ctx, registry, id, from.address(), link);
+    this.events = new GroupEvents(ctx, name, topology, () -> settings);
   }
 
   /** Saves or loads everything but the constructor's arguments and the peer states. */
   void checkpoint(StateCodec archive) {
-    node.checkpoint(archive);
-    checkpointReplicas(archive);
+    topology.checkpoint(archive);
     settings = archive.value(PrimarySettings.class, settings);
     configEpoch = archive.value(Epoch.class, configEpoch);
     votes = archive.value(Votes.class, votes);
@@ -181,26 +170,13 @@ public final class MonitoredMaster extends Schedulable {
     ctx.timers.checkpoint(archive, this);
   }
 
-  private void checkpointReplicas(StateCodec archive) {
-    List<Endpoint> addresses = archive.list(Endpoint.class, List.copyOf(replicas.keySet()));
-    List<LinkId> links =
-        archive.list(LinkId.class, replicas.values().stream().map(r -> r.link.id).toList());
-    for (int i = 0; i < addresses.size(); i++) {
-      Endpoint address = addresses.get(i);
-      LinkId link = links.get(i);
-      replicas.computeIfAbsent(address, a -> createNode(a, Role.REPLICA, link)).checkpoint(archive);
-    }
-  }
-
-  /** Peer states are stored with their peers; this stores only their order. */
+  /** Saves or loads the peer states, after the peers themselves. */
   void checkpointPeerStates(StateCodec archive, Function<LinkId, PeerSupervisor> peers) {
     List<LinkId> order =
         archive.list(LinkId.class, peerStates.values().stream().map(o -> o.peer.link.id).toList());
-    if (archive.isLoading()) {
-      for (LinkId link : order) {
-        PeerSupervisor peer = peers.apply(link);
-        peerStates.put(peer.runId, peer.stateOf(id).orElseThrow());
-      }
+    for (LinkId link : order) {
+      PeerSupervisor peer = peers.apply(link);
+      peerStates.computeIfAbsent(peer.runId, any -> new PeerState(peer, 0)).checkpoint(archive);
     }
   }
 
@@ -212,28 +188,38 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   public DataNode node() {
-    return node;
+    return topology.master();
   }
 
   public Collection<DataNode> replicas() {
-    return replicas.values();
+    return topology.replicas();
   }
 
   public Optional<DataNode> replica(Endpoint address) {
-    return Optional.ofNullable(replicas.get(address));
-  }
-
-  /** Whether a node is known by this address. */
-  public boolean has(Endpoint address) {
-    return address.equals(node.address) || replicas.containsKey(address);
+    return topology.replica(address);
   }
 
   /** The master and its replicas. */
   public List<DataNode> nodes() {
-    List<DataNode> all = new ArrayList<>(1 + replicas.size());
-    all.add(node);
-    all.addAll(replicas.values());
-    return all;
+    return topology.nodes();
+  }
+
+  /**
+   * Whether failovers are paused and this replica has left the master, though no failover explains
+   * that. An operator did it, so its role is left alone until the pause ends.
+   */
+  public boolean isDetached(DataNode replica) {
+    return pause.isActive(ctx.now) && replica.hasLeftMaster();
+  }
+
+  /** Sends a request to a data node, under the group's names for the commands. */
+  public void send(DataNode node, LinkRequest request) {
+    node.link.send(ctx, request, settings.renamedCommands());
+  }
+
+  /** The state of a peer for this master; empty if its id now belongs to another address. */
+  public Optional<PeerState> stateOf(PeerSupervisor peer) {
+    return peerState(peer.runId).filter(state -> state.peer == peer);
   }
 
   public Collection<PeerState> peerStates() {
@@ -267,46 +253,11 @@ public final class MonitoredMaster extends Schedulable {
 
   /** The master: the promoted replica once its promotion is confirmed. */
   public DataNode current() {
-    return failover instanceof Failover.Reconfiguring r ? r.promoted() : node;
+    return failover instanceof Failover.Reconfiguring r ? r.promoted() : node();
   }
 
   public Endpoint address() {
     return current().address;
-  }
-
-  /**
-   * Whether the master restarted without data that a replica still has, and could take over with.
-   */
-  public boolean hasLostData() {
-    if (node.info().isLoading()) {
-      return false;
-    }
-    // A master that is down must not count as up just because its INFO is newer than the replica's.
-    long since =
-        node.isDown()
-            ? Math.min(node.info().receivedAt(), node.health().downSince())
-            : node.info().receivedAt();
-    for (DataNode r : replicas.values()) {
-      if (node.restartTracker.provesLoss(r.address, r.data(), node.data())
-          && r.isReachable()
-          && !r.info().isLoading()
-          && r.info().receivedAt() >= since
-          && r.info().priority() > 0
-          && !r.isUnrelated()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Compares the nodes with the master, after an INFO reply of one of them. */
-  void noteOnlyCopies(DataNode reporting) {
-    DataNode master = current();
-    for (DataNode other : reporting == master ? nodes() : List.of(reporting)) {
-      if (other != master && DataOrder.of(master.data(), other.data()) == DataOrder.EMPTY) {
-        other.holdsOnlyCopy(true);
-      }
-    }
   }
 
   /**
@@ -321,12 +272,12 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   public boolean isDown() {
-    return node.isDown();
+    return node().isDown();
   }
 
   /** Whether the master answers, though it may be marked as down for its role or its data. */
   public boolean answers() {
-    return node.link.answersWithin(ctx.now, settings.downAfterMillis());
+    return node().link.answersWithin(ctx.now, settings.downAfterMillis());
   }
 
   /** Whether the master takes no writes, even if it is not marked as down yet. */
@@ -334,42 +285,22 @@ public final class MonitoredMaster extends Schedulable {
     // During a planned failover, the pause itself can silence the master.
     boolean hangs =
         drain == WriteDrain.NONE
-            && node.link.silence(ctx.now)
+            && node().link.silence(ctx.now)
                 > PrimarySettings.writePauseMillis(settings.downAfterMillis()) / 2;
-    return isDown() || hangs || node.link.isRefused() || node.info().isReplica() || isIsolated();
+    return isDown()
+        || hangs
+        || node().link.isRefused()
+        || node().info().isReplica()
+        || isIsolated();
   }
 
   /** Whether the master still had no good replica after a whole down-after of isolation. */
   public boolean isIsolated() {
-    return writeRefusal.isIsolationConfirmed(settings, node.info().receivedAt());
+    return writeRefusal.isIsolationConfirmed(settings, node().info().receivedAt());
   }
 
   public boolean isObjectivelyDown() {
     return objectivelyDownSince != EngineTime.NEVER;
-  }
-
-  /** Maps an address to the one under which the same node is known; others are unchanged. */
-  public Endpoint canonicalAddress(Endpoint at) {
-    if (ctx.names.isEmpty() || has(at)) {
-      return at;
-    }
-    Endpoint place = ctx.names.resolve(at);
-    return nodes().stream()
-        .map(n -> n.address)
-        .filter(address -> ctx.names.resolve(address).equals(place))
-        .filter(address -> address.equals(node.address) || ctx.names.mayReferTo(at, address))
-        .findFirst()
-        .orElse(at);
-  }
-
-  /**
-   * Whether an unrelated server may have taken a replica's address: its host name no longer
-   * resolves, or see {@link NodeIndex#belongsToOtherGroup}. REPLICAOF would erase that server's
-   * data.
-   */
-  public boolean isAddressReassigned(DataNode replica) {
-    return !replica.isReplicaOfMaster()
-        && (ctx.names.isUnresolvable(replica.address) || registry.belongsToOtherGroup(replica));
   }
 
   /** The number of voters, including those that are down. */
@@ -405,11 +336,11 @@ public final class MonitoredMaster extends Schedulable {
   /** Begins to pause the master's writes; {@code requestId} is 0 if no client waits for that. */
   public void beginDrain(long requestId) {
     advanceDrain(
-        new Transition<>(WriteDrain.NONE, new WriteDrain.Pausing(node, requestId, ctx.now)));
+        new Transition<>(WriteDrain.NONE, new WriteDrain.Pausing(node(), requestId, ctx.now)));
   }
 
   public void awaitProxies(long requestId) {
-    drain = new WriteDrain.AwaitingProxies(node, requestId);
+    drain = new WriteDrain.AwaitingProxies(node(), requestId);
   }
 
   public void advanceDrain(Transition<? extends WriteDrain> transition) {
@@ -421,7 +352,7 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   public void beginSwitchoverVote(String leader, Epoch epoch) {
-    switchoverVote = Optional.of(new SwitchoverVote(leader, epoch, node.address));
+    switchoverVote = Optional.of(new SwitchoverVote(leader, epoch, node().address));
   }
 
   public void endSwitchoverVote() {
@@ -431,7 +362,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Raises the current epoch, and returns the event to publish once it is saved. */
   public Effect adopt(Epoch epoch) {
     ctx.adopt(epoch);
-    return new Effect.Announce(NoticeFactory.epoch(this, epoch));
+    return new Effect.Announce(events.epoch(epoch));
   }
 
   /** Whether an election could ever have an epoch above this one. */
@@ -461,37 +392,33 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Adds a replica unless it is known. */
   public void addReplica(Endpoint address) {
-    if (!address.equals(node.address) && !replicas.containsKey(address)) {
-      replicas.put(address, createNode(address, Role.REPLICA, ctx.newLink()));
+    if (!topology.has(address)) {
+      topology.addReplica(address);
       changed();
     }
   }
 
   public void removeReplica(DataNode replica) {
-    drop(replica);
-    replicas.remove(replica.address);
+    topology.removeReplica(replica);
     changed();
   }
 
   void addPeerState(PeerState peerState) {
     peerStates.put(peerState.peer.runId, peerState);
-    peerState.peer.add(peerState);
+    peerState.peer.masterIds.add(id);
     changed();
   }
 
   void removePeerState(PeerState peerState) {
     peerStates.remove(peerState.peer.runId);
-    peerState.peer.remove(peerState);
+    peerState.peer.masterIds.remove(id);
     scheduleSave();
   }
 
   /** SENTINEL RESET: forgets the replicas, the down state, the failover and the backoff. */
   public void reset() {
     observer.close("an operator ran SENTINEL RESET");
-    Endpoint address = address(); // Keep the address that clients were given.
-    dropNodes();
-    node = createNode(address, Role.PRIMARY, ctx.newLink());
-    replicas.clear();
+    topology.reset(address()); // Keep the address that clients were given.
     ignoredHellos.clear();
     resetFailureState();
     scheduleSave();
@@ -503,36 +430,13 @@ public final class MonitoredMaster extends Schedulable {
    */
   public void moveTo(Endpoint to) {
     movedAt = ctx.now;
-    nodes().stream().filter(n -> !n.isDetached(ctx.now)).forEach(DataNode::masterMoved);
-    DataNode former = node;
-    List<DataNode> others = new ArrayList<>(replicas.values());
-    DataNode next = replicas.get(to);
-    if (next == null) {
-      next = createNode(to, Role.PRIMARY, ctx.newLink());
-    }
-    for (DataNode other : nodes()) {
-      if (other != next) {
-        other.holdsOnlyCopy(other.holdsOnlyCopyFor(next));
-      }
-    }
-    next.holdsOnlyCopy(false);
-    node = next;
-    replicas.clear();
-    others.stream().filter(n -> n != node).forEach(n -> replicas.put(n.address, n));
-    if (former.address.isReachable()) {
-      replicas.put(former.address, former);
-    } else {
-      drop(former);
-    }
-    ctx.addressesChanged();
-    next.assume(Role.PRIMARY, ctx.now);
-    former.assume(Role.REPLICA, ctx.now);
-    next.link.resetDownTimer(ctx.now);
+    nodes().stream().filter(n -> !isDetached(n)).forEach(DataNode::masterMoved);
+    topology.moveTo(to);
     resetFailureState();
     scheduleSave();
-    replicas.values().forEach(r -> r.recovery.beginAgain(ctx.now));
-    for (DataNode replica : replicas.values()) {
-      ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave", this, replica));
+    replicas().forEach(r -> r.recovery.beginAgain(ctx.now));
+    for (DataNode replica : replicas()) {
+      events.publish(EventName.SLAVE, replica);
     }
   }
 
@@ -543,19 +447,19 @@ public final class MonitoredMaster extends Schedulable {
   public void moveTo(Endpoint to, PeerSupervisor by) {
     moveTo(to);
     lastLeader = Optional.of(by.runId);
-    replicas.values().forEach(r -> r.followsSince(ctx.now));
+    replicas().forEach(r -> r.followsSince(ctx.now));
   }
 
   /** Whether a switchover only confirms the current master in a newer epoch. */
   public boolean isReelection(Optional<SwitchoverRequest> switchover) {
-    return switchover.flatMap(SwitchoverRequest::to).equals(Optional.of(node.address));
+    return switchover.flatMap(SwitchoverRequest::to).equals(Optional.of(node().address));
   }
 
   /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenForced() {
     return failover.switchover().isPresent()
         || settings.isLossless()
-        || node.info().report().flatMap(Report::view).isPresent();
+        || node().info().report().flatMap(Report::view).isPresent();
   }
 
   /** Whether the leader of the last failover is down, and so may not have finished it. */
@@ -568,15 +472,10 @@ public final class MonitoredMaster extends Schedulable {
     if (failover instanceof Failover.Reconfiguring r) {
       r.promoted().assume(Role.REPLICA, ctx.now);
     }
-    node.assume(Role.PRIMARY, ctx.now);
-    node.link.resetDownTimer(ctx.now);
+    node().assume(Role.PRIMARY, ctx.now);
+    node().link.resetDownTimer(ctx.now);
     resetFailureState();
     scheduleSave();
-  }
-
-  /** Closes every link to the data nodes. */
-  void dropNodes() {
-    nodes().forEach(this::drop);
   }
 
   private void resetFailureState() {
@@ -606,9 +505,9 @@ public final class MonitoredMaster extends Schedulable {
   private DurableState.Primary buildDurable() {
     Endpoint address = address();
     List<Endpoint> others = new ArrayList<>();
-    for (DataNode replica : replicas.values()) {
+    for (DataNode replica : replicas()) {
       // The promoted replica is the master already, and the former master will be its replica.
-      others.add(replica.address.equals(address) ? node.address : replica.address);
+      others.add(replica.address.equals(address) ? node().address : replica.address);
     }
     List<DurableState.Peer> peers =
         peerStates.values().stream()
@@ -644,17 +543,12 @@ public final class MonitoredMaster extends Schedulable {
 
   /** The minimum time between evaluations that events trigger. */
   public long batchMillis() {
-    return (replicas.size() + peerStates.size()) / NODES_PER_MILLISECOND;
+    return (replicas().size() + peerStates.size()) / NODES_PER_MILLISECOND;
   }
 
   /** Schedules an evaluation at this time at the latest. */
   public void wakeBy(long moment) {
     ctx.timers.setBy(this, moment);
-  }
-
-  /** The form of an address that clients and peers are given. */
-  Endpoint announced(Endpoint address) {
-    return ctx.announced(address);
   }
 
   /** Invalidates the view after a change that affects no decision. */

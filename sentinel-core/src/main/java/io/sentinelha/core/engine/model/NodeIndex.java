@@ -35,15 +35,16 @@ public final class NodeIndex {
         node.role().reported() == Role.PRIMARY
             ? Optional.of(node.address)
             : node.info().replicatesFrom();
-    Endpoint own = node.master.node().address;
-    return leader.isPresent()
-        && byLink.values().stream()
-            .anyMatch(
-                other ->
-                    other == other.master.node()
-                        && other.address.equals(leader.get())
-                        && other.master != node.master
-                        && !other.master.has(own));
+    return byLink.values().stream()
+        .filter(
+            other ->
+                other.isMaster()
+                    && leader.equals(Optional.of(other.address))
+                    && other.group != node.group)
+        .anyMatch(
+            other ->
+                byLink.values().stream()
+                    .noneMatch(n -> n.group == other.group && n.address.equals(node.group.master)));
   }
 
   public int count() {

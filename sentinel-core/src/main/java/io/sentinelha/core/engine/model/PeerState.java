@@ -11,7 +11,6 @@ import java.util.Optional;
 /** The state of one peer for one master: its down report, its vote and the pending query. */
 public final class PeerState {
 
-  private final MonitoredMaster master;
   public final PeerSupervisor peer;
 
   /** Since when the peer is subjectively down, by this master's down-after. */
@@ -23,7 +22,7 @@ public final class PeerState {
   private Epoch votedIn = Epoch.ZERO;
 
   /** When the peer became known for this master. */
-  private long discoveredAt = EngineTime.NEVER;
+  private long discoveredAt;
 
   public long lastHelloAt = EngineTime.NEVER;
   public Epoch configEpoch = Epoch.ZERO;
@@ -43,20 +42,9 @@ public final class PeerState {
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
 
-  PeerState(MonitoredMaster master, PeerSupervisor peer) {
-    this.master = master;
+  PeerState(PeerSupervisor peer, long discoveredAt) {
     this.peer = peer;
-  }
-
-  /** The state of a newly discovered peer. */
-  static PeerState discovered(EngineContext ctx, MonitoredMaster master, PeerSupervisor peer) {
-    PeerState peerState = new PeerState(master, peer);
-    peerState.discoveredAt = ctx.now;
-    return peerState;
-  }
-
-  public MonitoredMaster master() {
-    return master;
+    this.discoveredAt = discoveredAt;
   }
 
   /** When the peer's last hello arrived, or else when it was discovered. */
@@ -125,11 +113,11 @@ public final class PeerState {
     queryEnded();
   }
 
-  /** Sends the query once per period; the first vote request of an epoch does not wait. */
-  public void query(
+  /** Whether to send the query now: once per period, but an epoch's first vote request at once. */
+  public boolean beginQuery(
       EngineContext ctx, long period, LinkRequest.IsDown question, NextDeadline deadline) {
     if (queryInFlight || !peer.link.canSend(peer.references())) {
-      return; // The answer triggers another evaluation.
+      return false; // The answer triggers another evaluation.
     }
     boolean newCandidacy = question.candidate().isPresent() && question.epoch() != voteAskedIn;
     long next =
@@ -140,11 +128,11 @@ public final class PeerState {
       queriedAt = ctx.now;
       if (question.candidate().isPresent()) {
         voteAskedIn = question.epoch();
-        master.observer.voteRequested(peer, question.epoch());
       }
-      peer.link.send(ctx, question, master.settings.renamedCommands());
       deadline.at(ctx.now + period);
+      return true;
     }
+    return false;
   }
 
   /** Makes a query due at once. */
@@ -161,7 +149,7 @@ public final class PeerState {
     }
   }
 
-  void connectionRenewed() {
+  public void connectionRenewed() {
     queryEnded();
     queriedAt = EngineTime.NEVER;
     hello.connectionRenewed();

@@ -10,14 +10,15 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Another supervisor. One link serves all masters that both monitor; the state for each master is
- * in a {@link PeerState}.
+ * kept by that master.
  */
 public final class PeerSupervisor extends Schedulable {
 
@@ -41,8 +42,8 @@ public final class PeerSupervisor extends Schedulable {
   private boolean infoRequested;
   private long infoRequestedAt = EngineTime.NEVER;
 
-  /** By the id of each master that the peer monitors. */
-  private final Map<Long, PeerState> peerStates = new LinkedHashMap<>();
+  /** The ids of the masters that the peer monitors. */
+  final Set<Long> masterIds = new LinkedHashSet<>();
 
   PeerSupervisor(EngineContext ctx, String runId, Endpoint address) {
     this(ctx, runId, address, ctx.newLink());
@@ -70,47 +71,18 @@ public final class PeerSupervisor extends Schedulable {
     peer.abstains = archive.flag(peer.abstains);
     peer.hasNoMemberList = archive.flag(peer.hasNoMemberList);
     peer.zone = archive.value(String.class, peer.zone);
+    peer.masterIds.addAll(archive.list(Long.class, List.copyOf(peer.masterIds)));
     ctx.timers.checkpoint(archive, peer);
     return peer;
   }
 
-  void add(PeerState peerState) {
-    peerStates.put(peerState.master().id, peerState);
-  }
-
-  void remove(PeerState peerState) {
-    peerStates.remove(peerState.master().id);
-  }
-
-  boolean isUnused() {
-    return peerStates.isEmpty();
-  }
-
   /** How many masters share the link. */
   public int references() {
-    return peerStates.size();
-  }
-
-  public Optional<PeerState> stateOf(long masterId) {
-    return Optional.ofNullable(peerStates.get(masterId));
-  }
-
-  public Collection<PeerState> peerStates() {
-    return peerStates.values();
+    return masterIds.size();
   }
 
   public void connectionRenewed() {
     infoRequested = false;
-    peerStates.values().forEach(PeerState::connectionRenewed);
-  }
-
-  /** The shortest down-after of the masters that share the link. */
-  public long downAfterMillis() {
-    long downAfter = Long.MAX_VALUE;
-    for (PeerState peerState : peerStates.values()) {
-      downAfter = Math.min(downAfter, peerState.master().settings.downAfterMillis());
-    }
-    return downAfter;
   }
 
   /** Sends INFO once per connection, and periodically to Sentinel HA peers, which may abstain. */

@@ -62,10 +62,9 @@ public sealed interface WriteDrain
   }
 
   /** Whether the node is paused, so that a hello would block its connection. */
-  static boolean isPaused(MonitoredMaster master, DataNode node) {
-    WriteDrain stage = master.drain();
-    return (stage instanceof Pausing p && p.from == node)
-        || (stage instanceof CatchingUp c && c.from == node)
-        || (stage instanceof Promoting m && m.from == node);
+  default boolean pauses(DataNode node) {
+    return (this instanceof Pausing p && p.from == node)
+        || (this instanceof CatchingUp c && c.from == node)
+        || (this instanceof Promoting m && m.from == node);
   }
 }

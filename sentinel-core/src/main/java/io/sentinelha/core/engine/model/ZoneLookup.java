@@ -9,13 +9,13 @@ public final class ZoneLookup {
   private ZoneLookup() {}
 
   /** Empty if the zone is not known. */
-  public static String of(DataNode node) {
-    return of(node.master, node.address, node.info().zone());
+  public static String of(MonitoredMaster master, DataNode node) {
+    return of(master, node.address, node.info().zone());
   }
 
   /** Empty if the zone is not known. */
-  public static String of(PeerState peerState) {
-    return of(peerState.master(), peerState.peer.address, peerState.peer.zone);
+  public static String of(MonitoredMaster master, PeerState peerState) {
+    return of(master, peerState.peer.address, peerState.peer.zone);
   }
 
   private static String of(MonitoredMaster master, Endpoint address, String reported) {
@@ -23,7 +23,7 @@ public final class ZoneLookup {
       return reported;
     }
     for (NodeZone configured : master.settings.zones().nodes()) {
-      if (master.canonicalAddress(configured.address()).equals(address)) {
+      if (master.topology.canonicalAddress(configured.address()).equals(address)) {
         return configured.zone();
       }
     }

@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Account.Cause;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
@@ -14,7 +14,6 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.DownCount;
 import java.util.Optional;
@@ -53,9 +52,9 @@ public final class DownDetection {
     if (down && !node.isDown()) {
       node.wentDown(ctx.now);
       if (cause.get() == Cause.ISOLATED) { // Explains +sdown for a master that answers pings.
-        ctx.announce(NoticeFactory.master(Level.WARNING, "+master-isolated", master));
+        master.events.publish(EventName.MASTER_ISOLATED);
       }
-      ctx.announce(NoticeFactory.node(Level.WARNING, "+sdown", master, node));
+      master.events.publish(EventName.SDOWN, node);
       if (node == master.node()) {
         cause.ifPresent(master.observer::down);
         ctx.throttle.masterFailed();
@@ -68,7 +67,7 @@ public final class DownDetection {
         master.heldBackSince = EngineTime.NEVER;
         master.observer.up();
       }
-      ctx.announce(NoticeFactory.node(Level.WARNING, "-sdown", master, node));
+      master.events.publish(EventName.SDOWN_CLEARED, node);
     }
   }
 
@@ -98,10 +97,10 @@ public final class DownDetection {
       return Optional.empty();
     }
     boolean isReplaced = master.failover() instanceof Failover.Reconfiguring;
-    if (!isReplaced && actsAsReplica(ctx, node, downAfter, deadline)) {
+    if (!isReplaced && actsAsReplica(ctx, master, downAfter, deadline)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
-    if (cameBackEmpty(master) || master.hasLostData()) {
+    if (cameBackEmpty(master) || master.topology.hasLostData()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
     }
     if (IsolatedMaster.needsFailover(ctx, master)) {
@@ -142,13 +141,14 @@ public final class DownDetection {
    * arrive.
    */
   private static boolean actsAsReplica(
-      EngineContext ctx, DataNode node, long downAfter, NextDeadline deadline) {
+      EngineContext ctx, MonitoredMaster master, long downAfter, NextDeadline deadline) {
+    DataNode node = master.node();
     if (node.role().reported() != Role.REPLICA) {
       return false;
     }
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     long wait =
-        node.role().wasMaster() && !node.hasOutsideMaster()
+        node.role().wasMaster() && !master.topology.hasOutsideMaster()
             ? ROLE_CONFIRMED_MILLIS
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
     return deadline.due(ctx.now, node.role().since() + wait)
@@ -195,8 +195,8 @@ public final class DownDetection {
     boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown(), deadline);
     if (down != peerState.isDown()) {
       peerState.downSince = down ? ctx.now : EngineTime.NEVER;
-      String event = down ? "+sdown" : "-sdown";
-      ctx.announce(NoticeFactory.peer(Level.WARNING, event, master, peerState.peer));
+      EventName event = down ? EventName.SDOWN : EventName.SDOWN_CLEARED;
+      master.events.publish(event, peerState.peer);
     }
   }
 
@@ -213,12 +213,12 @@ public final class DownDetection {
       master.objectivelyDownSince = ctx.now;
       master.observer.agreed(count.agreeing(), count.quorum());
       String figures = " #quorum " + count.agreeing() + "/" + count.quorum();
-      ctx.announce(NoticeFactory.master(Level.WARNING, "+odown", master, figures));
+      master.events.publish(EventName.ODOWN, figures);
     } else if (!count.reached() && master.isObjectivelyDown()) {
       master.objectivelyDownSince = EngineTime.NEVER;
       master.candidacy.cancel();
       master.observer.notAgreed();
-      ctx.announce(NoticeFactory.master(Level.WARNING, "-odown", master));
+      master.events.publish(EventName.ODOWN_CLEARED);
     }
   }
 }

@@ -1,11 +1,10 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +41,7 @@ final class DuplicateNodes {
     for (DataNode replica : List.copyOf(master.replicas())) {
       Endpoint first = known.get(ctx.names.resolve(replica.address));
       if (first != null && !first.equals(replica.address)) {
-        remove(ctx, replica);
+        remove(ctx, master, replica);
       }
     }
   }
@@ -58,14 +57,14 @@ final class DuplicateNodes {
         Stream.of(reporting, other)
             .filter(one -> one != master && !master.info().attached().contains(one.address))
             .findFirst()
-            .ifPresent(one -> remove(ctx, one));
+            .ifPresent(one -> remove(ctx, primary, one));
         return;
       }
     }
   }
 
-  private static void remove(EngineContext ctx, DataNode replica) {
-    ctx.announce(NoticeFactory.node(Level.NOTICE, "-duplicate-slave", replica.master, replica));
-    replica.master.removeReplica(replica);
+  private static void remove(EngineContext ctx, MonitoredMaster master, DataNode replica) {
+    master.events.publish(EventName.DUPLICATE_SLAVE, replica);
+    master.removeReplica(replica);
   }
 }

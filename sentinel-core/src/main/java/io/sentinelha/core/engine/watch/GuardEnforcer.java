@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import java.util.List;
 
 /**
@@ -33,7 +32,7 @@ public final class GuardEnforcer {
           && node.link.canSend(1)
           && (readAt == EngineTime.NEVER || deadline.due(ctx.now, readAt + period))) {
         node.guardRequested(ctx.now);
-        node.link.send(ctx, new LinkRequest.ReadGuard(), master.settings.renamedCommands());
+        master.send(node, new LinkRequest.ReadGuard());
       }
     }
   }
@@ -46,7 +45,7 @@ public final class GuardEnforcer {
             ? node.role().reported() == Role.PRIMARY
             : master.settings.isLossless()
                 && node.info().report().isPresent()
-                && !master.isAddressReassigned(node));
+                && !master.topology.isAddressReassigned(node));
   }
 
   /** Corrects the settings that a node has reported, if they differ from the guard. */
@@ -59,7 +58,7 @@ public final class GuardEnforcer {
         && ctx.now < node.guardPoll().fixedAt() + PERIOD_MILLIS) {
       return; // The last correction had no effect; retry at most once per period.
     }
-    node.link.send(ctx, new LinkRequest.SetGuard(wanted), master.settings.renamedCommands());
+    master.send(node, new LinkRequest.SetGuard(wanted));
     node.guardFixed(ctx.now);
     String change =
         " min-replicas-to-write "
@@ -74,7 +73,7 @@ public final class GuardEnforcer {
                 ? " sync-replicas " + found.syncReplicas() + " -> " + wanted.syncReplicas()
                 : "")
             + (wanted.syncReads() && !found.syncReads() ? " sync-reads no -> yes" : "");
-    ctx.announce(NoticeFactory.node(Level.WARNING, "+guard-fix", master, node, change));
+    master.events.publish(EventName.GUARD_FIX, node, change);
   }
 
   /** Applies the number of good replicas in the master's INFO. */
@@ -88,9 +87,9 @@ public final class GuardEnforcer {
     boolean unsatisfied = guard.isOn() && node.info().goodReplicas() < guard.minReplicas();
     if (unsatisfied != master.guardUnsatisfied) {
       master.guardUnsatisfied = unsatisfied;
-      String event = unsatisfied ? "+guard-unsatisfied" : "-guard-unsatisfied";
+      EventName event = unsatisfied ? EventName.GUARD_UNSATISFIED : EventName.GUARD_SATISFIED;
       String figures = " good-replicas " + node.info().goodReplicas() + "/" + guard.minReplicas();
-      ctx.announce(NoticeFactory.master(Level.WARNING, event, master, figures));
+      master.events.publish(event, figures);
     }
   }
 }

@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.PollIntervals;
 import io.sentinelha.core.engine.model.WriteDrain;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -38,8 +39,9 @@ public final class Heartbeats {
   }
 
   /** Connects to and pings a peer. */
-  public void run(PeerSupervisor peer, NextDeadline deadline) {
-    long downAfter = peer.downAfterMillis();
+  public void run(PeerSupervisor peer, List<MonitoredMaster> masters, NextDeadline deadline) {
+    long downAfter =
+        masters.stream().mapToLong(m -> m.settings.downAfterMillis()).min().orElse(Long.MAX_VALUE);
     peer.link.maintain(
         ctx,
         new MonitorLink.Target(
@@ -78,21 +80,26 @@ public final class Heartbeats {
       // INFO goes before PING, because a decision may be waiting for it.
       node.pollInfo(ctx, infoPeriod(master, node), settings, deadline);
       boolean blocksHellos =
-          WriteDrain.isPaused(master, node) || node.pausedUntil() > ctx.now || node.blocksHellos();
+          master.drain().pauses(node) || node.pausedUntil() > ctx.now || node.blocksHellos();
       if (!isQuiet && !blocksHellos) {
-        hello.ifPresent(h -> sendHello(node, h, pingPeriod, deadline));
+        hello.ifPresent(h -> sendHello(master, node, h, pingPeriod, deadline));
       }
       node.link.ping(ctx, pingPeriod, 1, deadline);
     }
     for (PeerState peerState : master.peerStates()) {
       if (!isQuiet || peerState.peer.isSentinelHa) {
-        hello.ifPresent(h -> sendHello(peerState, h, deadline));
+        hello.ifPresent(h -> sendHello(master, peerState, h, deadline));
       }
     }
   }
 
   /** Publishes a hello if it is due, or slightly early in place of a ping, saving a request. */
-  private void sendHello(DataNode node, HelloWriter hello, long pingPeriod, NextDeadline deadline) {
+  private void sendHello(
+      MonitoredMaster master,
+      DataNode node,
+      HelloWriter hello,
+      long pingPeriod,
+      NextDeadline deadline) {
     if (!node.hello.isIdle() || !node.link.canSend(1)) {
       return;
     }
@@ -104,16 +111,17 @@ public final class Heartbeats {
         node.link.countAsPing(ctx);
       }
       node.hello.sent();
-      node.link.send(ctx, hello.to(node.link), node.master.settings.renamedCommands());
+      master.send(node, hello.to(node.link));
     }
   }
 
-  private void sendHello(PeerState peerState, HelloWriter hello, NextDeadline deadline) {
+  private void sendHello(
+      MonitoredMaster master, PeerState peerState, HelloWriter hello, NextDeadline deadline) {
     PeerSupervisor peer = peerState.peer;
     boolean possible = peerState.hello.isIdle() && peer.link.canSend(peer.references());
     if (possible && deadline.due(ctx.now, peerState.hello.dueAt())) {
       peerState.hello.sent();
-      peer.link.send(ctx, hello.to(peer.link), peerState.master().settings.renamedCommands());
+      peer.link.send(ctx, hello.to(peer.link), master.settings.renamedCommands());
     }
   }
 
@@ -147,7 +155,7 @@ public final class Heartbeats {
             || !master.isIdle()
             || node.info().linkDownMillis() != 0
             || !node.recovery.isComplete()
-            || LosslessMaintenance.isAwaited(node)
+            || LosslessMaintenance.isAwaited(master, node)
             || (node.info().receivedAt() != EngineTime.NEVER && !node.info().replicationUp())
             || node.role().reported() == Role.PRIMARY;
     return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;

@@ -56,8 +56,8 @@ final class HelloFilter {
 
   private static boolean isRelated(
       EngineContext ctx, MonitoredMaster master, HelloMessage hello, long since, boolean isDirect) {
-    Endpoint named = master.canonicalAddress(hello.master());
-    if (master.has(named)) {
+    Endpoint named = master.topology.canonicalAddress(hello.master());
+    if (master.topology.has(named)) {
       return true;
     }
     if (HostName.isName(ctx.names.resolve(named).host())) {

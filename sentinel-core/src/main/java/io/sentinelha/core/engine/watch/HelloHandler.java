@@ -2,11 +2,10 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.IgnoredHello.Reason;
-import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.RemovalTracker;
@@ -14,7 +13,6 @@ import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.WriteDrain;
@@ -77,18 +75,19 @@ public final class HelloHandler {
         && !ctx.ownAddresses.contains(from)
         && ctx.duplicateIdPeers.add(from)) {
       String suffix =
-          NoticeFactory.hostAndPort(from)
+          from.hostAndPort()
               + " has this supervisor's id, so both count as one voter. If its configuration"
               + " is a copy, delete the line \"sentinel myid\" there and restart it. If both"
               + " use the same file, stop one of them";
-      ctx.announce(new Notice(Level.WARNING, "+sentinel-same-id", suffix));
+      ctx.announce(EventName.SENTINEL_SAME_ID.with(suffix));
     }
   }
 
   private void process(MonitoredMaster master, HelloMessage hello, boolean isDirect) {
     boolean isKnown = HelloFilter.isKnown(ctx, master, hello);
     boolean isNewer = hello.configEpoch() > master.configEpoch.value();
-    if ((isNewer || !isKnown) && !master.has(master.canonicalAddress(hello.master()))) {
+    if ((isNewer || !isKnown)
+        && !master.topology.has(master.topology.canonicalAddress(hello.master()))) {
       ctx.resolveIfNeeded(hello.master().host(), master.name); // Starts the lookup of a new name.
     }
     Optional<IgnoredHello> earlier = Optional.ofNullable(master.ignoredHellos.get(hello.runId()));
@@ -133,10 +132,10 @@ public final class HelloHandler {
         String details =
             " from %s names %s reason=\"%s\""
                 .formatted(
-                    NoticeFactory.hostAndPort(hello.from()),
-                    NoticeFactory.hostAndPort(hello.master()),
+                    hello.from().hostAndPort(),
+                    hello.master().hostAndPort(),
                     ignored.reason().text());
-        ctx.announce(NoticeFactory.master(Level.WARNING, "-hello-ignored", master, details));
+        master.events.publish(EventName.HELLO_IGNORED, details);
       }
     }
   }
@@ -157,7 +156,8 @@ public final class HelloHandler {
     }
     if (config.isAfter(master.configEpoch) && hello.master().isReachable()) {
       if (mayMove) {
-        adoptConfiguration(master, peerState.peer, master.canonicalAddress(hello.master()), config);
+        adoptConfiguration(
+            master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
       }
     }
     if (newer || !known || master.drain() != WriteDrain.NONE) {
@@ -177,10 +177,10 @@ public final class HelloHandler {
     RemovalTracker.helloReceived(master, hello.runId());
     boolean moved = known.isPresent();
     if (moved) {
-      directory.removePeer(known.get());
+      directory.removePeer(master, known.get());
       String suffix =
           " ip " + hello.from().host() + " port " + hello.from().port() + " for " + hello.runId();
-      ctx.announce(NoticeFactory.master(Level.NOTICE, "+sentinel-address-switch", master, suffix));
+      master.events.publish(EventName.SENTINEL_ADDRESS_SWITCH, suffix);
     } else {
       takeAddressFromOthers(master, hello.from());
     }
@@ -189,11 +189,10 @@ public final class HelloHandler {
       int others = directory.updatePeerAddress(master, peerState.peer);
       if (others > 0) {
         String suffix = " " + others + " additional matching instances";
-        ctx.announce(
-            NoticeFactory.master(Level.NOTICE, "+sentinel-address-update", master, suffix));
+        master.events.publish(EventName.SENTINEL_ADDRESS_UPDATE, suffix);
       }
     } else {
-      ctx.announce(NoticeFactory.peer(Level.NOTICE, "+sentinel", master, peerState.peer));
+      master.events.publish(EventName.SENTINEL, peerState.peer);
     }
     // Send the new peer a hello at once.
     peerState.hello.sendNow();
@@ -208,7 +207,7 @@ public final class HelloHandler {
             .findFirst();
     if (other.isPresent()) {
       PeerSupervisor gone = other.get().peer;
-      ctx.announce(NoticeFactory.peer(Level.NOTICE, "+sentinel-invalid-addr", master, gone));
+      master.events.publish(EventName.SENTINEL_INVALID_ADDR, gone);
       directory.removePeerEverywhere(gone);
     }
   }
@@ -222,9 +221,9 @@ public final class HelloHandler {
       stay(master, from, config);
       return;
     }
-    ctx.announce(NoticeFactory.peer(Level.WARNING, "+config-update-from", master, from));
-    ctx.announce(NoticeFactory.switched(master, old, to));
-    NoticeFactory.reconfiguration(ctx, master, false, old, to).ifPresent(ctx::emit);
+    master.events.publish(EventName.CONFIG_UPDATE_FROM, from);
+    master.events.switched(old, to);
+    master.events.reconfiguration(false, old, to).ifPresent(ctx::emit);
     master.observer.movedBy(from, to, config);
     master.moveTo(to, from);
   }
@@ -251,9 +250,9 @@ public final class HelloHandler {
     Endpoint announced = master.address();
     Endpoint here = master.node().address;
     if (!announced.equals(here)) {
-      ctx.announce(NoticeFactory.peer(Level.WARNING, "+config-update-from", master, from));
-      ctx.announce(NoticeFactory.switched(master, announced, here));
-      NoticeFactory.reconfiguration(ctx, master, false, announced, here).ifPresent(ctx::emit);
+      master.events.publish(EventName.CONFIG_UPDATE_FROM, from);
+      master.events.switched(announced, here);
+      master.events.reconfiguration(false, announced, here).ifPresent(ctx::emit);
     }
     master.observer.movedBy(from, here, config);
     master.stay();

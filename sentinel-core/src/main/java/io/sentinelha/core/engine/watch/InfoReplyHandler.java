@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -13,7 +13,6 @@ import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NoticeFactory;
 import io.sentinelha.quorum.view.Member;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,20 +36,20 @@ public final class InfoReplyHandler {
       // The node answers, so its name may resolve again.
       ctx.lookUp(node.address.host(), master.name);
     }
-    node.applyInfo(info, ctx.now);
+    master.topology.applyInfo(node, info, master.current(), ctx.now);
     trackRecovery(master, node);
     info.role().ifPresent(role -> updateRole(ctx, master, node, role));
     master.observer.infoReceived(node);
     if (node == master.node()) {
-      node.logOffset(ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+      node.logOffset(ctx.tuning.of(TunablePeriod.INFO_PERIOD), master.settings);
       GuardEnforcer.infoReceived(ctx, master);
     }
     if (ServerViews.isManaged(master)
-        && (master.isDown() || ServerViews.ledBy(master.node()).isEmpty())) {
+        && (master.isDown() || ServerViews.ledBy(master, master.node()).isEmpty())) {
       discoverMembers(ctx, master);
     }
     if (!ctx.tilt.isActive()) {
-      ReplicaPromotion.infoReceived(ctx, node);
+      ReplicaPromotion.infoReceived(ctx, master, node);
     }
     if (node.blocksHellos() && !node.hello.isIdle()) {
       node.link.closeAll(ctx); // The hello blocks all later commands, even FAILOVER ABORT.
@@ -78,7 +77,7 @@ public final class InfoReplyHandler {
     if (known.isEmpty()) {
       return;
     }
-    ctx.announce(NoticeFactory.node(Level.NOTICE, "+reboot", master, node));
+    master.events.publish(EventName.REBOOT, node);
     node.restartedAt(master.settings.rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER);
     if (node != master.node()) {
       node.recovery.begin(ctx.now);
@@ -102,20 +101,17 @@ public final class InfoReplyHandler {
   private static void discoverMembers(EngineContext ctx, MonitoredMaster master) {
     for (Member member : ServerViews.members(master)) {
       Endpoint.parse(member.address())
-          .map(master::canonicalAddress)
+          .map(master.topology::canonicalAddress)
           .ifPresent(address -> addReplica(ctx, master, address));
     }
   }
 
   private static void addReplica(EngineContext ctx, MonitoredMaster master, Endpoint address) {
-    if (!master.has(address)
+    if (!master.topology.has(address)
         && ctx.resolveIfNeeded(address.host(), master.name)
         && !RemovalTracker.excludes(ctx, master, address)) {
       master.addReplica(address);
-      master
-          .replica(address)
-          .ifPresent(
-              added -> ctx.announce(NoticeFactory.node(Level.NOTICE, "+slave", master, added)));
+      master.replica(address).ifPresent(added -> master.events.publish(EventName.SLAVE, added));
     }
   }
 
@@ -147,8 +143,8 @@ public final class InfoReplyHandler {
             || !EngineTime.passed(ctx.now, node.health().upSince(), RETURNED_MILLIS);
     node.changedRole(role, returned, ctx.now);
     Role assumed = node == master.node() ? Role.PRIMARY : Role.REPLICA;
-    String event = role == assumed ? "+role-change" : "-role-change";
+    EventName event = role == assumed ? EventName.ROLE_CHANGE : EventName.UNEXPECTED_ROLE_CHANGE;
     String details = " new reported role is " + role.wireName();
-    ctx.announce(NoticeFactory.node(Level.VERBOSE, event, master, node, details));
+    master.events.publish(event, node, details);
   }
 }

@@ -76,7 +76,7 @@ final class ReplicaSelectionTest {
   }
 
   /** What a replica reports; each test changes the fields that it is about. */
-  private static final class Replica {
+  private final class Replica {
     final DataNode node;
     String runId;
     long downSince = EngineTime.NEVER;
@@ -101,7 +101,7 @@ final class ReplicaSelectionTest {
     }
 
     void report() {
-      node.applyInfo(info(isLinked), infoAt);
+      master.topology.applyInfo(node, info(isLinked), master.node(), infoAt);
       node.changedRole(reportedRole, false, NOW);
       if (downSince != EngineTime.NEVER) {
         node.wentDown(downSince);
@@ -150,9 +150,9 @@ final class ReplicaSelectionTest {
         new SelectionContext(
             NOW,
             occasion,
-            NodeSnapshot.of(master.node()),
+            NodeSnapshot.of(master, master.node()),
             new MasterState(masterGone, 0),
-            replicas.stream().map(NodeSnapshot::of).toList(),
+            replicas.stream().map(r -> NodeSnapshot.of(master, r)).toList(),
             master.settings,
             1_000,
             10_000,
@@ -200,7 +200,11 @@ final class ReplicaSelectionTest {
                   r.node.cameUp(NOW);
                 }))
         .isEqualTo(text(told, "no INFO since it was down"));
-    master.node().applyInfo(NodeInfo.parse("role:master\r\nmaster_replid:" + STREAM.id()), NOW);
+    master.topology.applyInfo(
+        master.node(),
+        NodeInfo.parse("role:master\r\nmaster_replid:" + STREAM.id()),
+        master.node(),
+        NOW);
     assertThat(
             reason(
                 r -> {
@@ -217,7 +221,11 @@ final class ReplicaSelectionTest {
     members = Set.of("another");
     assertThat(reason(r -> {})).isEqualTo(text(told, "not yet in the replica set"));
     master.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
-    assertThat(reason(r -> master.node().applyInfo(NodeInfo.parse("run_id:" + r.runId), NOW)))
+    assertThat(
+            reason(
+                r ->
+                    master.topology.applyInfo(
+                        master.node(), NodeInfo.parse("run_id:" + r.runId), master.node(), NOW)))
         .isEqualTo(text(told, "its address leads to the master itself"));
     members = Set.of();
     Endpoint inZone = new Endpoint("10.0.0." + (3 + master.replicas().size()), 6379);

@@ -57,13 +57,13 @@ final class PrincipleMutationTest {
         mutation(
             "proof: no pause before the decision",
             "failover.RoleReconciler",
-            "pause(ctx, current);",
+            "pause(ctx, master, current);",
             "",
             "aMasterThatLostItsDataAcknowledgesNothingWhileTheLeaderIsSlow"),
         mutation(
             "operator: an import is cut short",
             "watch.DownDetection",
-            "&& !node.hasOutsideMaster()",
+            "&& !master.topology.hasOutsideMaster()",
             "",
             "aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel"),
         mutation(

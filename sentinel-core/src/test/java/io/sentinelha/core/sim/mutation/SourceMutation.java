@@ -263,7 +263,7 @@ record SourceMutation(
               "failover.ReplicaPromotion",
               "master.advance(sending.toAwaitingPromotion(ctx.now));",
               "master.advance(sending.toAwaitingPromotion(ctx.now));"
-                  + " ctx.announce(NoticeFactory.node(Level.WARNING, \"+promoted-slave\", master, chosen));"),
+                  + " master.events.publish(EventName.PROMOTED_SLAVE, chosen);"),
           engine(
               "clients told before it is saved",
               "an address is on disk before it is spoken",
@@ -315,8 +315,8 @@ record SourceMutation(
           engine(
               "an unrelated server is erased",
               LeftAloneNodes.RULE,
-              "model.DataNode",
-              "(affiliation == Affiliation.UNRELATED ||",
+              "model.Topology",
+              "(node.affiliation == Affiliation.UNRELATED ||",
               "(false ||"),
           engine(
               "priority of a lagging replica counts",

@@ -1,4 +1,4 @@
-package io.sentinelha.core.config;
+package io.sentinelha.core;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -7,20 +7,23 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the configuration classes depend on each other in one direction only. */
+/**
+ * Checks that the classes of the configuration, and those of the engine, depend on each other in
+ * one direction only.
+ */
 class ClassCyclesTest {
 
-  private static final String CONFIG = "io.sentinelha.core.config";
-
-  @Test
-  void topLevelClassesAreFreeOfCycles() {
+  @ParameterizedTest
+  @ValueSource(strings = {"io.sentinelha.core.config", "io.sentinelha.core.engine"})
+  void topLevelClassesAreFreeOfCycles(String root) {
     SliceAssignment topLevelClasses =
         new SliceAssignment() {
           @Override
           public SliceIdentifier getIdentifierOf(JavaClass type) {
-            return type.getName().startsWith(CONFIG)
+            return type.getName().startsWith(root)
                 ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
                 : SliceIdentifier.ignore();
           }
@@ -37,6 +40,6 @@ class ClassCyclesTest {
         .check(
             new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages(CONFIG));
+                .importPackages(root));
   }
 }

@@ -1,0 +1,267 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.DataOrder;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.NodeData;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The data nodes of one group, and how they relate to each other. */
+public final class Topology {
+
+  private final EngineContext ctx;
+  private final NodeIndex index;
+  private final GroupHandle group;
+  private DataNode master;
+  private final Map<Endpoint, DataNode> replicas = new LinkedHashMap<>();
+
+  Topology(EngineContext ctx, NodeIndex index, long id, Endpoint address, LinkId link) {
+    this.ctx = ctx;
+    this.index = index;
+    this.group = new GroupHandle(id, address);
+    this.master = create(address, Role.PRIMARY, link);
+  }
+
+  private DataNode create(Endpoint address, Role assumed, LinkId link) {
+    DataNode node = new DataNode(group, address, assumed, link, ctx.now);
+    index.add(node);
+    return node;
+  }
+
+  private void drop(DataNode gone) {
+    gone.link.closeAll(ctx);
+    index.remove(gone);
+  }
+
+  DataNode master() {
+    return master;
+  }
+
+  Collection<DataNode> replicas() {
+    return replicas.values();
+  }
+
+  Optional<DataNode> replica(Endpoint address) {
+    return Optional.ofNullable(replicas.get(address));
+  }
+
+  /** Whether a node is known by this address. */
+  public boolean has(Endpoint address) {
+    return address.equals(master.address) || replicas.containsKey(address);
+  }
+
+  List<DataNode> nodes() {
+    List<DataNode> all = new ArrayList<>(1 + replicas.size());
+    all.add(master);
+    all.addAll(replicas.values());
+    return all;
+  }
+
+  /** Maps an address to the one under which the same node is known; others are unchanged. */
+  public Endpoint canonicalAddress(Endpoint at) {
+    if (ctx.names.isEmpty() || has(at)) {
+      return at;
+    }
+    Endpoint place = ctx.names.resolve(at);
+    return nodes().stream()
+        .map(n -> n.address)
+        .filter(address -> ctx.names.resolve(address).equals(place))
+        .filter(address -> address.equals(master.address) || ctx.names.mayReferTo(at, address))
+        .findFirst()
+        .orElse(at);
+  }
+
+  /**
+   * Whether a replica's host name no longer resolves, or the server there belongs to another
+   * monitored group.
+   */
+  public boolean isAddressReassigned(DataNode replica) {
+    return !replica.isMaster()
+        && !replica.isReplicaOfMaster()
+        && (ctx.names.isUnresolvable(replica.address) || index.belongsToOtherGroup(replica));
+  }
+
+  /** Whether an unrelated server has taken a replica's address. */
+  public boolean isUnrelated(DataNode node) {
+    return !node.isMaster()
+        && (node.affiliation == Affiliation.UNRELATED || isAddressReassigned(node));
+  }
+
+  /** The group's node that a replica replicates from, possibly under another name. */
+  public Optional<DataNode> upstream(DataNode node) {
+    LastInfo info = node.info();
+    if (!info.isReplica()) {
+      return Optional.empty();
+    }
+    return info.replicatesFrom()
+        .flatMap(at -> at.equals(master.address) ? Optional.of(master) : replica(at))
+        .filter(other -> other != node)
+        .or(
+            () ->
+                nodes().stream()
+                    .filter(
+                        n ->
+                            info.replicationUp()
+                                && !n.info().isReplica()
+                                && node.data().hasIdOf(n.data()))
+                    .findFirst());
+  }
+
+  /** Whether the master is configured to replicate from a server outside the group. */
+  public boolean hasOutsideMaster() {
+    return master.info().isReplica()
+        && master.info().replicatesFrom().filter(at -> at.isReachable() && !has(at)).isPresent()
+        && upstream(master).isEmpty();
+  }
+
+  /**
+   * Whether the master restarted without data that a replica still has, and could take over with.
+   */
+  public boolean hasLostData() {
+    if (master.info().isLoading()) {
+      return false;
+    }
+    // A master that is down must not count as up just because its INFO is newer than the replica's.
+    long infoAt = master.info().receivedAt();
+    long since = master.isDown() ? Math.min(infoAt, master.health().downSince()) : infoAt;
+    for (DataNode r : replicas.values()) {
+      if (master.restartTracker.provesLoss(r.address, r.data(), master.data())
+          && r.isReachable()
+          && !r.info().isLoading()
+          && r.info().receivedAt() >= since
+          && r.info().priority() > 0
+          && !isUnrelated(r)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Applies a node's INFO reply, except for the role in it.
+   *
+   * @param current the master, or the replica that has just been promoted
+   */
+  public void applyInfo(DataNode node, NodeInfo reply, DataNode current, long now) {
+    LastInfo before = node.info();
+    LastInfo info =
+        before.updatedBy(
+            reply, node.address, this::canonicalAddress, master.address, master.info(), now);
+    node.apply(info, reply);
+    boolean lostMaster = before.replicationUp() && !info.replicationUp() && node.followsMaster();
+    if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
+      master.scheduleInfo(); // The master may have been demoted, or restarted with less data.
+    }
+    trackOnlyCopies(node, current);
+    if (node == master) {
+      node.affiliation = Affiliation.MEMBER;
+      node.restartTracker.masterReported(info, now);
+      return;
+    }
+    node.affiliation =
+        node.affiliation.updatedBy(
+            info, isRelated(node, before), isLinkedOutside(info), node.hasBeenMaster);
+    if (info.replicationUp() && node.data().hasIdOf(master.data())) {
+      master.restartTracker.replicaSynced(node.address);
+    }
+  }
+
+  private void trackOnlyCopies(DataNode reporting, DataNode current) {
+    NodeData data = reporting.data();
+    boolean hasNewData =
+        (reporting.info().replicationUp()
+                && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
+            || !data.hasKeys()
+            || (reporting.affiliation == Affiliation.NEWCOMER && data.startedEmpty());
+    reporting.holdsOnlyCopy &= !hasNewData;
+    for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {
+      node.holdsOnlyCopy |=
+          node != current && DataOrder.of(current.data(), node.data()) == DataOrder.EMPTY;
+    }
+  }
+
+  private boolean isRelated(DataNode node, LastInfo before) {
+    boolean hasJustLoaded = before.isLoading() || !before.runId().equals(node.info().runId());
+    return (node.affiliation == Affiliation.NEWCOMER
+            && hasJustLoaded
+            && node.data().progressIn(before.data()).isPresent())
+        || (node.info().isReplica() && node.followsMaster())
+        || node.data().progressIn(master.data()).isPresent();
+  }
+
+  /** Without the master's replication ID, a link to it under another name would look the same. */
+  private boolean isLinkedOutside(LastInfo info) {
+    Stream<Endpoint> linked =
+        info.isReplica()
+            ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
+            : info.attached().stream();
+    return master.data().history().isPresent() && linked.anyMatch(at -> !has(at));
+  }
+
+  void addReplica(Endpoint address) {
+    replicas.put(address, create(address, Role.REPLICA, ctx.newLink()));
+  }
+
+  void removeReplica(DataNode replica) {
+    drop(replica);
+    replicas.remove(replica.address);
+  }
+
+  /** Closes every link to the data nodes. */
+  void dropAll() {
+    nodes().forEach(this::drop);
+  }
+
+  /** Forgets all nodes, and starts again with a master. */
+  void reset(Endpoint address) {
+    dropAll();
+    replicas.clear();
+    group.master = address;
+    master = create(address, Role.PRIMARY, ctx.newLink());
+  }
+
+  /** The nodes keep their links, and the former master becomes a replica. */
+  void moveTo(Endpoint to) {
+    DataNode former = master;
+    DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY, ctx.newLink()));
+    nodes().stream()
+        .filter(node -> node != next)
+        .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyFor(next));
+    next.holdsOnlyCopy = false;
+    master = next;
+    group.master = to;
+    replicas.remove(to);
+    if (former.address.isReachable()) {
+      replicas.put(former.address, former);
+    } else {
+      drop(former);
+    }
+    ctx.addressesChanged();
+    next.assume(Role.PRIMARY, ctx.now);
+    former.assume(Role.REPLICA, ctx.now);
+    next.link.resetDownTimer(ctx.now);
+  }
+
+  void checkpoint(StateCodec archive) {
+    master.checkpoint(archive);
+    List<Endpoint> addresses = archive.list(Endpoint.class, List.copyOf(replicas.keySet()));
+    List<LinkId> links =
+        archive.list(LinkId.class, replicas.values().stream().map(r -> r.link.id).toList());
+    for (int i = 0; i < addresses.size(); i++) {
+      LinkId link = links.get(i);
+      replicas
+          .computeIfAbsent(addresses.get(i), a -> create(a, Role.REPLICA, link))
+          .checkpoint(archive);
+    }
+  }
+}
