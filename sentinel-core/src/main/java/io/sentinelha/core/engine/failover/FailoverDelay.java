@@ -31,9 +31,12 @@ final class FailoverDelay {
 
   /**
    * A failover is due, by this supervisor's count or a candidate's: starts the clock for a wait.
+   * Without an eligible replica there is nothing to hold back, so no time is used up.
    */
   static void failoverIsDue(EngineContext ctx, MonitoredMaster master) {
-    if (master.heldBackSince == EngineTime.NEVER && reason(ctx, master).isPresent()) {
+    if (master.heldBackSince == EngineTime.NEVER
+        && reason(ctx, master).isPresent()
+        && SelectionContextFactory.bestReplica(ctx, master).isPresent()) {
       master.heldBackSince = ctx.now;
     }
   }
@@ -43,12 +46,7 @@ final class FailoverDelay {
     if (!master.isDown()) {
       return Optional.empty();
     }
-    SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
-    List<NodeSnapshot> eligible =
-        c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
-    if (eligible.isEmpty()) {
-      return Optional.empty(); // There is no failover to hold back, and the time is not used up.
-    }
+
     if (servesOthers(ctx, master)) {
       return Optional.of(Restraint.LOGIN_REFUSED);
     }
@@ -61,6 +59,9 @@ final class FailoverDelay {
       return Optional.of(Restraint.IMPORTING)
           .filter(any -> master.topology.hasOutsideMaster() && receivesData);
     }
+    SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
+    List<NodeSnapshot> eligible =
+        c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
     if (master.topology.hasLostData()
         || eligible.stream().anyMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE)) {
       return Optional.empty();
