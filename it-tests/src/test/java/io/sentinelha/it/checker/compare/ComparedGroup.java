@@ -158,7 +158,9 @@ final class ComparedGroup implements AutoCloseable {
 
   /** Sends a write that changes nothing, and returns the error or "0". */
   String probe(ComparedServer master) {
-    return master.isRunning() ? RespClient.text(clients.call(master.port, PROBE_MILLIS, "DEL", "probe")) : "UNREACHABLE";
+    return master.isRunning()
+        ? RespClient.text(clients.call(master.port, PROBE_MILLIS, "DEL", "probe"))
+        : "UNREACHABLE";
   }
 
   boolean acceptsWrites() {

@@ -105,8 +105,7 @@ final class ComparisonVerdict {
       int excess = Math.min(lost - other.lost(), other.kept());
       if (excess > (other.lost() > IN_FLIGHT_WRITES ? WINDOW_WRITES : IN_FLIGHT_WRITES)) {
         violations.add(
-            "writes: %d are lost instead of %d in phase %d"
-                .formatted(lost, other.lost(), phase));
+            "writes: %d are lost instead of %d in phase %d".formatted(lost, other.lost(), phase));
       }
     }
   }

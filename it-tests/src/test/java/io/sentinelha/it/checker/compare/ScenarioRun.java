@@ -201,13 +201,12 @@ final class ScenarioRun {
       return Optional.of(observer.master());
     }
     Optional<ComparedServer> best = Optional.empty();
-    long most = Long.MIN_VALUE;
+    int most = Integer.MIN_VALUE;
     for (ComparedServer server : group.servers) {
       try {
         if (server.isRunning()) {
-          long score =
-              keysOn(server)
-                  - (writer.isPresent() ? writer.get().missingOn(server.port).size() : 0);
+          int missing = writer.isPresent() ? writer.get().missingOn(server.port).size() : 0;
+          int score = keysOn(server) - missing;
           best = score > most ? Optional.of(server) : best;
           most = Math.max(most, score);
         }
