@@ -15,12 +15,12 @@ import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.FailoverObserver;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -164,7 +164,7 @@ public final class FailoverRecorder implements FailoverObserver {
     begin(in);
     Optional<Cause> ordered = Optional.of(Cause.ORDERED).filter(any -> forced);
     trigger =
-        master.failover().switchover().flatMap(SwitchoverRequest::to).equals(from)
+        master.activeFailover().filter(Failover.Active::isReelection).isPresent()
             ? Optional.of(Cause.NO_TERM)
             : ordered;
     standing = Standing.CANDIDATE;

@@ -6,9 +6,10 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -43,34 +44,22 @@ final class Candidacy {
     return leader.flatMap(master::peerState).map(PeerState::isDown).orElse(false);
   }
 
-  /** Starts a failover's election. A forced one needs other votes only in a lossless group. */
-  static void start(EngineContext ctx, MonitoredMaster master, boolean forced) {
-    start(ctx, master, forced, master.failover().switchover());
-  }
-
-  /** Starts the election of a switchover, which always needs a majority. */
-  static void start(EngineContext ctx, MonitoredMaster master, SwitchoverRequest switchover) {
-    start(ctx, master, true, Optional.of(switchover));
-  }
-
-  private static void start(
-      EngineContext ctx,
-      MonitoredMaster master,
-      boolean forced,
-      Optional<SwitchoverRequest> switchover) {
+  static void start(EngineContext ctx, MonitoredMaster master, FailoverReason reason) {
     if (!(master.failover() instanceof Failover.Idle idle)) {
       throw new AssertionError("cannot start an election in " + master.failover());
     }
     List<Effect> effects = new ArrayList<>();
-    boolean alone = forced && switchover.isEmpty() && !master.needsVotesWhenForced();
+    boolean alone = reason instanceof FailoverReason.Forced && !master.needsVotesWhenForced();
     Epoch epoch = chooseEpoch(ctx, master, alone, effects);
     effects.add(new Effect.Announce(master.events.notice(EventName.TRY_FAILOVER, "")));
     master.candidacy.started();
     master.replicas().forEach(DataNode::scheduleInfo);
     Ballot ballot = voteForSelf(ctx, master, epoch, effects);
-    Failover.Attempt attempt = new Failover.Attempt(epoch, forced, switchover);
-    master.advance(idle.toElecting(attempt, ctx.now, ballot, master.votedVersion));
-    master.observer.electionStarted(epoch, forced);
+    Electing stage =
+        master.advance(
+            idle.toElecting(
+                new Failover.Attempt(epoch, reason), ctx.now, ballot, master.votedVersion));
+    master.observer.electionStarted(epoch, stage.forced());
   }
 
   /**

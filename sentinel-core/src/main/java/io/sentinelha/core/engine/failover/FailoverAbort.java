@@ -5,8 +5,8 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import java.util.Optional;
 
 /** Ends an attempt that has failed, resumes writes, and tells the client that waits for it. */
@@ -43,7 +43,7 @@ final class FailoverAbort {
   /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
   static void switchoverFailed(
       EngineContext ctx, MonitoredMaster master, Optional<SwitchoverRequest> ended, String why) {
-    if (ended.isPresent() && !master.isReelection(ended)) {
+    if (ended.isPresent()) {
       long requestId = ended.get().requestId();
       WritePause.stop(ctx, master);
       master.candidacy.reset(); // No backoff if the master fails now.

@@ -28,7 +28,7 @@ public final class FailoverStages {
 
   private static void step(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
     if (master.failover() instanceof Selecting selecting) {
-      if (selecting.switchover().isEmpty()) {
+      if (selecting.planned().isEmpty()) {
         ReplicaChoice.select(ctx, master, selecting, deadline);
       } else {
         ReplicaChoice.switchOver(ctx, master, selecting);

@@ -9,9 +9,10 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class LeaderElection {
       if (hopeless && ServerViews.mode(master) != ServerViews.Mode.NONE) {
         master.candidacy.blocked();
       } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0, deadline)) {
-        Candidacy.start(ctx, master, false);
+        Candidacy.start(ctx, master, new FailoverReason.Outage());
       }
     }
     if (master.failover() instanceof Electing electing) {
@@ -140,8 +141,7 @@ public final class LeaderElection {
     long voteTimeout = ctx.throttle.stretchTimeout(VOTE_TIMEOUT_MILLIS << doublings);
     boolean isOverdue = deadline.due(ctx.now, electing.asking() + voteTimeout);
     // A switchover is not retried, and has a timeout of its own.
-    boolean isSwitchover =
-        electing.switchover().isPresent() && !master.isReelection(electing.switchover());
+    boolean isSwitchover = electing.switchover().isPresent();
     int expected = 0;
     for (PeerState peerState : master.peerStates()) {
       boolean voted = electing.ballot().votes().containsKey(peerState.peer.runId);
@@ -228,7 +228,7 @@ public final class LeaderElection {
             ? awaiting.lead().isPresent()
             : master.failover() instanceof Failover.Abortable;
     if (reversible) {
-      if (master.failover().switchover().isPresent()) {
+      if (master.failover().planned().isPresent()) {
         // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
         master.endDrain();
       }

@@ -1,12 +1,10 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
-import java.util.Optional;
 
 /** Re-elects the current master: an election that confirms the same address in a newer epoch. */
 final class MasterReelection {
@@ -15,11 +13,10 @@ final class MasterReelection {
 
   private MasterReelection() {}
 
-  static void start(EngineContext ctx, MonitoredMaster primary) {
-    primary.events.publish(EventName.AFFIRM_MASTER);
-    Optional<Endpoint> master = Optional.of(primary.node().address);
+  static void start(EngineContext ctx, MonitoredMaster master) {
+    master.events.publish(EventName.AFFIRM_MASTER);
     Candidacy.start(
-        ctx, primary, new SwitchoverRequest(0, master, ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
+        ctx, master, new FailoverReason.Reelection(ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
   }
 
   /** The attempt ends with a new configuration that names the same master. */

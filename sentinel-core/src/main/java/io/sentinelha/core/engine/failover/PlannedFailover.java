@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.core.engine.model.WriteDrain.AwaitingProxies;
@@ -38,7 +39,7 @@ public final class PlannedFailover {
         || hangs
         || node.info().isReplica()
         || !node.link.canSend(1)) {
-      Candidacy.start(ctx, master, true);
+      Candidacy.start(ctx, master, new FailoverReason.Forced());
       return;
     }
     start(ctx, master, 0);
@@ -83,13 +84,13 @@ public final class PlannedFailover {
   private static void refuse(
       EngineContext ctx, MonitoredMaster master, long requestId, String why) {
     master.endDrain();
-    if (master.failover().switchover().isPresent()) {
+    if (master.failover().planned().isPresent()) {
       abort(ctx, master, "the master cannot pause writes: " + why);
       return;
     }
     if (requestId == 0) {
       if (master.isIdle()) {
-        Candidacy.start(ctx, master, true);
+        Candidacy.start(ctx, master, new FailoverReason.Forced());
         master.scheduleEvaluation();
       }
       return;
@@ -168,20 +169,20 @@ public final class PlannedFailover {
       // Renew the pause: it must last until the former master is demoted.
       master.advanceDrain(waiting.toPromoting(ctx.now));
       WritePause.pause(ctx, master, waiting.from(), WritePause.millis(master));
-      if (master.failover().switchover().isEmpty()) {
+      if (master.failover().planned().isEmpty()) {
         if (master.failover() instanceof Selecting automatic) {
           master.advance(automatic.abort()); // The forced failover replaces it.
         }
-        Candidacy.start(ctx, master, true);
+        Candidacy.start(ctx, master, new FailoverReason.Forced());
       }
     } else if (late || !undisturbed) {
       WritePause.end(ctx, master, waiting.from());
-      if (master.failover().switchover().isPresent()) {
+      if (master.failover().planned().isPresent()) {
         abort(ctx, master, "the replica did not catch up in time");
       } else if (waiting.mustCatchUp()) {
         master.events.publish(EventName.ABORT_MASTER_TIMEOUT);
       } else if (master.isIdle()) {
-        Candidacy.start(ctx, master, true);
+        Candidacy.start(ctx, master, new FailoverReason.Forced());
       }
     }
   }

@@ -13,8 +13,9 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Promising;
+import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
@@ -62,7 +63,7 @@ public final class PromiseRound {
     this.deadline = deadline;
     this.mode = ServerViews.mode(master);
     // An isolated master's promise would force its successor to copy from it, which cannot succeed.
-    boolean withoutMaster = stage.switchover().isEmpty() && master.isIsolated();
+    boolean withoutMaster = stage.planned().isEmpty() && master.isIsolated();
     this.servers =
         ServerViews.servers(master).stream()
             .filter(node -> !withoutMaster || node != master.node())
@@ -118,7 +119,7 @@ public final class PromiseRound {
 
   /** SENTINEL FAILOVER is carried out even without a quorum; a switchover is not. */
   private boolean mayLoseWrites() {
-    return stage.forced() && stage.switchover().isEmpty();
+    return stage.attempt().reason() instanceof FailoverReason.Forced;
   }
 
   private boolean promisedOtherLeader(DataNode node) {
@@ -173,7 +174,7 @@ public final class PromiseRound {
   }
 
   private boolean keepsMaster() {
-    return master.isReelection(stage.switchover());
+    return stage.isReelection();
   }
 
   /** An operator wants another master. */
@@ -244,7 +245,6 @@ public final class PromiseRound {
     long limit =
         stage
             .switchover()
-            .filter(any -> isSwitch())
             .map(SwitchoverRequest::until)
             .orElse(stage.since() + master.settings.failoverTimeoutMillis());
     Optional<DataNode> fetcher =

@@ -96,7 +96,7 @@ public final class ProxyCoordinator {
     ProxyHold hold = master.proxyHold.orElse(null);
     if (hold != null && hold.stage() == Stage.DRAINING) {
       // A switchover with a short timeout keeps most of it for the switch itself.
-      long millis = master.failover().switchover().map(s -> s.millis() / 3).orElse(WAIT_MILLIS);
+      long millis = master.failover().planned().map(s -> s.millis() / 3).orElse(WAIT_MILLIS);
       List<Status> pending =
           statuses(master).filter(proxy -> !hold.drained().contains(proxy.id())).toList();
       long until = hold.since() + Math.min(WAIT_MILLIS, millis);

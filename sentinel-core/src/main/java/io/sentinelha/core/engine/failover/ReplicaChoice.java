@@ -17,7 +17,7 @@ final class ReplicaChoice {
   private ReplicaChoice() {}
 
   static void switchOver(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
-    boolean keepsMaster = master.isReelection(selecting.switchover());
+    boolean keepsMaster = selecting.isReelection();
     if (!keepsMaster && !PlannedFailover.isComplete(ctx, master)) {
       return;
     }

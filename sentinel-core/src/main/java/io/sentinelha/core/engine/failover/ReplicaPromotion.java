@@ -175,7 +175,7 @@ public final class ReplicaPromotion {
     if (isLost(ctx, master, awaiting.chosen(), awaiting.since(), deadline)) {
       if (ServerViews.mode(master) != Mode.NONE) {
         master.candidacy.timedOut();
-      } else if (awaiting.switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
+      } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, awaiting.chosen(), master.node());
       }
       FailoverAbort.abort(
@@ -196,8 +196,7 @@ public final class ReplicaPromotion {
       long since,
       NextDeadline deadline) {
     long timeout = Candidacy.leaderTimeout(master);
-    long most =
-        master.failover().switchover().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
+    long most = master.failover().planned().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
     boolean tooLong = deadline.due(ctx.now, since + most + 1);
     return (chosen.isDown() && chosen.link.isSilent()) || tooLong;
   }

@@ -11,10 +11,10 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 
@@ -158,7 +158,7 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     // After a switchover none needs a full sync, and in a lossless group writes wait for them.
     boolean allAtOnce =
-        stage.switchover().isPresent()
+        stage.planned().isPresent()
             || ServerViews.isManaged(master)
             || ServerViews.usesRedisFences(master);
     long underWay =
@@ -259,7 +259,7 @@ public final class ReplicaReconfiguration {
     // At lossless any leader waits: the new master must not confirm writes that a majority could
     // undo.
     if (!ServerViews.usesRedisFences(master)
-        && (master.failover().switchover().isEmpty() || isInTime)) {
+        && (master.failover().planned().isEmpty() || isInTime)) {
       return false;
     }
     return !master.hasMajority(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()));

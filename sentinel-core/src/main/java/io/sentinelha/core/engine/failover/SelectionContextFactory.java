@@ -8,8 +8,8 @@ import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
 import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Comparator;
 import java.util.List;
@@ -48,10 +48,10 @@ public final class SelectionContextFactory {
   }
 
   private static Occasion occasion(MonitoredMaster master, boolean isForced) {
-    if (master.failover().switchover().isPresent() && !master.isDown()) {
+    if (master.failover().planned().isPresent() && !master.isDown()) {
       return Occasion.PLANNED;
     }
-    if (isForced && master.failover().switchover().isEmpty() && master.isUnusable()) {
+    if (isForced && master.failover().planned().isEmpty() && master.isUnusable()) {
       return Occasion.FORCED;
     }
     return master.isDown() ? Occasion.OUTAGE : Occasion.PLANNED;

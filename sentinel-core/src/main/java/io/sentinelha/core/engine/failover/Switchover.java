@@ -12,8 +12,8 @@ import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.SwitchoverRequest;
 import java.util.Optional;
 
 /**
@@ -108,21 +108,26 @@ public final class Switchover {
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 
+  /**
+   * Reports a switchover that a newer configuration or a reset has ended, before anything starts.
+   */
+  public static void reportInterruption(EngineContext ctx, MonitoredMaster master) {
+    if (master.failover() instanceof Failover.Idle idle && idle.switchover().isPresent()) {
+      master.advance(idle.withoutSwitchover());
+      FailoverAbort.switchoverFailed(
+          ctx, master, idle.switchover(), "another failover or a reset interrupted it");
+    }
+  }
+
   /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (master.failover().switchover().isEmpty()) {
-      return;
-    }
-    SwitchoverRequest request = master.failover().switchover().get();
     Failover stage = master.failover();
-    if (stage instanceof Failover.Idle interrupted) {
-      master.advance(interrupted.withoutSwitchover());
-      FailoverAbort.switchoverFailed(
-          ctx, master, interrupted.switchover(), "another failover or a reset interrupted it");
-    } else if (stage instanceof Reconfiguring r && r.formerDemoted() && request.requestId() != 0) {
-      ctx.answer(request.requestId(), EngineReply.OK);
+    long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
+    if (stage instanceof Reconfiguring r && r.formerDemoted() && requestId != 0) {
+      ctx.answer(requestId, EngineReply.OK);
       master.advance(r.withSwitchoverAnswered());
-    } else if (isAbortable(stage) && deadline.due(ctx.now, request.until())) {
+    } else if (isAbortable(stage)
+        && stage.planned().filter(p -> deadline.due(ctx.now, p.until())).isPresent()) {
       FailoverAbort.abort(
           ctx,
           master,

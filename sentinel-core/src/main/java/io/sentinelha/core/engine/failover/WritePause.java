@@ -28,7 +28,7 @@ final class WritePause {
   }
 
   static boolean mustLoseNothing(MonitoredMaster master, Pausing pausing) {
-    return pausing.requestId() != 0 || master.failover().switchover().isPresent();
+    return pausing.requestId() != 0 || master.failover().planned().isPresent();
   }
 
   /**
@@ -36,7 +36,7 @@ final class WritePause {
    * still be undone. The master may have accepted writes that the replica lacks.
    */
   static boolean hasExpired(EngineContext ctx, MonitoredMaster master) {
-    return master.failover().switchover().isPresent()
+    return master.failover().planned().isPresent()
         && ServerViews.mode(master) == ServerViews.Mode.NONE
         && !(master.failover() instanceof Reconfiguring)
         && master.drain() instanceof Promoting promoting

@@ -211,7 +211,9 @@ final class OperatorCommands {
   }
 
   private static boolean isBusy(MonitoredMaster master) {
-    return !master.isIdle() || master.drain() != WriteDrain.NONE;
+    return !master.isIdle()
+        || master.failover().switchover().isPresent()
+        || master.drain() != WriteDrain.NONE;
   }
 
   void pauseFailovers(Event.PauseFailovers command) {

@@ -58,6 +58,7 @@ final class RuleRunner {
   private void evaluate(MonitoredMaster master, NextDeadline deadline) {
     master.evaluated();
     hellos.review(master, deadline);
+    Switchover.reportInterruption(ctx, master);
     RemovalTracker.run(ctx, directory, master, deadline);
     RemovalHandler.run(ctx, master, deadline);
     FailoverPauses.run(ctx, master, deadline);

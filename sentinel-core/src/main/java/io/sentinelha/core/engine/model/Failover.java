@@ -2,6 +2,8 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.FailoverReason.Planned;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.view.Member;
@@ -15,12 +17,20 @@ import java.util.stream.Stream;
  * transitions to its legal successors, which {@link MonitoredMaster#advance} applies.
  *
  * <pre>
- * Idle → Electing → Selecting → SendingPromotion → AwaitingPromotion → Reconfiguring → Idle
- *            └───────────┴──────────────┴──────────────────┴─ abort ──────────────────→ Idle
+ * from               to                 when
+ * Idle               Electing           a {@link FailoverReason} arises
+ * Electing           Selecting          the votes suffice
+ * Selecting          SendingPromotion   a stock replica is chosen
+ * Selecting          Promising          a lossless group begins a view change
+ * SendingPromotion   AwaitingPromotion  the command is sent
+ * Promising          AwaitingPromotion  a quorum has promised, and the winner has all writes
+ * AwaitingPromotion  Reconfiguring      the winner reports the master role
+ * Reconfiguring      Idle               the replicas follow, or failover-timeout passes
+ * any but the last   Idle               the attempt fails, or has confirmed the same master
  * </pre>
  *
- * <p>In a lossless group, Promising takes the place of SendingPromotion. A confirmed promotion
- * cannot be aborted. A newer configuration or a reset interrupts any stage.
+ * <p>A confirmed promotion cannot be aborted. A newer configuration or a reset interrupts any
+ * stage.
  *
  * <p>Checkpoints number the stages in the order of the {@code permits} clauses.
  */
@@ -37,13 +47,17 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
   /** Present if this is a switchover. */
   Optional<SwitchoverRequest> switchover();
 
+  /** Present if this is a switchover or a re-election. */
+  default Optional<Planned> planned() {
+    return Optional.empty();
+  }
+
   /**
    * What all stages of one failover share.
    *
    * @param epoch also the version of the configuration that the failover will produce
-   * @param forced the failover was requested, so the master need not be down
    */
-  record Attempt(Epoch epoch, boolean forced, Optional<SwitchoverRequest> switchover) {}
+  record Attempt(Epoch epoch, FailoverReason reason) {}
 
   /**
    * No failover is in progress.
@@ -78,13 +92,23 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       return attempt().epoch();
     }
 
+    /** Whether the master need not be down. */
     default boolean forced() {
-      return attempt().forced();
+      return !(attempt().reason() instanceof FailoverReason.Outage);
+    }
+
+    default boolean isReelection() {
+      return attempt().reason() instanceof FailoverReason.Reelection;
+    }
+
+    @Override
+    default Optional<Planned> planned() {
+      return attempt().reason() instanceof Planned p ? Optional.of(p) : Optional.empty();
     }
 
     @Override
     default Optional<SwitchoverRequest> switchover() {
-      return attempt().switchover();
+      return attempt().reason() instanceof SwitchoverRequest s ? Optional.of(s) : Optional.empty();
     }
   }
 
@@ -120,7 +144,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     /** Continues the candidacy in a later epoch. */
     public Transition<Electing> inEpoch(Epoch epoch, Ballot opened, long vote) {
-      Attempt later = new Attempt(epoch, forced(), switchover());
+      Attempt later = new Attempt(epoch, attempt.reason());
       return new Transition<>(this, new Electing(later, since, opened, vote, EngineTime.NEVER));
     }
 
@@ -248,8 +272,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     /** The client that requested the switchover has its reply. */
     public Transition<Reconfiguring> withSwitchoverAnswered() {
-      Attempt answered =
-          new Attempt(epoch(), forced(), switchover().map(SwitchoverRequest::answered));
+      Attempt answered = new Attempt(epoch(), switchover().orElseThrow().answered());
       return new Transition<>(
           this, new Reconfiguring(answered, since, promoted, moved, formerDemoted));
     }

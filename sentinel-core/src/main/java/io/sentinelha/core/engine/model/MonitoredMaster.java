@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
+import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
@@ -450,14 +451,9 @@ public final class MonitoredMaster extends Schedulable {
     replicas().forEach(r -> r.followsSince(ctx.now));
   }
 
-  /** Whether a switchover only confirms the current master in a newer epoch. */
-  public boolean isReelection(Optional<SwitchoverRequest> switchover) {
-    return switchover.flatMap(SwitchoverRequest::to).equals(Optional.of(node().address));
-  }
-
   /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenForced() {
-    return failover.switchover().isPresent()
+    return failover.planned().isPresent()
         || settings.isLossless()
         || node().info().report().flatMap(Report::view).isPresent();
   }
