@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.testkit.Slow;
@@ -44,6 +45,25 @@ final class SwitchoverTest {
 
   static LongStream seeds() {
     return LongStream.rangeClosed(1, 30);
+  }
+
+  @Test
+  void aSwitchoverThatAPeerCompletesFirstIsAnswered() {
+    SimulationRun world = busy(1);
+    SimulatedSupervisor leader = world.supervisor(1);
+    Endpoint target = world.data(2).address;
+    leader.delayDisk(1_000);
+    leader.ask(
+        id -> new Event.Switchover(id, MASTER, Optional.of(target), TIMEOUT_MILLIS), replies::add);
+    world.run(10);
+
+    SimulatedSupervisor peer = world.supervisor(2);
+    world
+        .data(3)
+        .publish(new HelloMessage(peer.address, peer.runId(), 5, MASTER, target, 5).format());
+    world.run(100);
+
+    assertThat(replies).singleElement().asString().contains("interrupted it");
   }
 
   private SimulationRun busy(long seed) {
