@@ -330,14 +330,20 @@ final class StockPromisesTest {
     world.runUntil("it replicates", former::isLinked, 5_000);
   }
 
-  @Test
-  void anUnrelatedServerAtAReplicasAddressIsNeitherPausedNorErasedNorPromoted() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUnrelatedServerAtAReplicasAddressIsNeitherPausedNorErasedNorPromoted(
+      boolean supervisorsRestart) {
     SimulatedDataServer master = start(2, SETTINGS);
     SimulatedDataServer other = world.data(2);
     other.setPriority(1);
     other.kill();
     world.run(4_000);
     other.giveAddressAway();
+    if (supervisorsRestart) {
+      world.supervisors().forEach(SimulatedHost::kill);
+      world.supervisors().forEach(SimulatedHost::restart);
+    }
     world.run(30_000);
     assertThat(status()).contains("left-alone", "remove-replica");
 

@@ -2,10 +2,10 @@ package io.sentinelha.core.engine.model;
 
 /** Whether the process at a node's address is one of the group's servers. */
 public enum Affiliation {
-  /** The first process that this supervisor has seen there, and nothing shows whose it is. */
+  /** The first process that this supervisor has seen there; it may be a former master. */
   UNKNOWN,
   MEMBER,
-  /** It has replaced a known process, and has no replication ID in common with the group. */
+  /** It has no replication ID in common with the group, and this address has a known past. */
   NEWCOMER,
   /** It holds the data of another application, which was given this address. */
   UNRELATED;

@@ -394,7 +394,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Adds a replica unless it is known. */
   public void addReplica(Endpoint address) {
     if (!topology.has(address)) {
-      topology.addReplica(address);
+      topology.addReplica(address, configEpoch.isAfter(Epoch.ZERO));
       changed();
     }
   }

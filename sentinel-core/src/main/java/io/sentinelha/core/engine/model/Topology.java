@@ -168,9 +168,12 @@ public final class Topology {
       node.restartTracker.masterReported(info, now);
       return;
     }
-    node.affiliation =
-        node.affiliation.updatedBy(
-            info, isRelated(node, before), isLinkedOutside(info), node.hasBeenMaster);
+    // Without the master's replication ID, a member would look like any other server.
+    boolean isRelated = isRelated(node, before);
+    if (isRelated || master.data().history().isPresent()) {
+      node.affiliation =
+          node.affiliation.updatedBy(info, isRelated, isLinkedOutside(info), node.hasBeenMaster);
+    }
     if (info.replicationUp() && node.data().hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
     }
@@ -199,17 +202,19 @@ public final class Topology {
         || node.data().progressIn(master.data()).isPresent();
   }
 
-  /** Without the master's replication ID, a link to it under another name would look the same. */
   private boolean isLinkedOutside(LastInfo info) {
     Stream<Endpoint> linked =
         info.isReplica()
             ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
             : info.attached().stream();
-    return master.data().history().isPresent() && linked.anyMatch(at -> !has(at));
+    return linked.anyMatch(at -> !has(at));
   }
 
-  void addReplica(Endpoint address) {
-    replicas.put(address, create(address, Role.REPLICA, ctx.newLink()));
+  /** Before a group's first failover, no replica's address has been the master's. */
+  void addReplica(Endpoint address, boolean hasFailedOver) {
+    DataNode replica = create(address, Role.REPLICA, ctx.newLink());
+    replica.affiliation = hasFailedOver ? Affiliation.UNKNOWN : Affiliation.NEWCOMER;
+    replicas.put(address, replica);
   }
 
   void removeReplica(DataNode replica) {
