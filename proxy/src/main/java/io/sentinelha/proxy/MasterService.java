@@ -9,7 +9,8 @@ import io.sentinelha.proxy.routing.MasterRouter;
 import io.sentinelha.proxy.routing.ServerReport;
 import io.sentinelha.proxy.routing.SessionRoute;
 import io.sentinelha.proxy.routing.SupervisorReport;
-import io.sentinelha.proxy.session.CursorRegistry;
+import io.sentinelha.proxy.session.CommandClassifier;
+import io.sentinelha.proxy.session.LinkLoss;
 import io.sentinelha.proxy.session.ScriptRegistry;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.proxy.session.SessionLimits;
@@ -35,15 +36,19 @@ final class MasterService {
   private static final Logger log = LoggerFactory.getLogger(MasterService.class);
 
   /** The routes of both ports, numbered so that an I/O thread can say which ones it has applied. */
-  record Routes(long number, long epoch, SessionRoute master, SessionRoute replicas) {}
+  record Routes(
+      long number, long epoch, SessionRoute master, SessionRoute replicas, Set<Backend> readOnly) {
+    static final Routes NONE =
+        new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE, Set.of());
+  }
 
   final MasterSection section;
   final SessionLimits limits;
   final ScriptRegistry scripts;
-  final CursorRegistry cursors = new CursorRegistry();
   final AtomicInteger clients = new AtomicInteger();
   final LongAdder requests = new LongAdder();
   final Map<EventLoop, SessionGroup> groups = new HashMap<>();
+  volatile CommandClassifier commands = CommandClassifier.DEFAULT;
 
   private final ProxyResources resources;
   private final Map<Incident, Long> incidents = new ConcurrentHashMap<>();
@@ -51,7 +56,7 @@ final class MasterService {
   private final List<HostPort> configured;
   private final Map<HostPort, SupervisorWatcher> watchers = new HashMap<>();
   private final Map<HostPort, ServerProbe> probes = new HashMap<>();
-  private Routes routes = new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE);
+  private Routes routes = Routes.NONE;
   private Optional<HostPort> master = Optional.empty();
   private int busyGroups;
   private long switches;
@@ -135,12 +140,14 @@ final class MasterService {
       log.info(
           "The master {} is {} (epoch {})", section.name, master.orElseThrow(), router.epoch());
     }
-    updateProbes(now);
+    Set<Backend> readOnly = new HashSet<>();
+    probes.values().forEach(probe -> probe.readOnlyReplica().ifPresent(readOnly::add));
     SessionRoute toMaster = router.masterRoute();
     SessionRoute toReplicas = router.replicaRoute();
-    if (!new Routes(routes.number, router.epoch(), toMaster, toReplicas).equals(routes)) {
-      publish(new Routes(routes.number + 1, router.epoch(), toMaster, toReplicas), now);
+    if (!new Routes(routes.number, router.epoch(), toMaster, toReplicas, readOnly).equals(routes)) {
+      publish(new Routes(routes.number + 1, router.epoch(), toMaster, toReplicas, readOnly), now);
     }
+    updateProbes(now); // Sessions learn of a new route before a closed probe answers them.
     watchers.values().forEach(SupervisorWatcher::reportProgress);
   }
 
@@ -208,6 +215,18 @@ final class MasterService {
         .map(probes::get)
         .ifPresentOrElse(
             probe -> probe.unblock(server, clientId, accepted), () -> accepted.accept(false));
+  }
+
+  boolean isHeld() {
+    return routes.master.held();
+  }
+
+  void inquire(CloseInquiries.Inquiry inquiry) {
+    probes.values().stream()
+        .filter(probe -> probe.leadsTo(inquiry.server()))
+        .findFirst()
+        .ifPresentOrElse(
+            probe -> probe.inquire(inquiry), () -> inquiry.then().accept(LinkLoss.CRASH));
   }
 
   /** May be called on any thread. */

@@ -1,18 +1,30 @@
 package io.sentinelha.proxy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.SessionRoute;
+import io.sentinelha.proxy.routing.SessionRoute.Use;
+import io.sentinelha.proxy.session.BufferBudget;
+import io.sentinelha.proxy.session.LinkLoss;
 import io.sentinelha.proxy.session.ProxySession;
+import io.sentinelha.proxy.session.ScanCursors;
+import io.sentinelha.proxy.session.ServerInfo;
+import io.sentinelha.proxy.session.ServerInfo.Trait;
 import io.sentinelha.proxy.session.SessionEffects;
 import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +41,10 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   /** Spaces the attempts when a server closes each new connection. */
   private static final long RECONNECT_MILLIS = 20;
 
-  /** How long a closing connection waits for the client to read its last replies. */
+  /** How long the proxy keeps the last replies of an ended session. */
+  private static final long LAST_REPLIES_MILLIS = 60_000;
+
+  /** How long a closing connection waits for the client to read what its socket holds. */
   private static final long LINGER_MILLIS = 1_000;
 
   /** A slow client's outstanding replies must leave the master before it is demoted. */
@@ -40,26 +55,58 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
    */
   private static final int MAX_OUTPUT_BYTES = 2 * DRAIN_BYTES;
 
+  /** A client with less output is not to blame when memory is exhausted. */
+  private static final int SMALL_OUTPUT_BYTES = 256 << 10;
+
+  /** What the session has asked for, on the server's side. */
+  private sealed interface Upstream permits None, Wanted, ServerSide {}
+
+  private enum None implements Upstream {
+    FOR_NOW,
+    /** The session has ended, and the client gets its last replies. */
+    FOR_GOOD
+  }
+
+  private enum Wanted implements Upstream {
+    SERVER
+  }
+
+  private enum Stage {
+    CONNECTING,
+    OPEN,
+    /** The probe is asking the server why it has closed the connection. */
+    CLOSED
+  }
+
   private final SessionGroup group;
   private final Channel client;
   private final boolean replicaPort;
+  private final BufferBudget budget;
   private final ProxySession session;
-  private @Nullable ServerSide server;
-  private boolean wantsServer;
+  private Upstream upstream = None.FOR_NOW;
+
+  /** The server that has issued the cursor of the next request. */
+  private @Nullable Backend sought;
+
   private long connectAt;
+
+  /** What has been written to the client but has not reached its socket. */
+  private long outputBytes;
+
+  private int idleSeconds;
+  private boolean clientWritable = true;
+  private boolean wantsTurn;
   private boolean ticking;
   private boolean flushPending;
   private boolean clientUnflushed;
-  private boolean serverUnflushed;
-  private boolean drainReserved;
-  private boolean closing;
 
   ProxiedClient(SessionGroup group, Channel client, boolean replicaPort) {
     this.group = group;
     this.client = client;
     this.replicaPort = replicaPort;
+    this.budget = group.resources.budget;
     MasterService service = group.service;
-    this.session = new ProxySession(this, service.limits, service.scripts, service.cursors);
+    this.session = new ProxySession(this, service.limits, service.scripts, () -> service.commands);
   }
 
   @Override
@@ -71,13 +118,17 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
     session.close();
-    reserveForDrain(false);
+    setOutputBytes(0);
     group.service.clients.decrementAndGet();
     group.remove(this);
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
+    idleSeconds = 0;
+    if (wantsTurn) {
+      group.turns.renew(this, nowMillis());
+    }
     session.onClientData((ByteBuf) message);
     settle();
   }
@@ -117,18 +168,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     if (route.held()) {
       session.hold();
     }
-    ServerSide side = server;
-    if (side != null) {
-      SessionRoute.Use use = route.backends().get(side.backend);
-      boolean lacksBarrier = side.barrier != null && side.barrier.isClosed() && !route.held();
-      if (!side.connected && (use != SessionRoute.Use.OPEN || lacksBarrier)) {
-        disconnect();
-        wantsServer = true;
-      } else if (use == null || lacksBarrier) {
-        session.onServerLost();
-      } else if (use == SessionRoute.Use.LEAVE || side.toMaster != route.toMaster()) {
-        session.leave();
-      }
+    if (upstream instanceof ServerSide side) {
+      side.follow(route);
     }
     if (!route.held()) {
       session.release();
@@ -143,6 +184,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   void tick() {
     session.onTick();
+    measureOutput();
     settle();
   }
 
@@ -151,25 +193,99 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     settle();
   }
 
+  boolean isFreeToLeave(Backend server) {
+    return replicaPort
+        && upstream instanceof ServerSide side
+        && side.backend.equals(server)
+        && session.isFreeToMove();
+  }
+
+  void leave() {
+    session.leave();
+    settle();
+  }
+
+  /** As in Redis, the timeout spares subscribers and blocked clients. */
+  void countIdleSecond(long timeout) {
+    idleSeconds = session.expectsNothing() && !wantsTurn ? idleSeconds + 1 : 0;
+    if (idleSeconds > timeout) {
+      client.close();
+    }
+  }
+
   /** Runs after each event of the session. */
   private void settle() {
-    if (wantsServer && nowMillis() >= connectAt) {
+    if (clientWritable != client.isWritable()) {
+      clientWritable = !clientWritable;
+      session.onClientWritable(clientWritable);
+    }
+    if (upstream == Wanted.SERVER) {
       openServer();
     }
-    if (ticking != (wantsServer || session.needsTick())) {
-      ticking = !ticking;
-      group.setTicking(this, ticking);
+    boolean scarce = budget.isScarce();
+    boolean throttled = scarce && session.unsentBytes() > 0;
+    boolean mustRead = throttled && canFreeMemory();
+    boolean hasTurn = takeTurn(mustRead) && mustRead;
+    setAutoRead(
+        client, upstream == None.FOR_GOOD || (throttled ? hasTurn : session.wantsClientData()));
+    if (upstream instanceof ServerSide side && side.channel != null) {
+      setAutoRead(side.channel, hasRoomForReplies(scarce) && session.wantsServerData());
     }
-    boolean reading = client.isWritable();
-    setAutoRead(client, closing || session.wantsClientData(reading));
-    reserveForDrain(!reading && (drainReserved || group.route(replicaPort).held()));
-    if (server != null && server.channel != null) {
-      boolean hasRoom = reading || (drainReserved && client.bytesBeforeWritable() < DRAIN_BYTES);
-      setAutoRead(server.channel, hasRoom && session.wantsServerData());
+    boolean needsTick =
+        upstream == Wanted.SERVER
+            || session.needsTick()
+            || throttled
+            || wantsTurn
+            || (outputBytes > 0 && !clientUnflushed);
+    if (ticking != needsTick) {
+      ticking = needsTick;
+      group.setTicking(this, ticking);
     }
     if (group.isAwaitingQuiet() && isQuiet()) {
       group.onQuiet(this);
     }
+  }
+
+  /** Whether reading on would let the buffered requests leave the proxy. */
+  private boolean canFreeMemory() {
+    SessionRoute route = group.route(replicaPort);
+    boolean isServed =
+        group.hasServer(replicaPort)
+            || (upstream instanceof ServerSide side && side.stage == Stage.OPEN);
+    return (route.overdue() || (isServed && !route.held())) && session.needsClientData();
+  }
+
+  private boolean takeTurn(boolean wanted) {
+    if (wantsTurn
+        && group.turns.isTurnOf(this)
+        && budget.isNearlyExhausted()
+        && session.awaitsReply()) {
+      // If the server is paused, further turns would only fill the rest of the memory.
+      group.turns.renew(this, nowMillis());
+      return false;
+    }
+    if (wantsTurn && !wanted) {
+      group.turns.withdraw(this, nowMillis());
+    }
+    wantsTurn = wanted;
+    return wanted && group.turns.request(this, nowMillis());
+  }
+
+  private boolean hasRoomForReplies(boolean scarce) {
+    if (scarce) {
+      return outputBytes == 0;
+    }
+    return clientWritable || (group.route(replicaPort).held() && outputBytes < DRAIN_BYTES);
+  }
+
+  private void measureOutput() {
+    ChannelOutboundBuffer output = client.unsafe().outboundBuffer();
+    setOutputBytes(output == null || !client.isActive() ? 0 : output.totalPendingWriteBytes());
+  }
+
+  private void setOutputBytes(long bytes) {
+    budget.charge(bytes - outputBytes);
+    outputBytes = bytes;
   }
 
   /** Netty's setter is an atomic exchange, even if nothing changes. */
@@ -179,31 +295,33 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     }
   }
 
-  private void reserveForDrain(boolean wanted) {
-    if (wanted && !drainReserved) {
-      drainReserved = group.resources.budget.reserve(DRAIN_BYTES);
-    } else if (!wanted && drainReserved) {
-      group.resources.budget.release(DRAIN_BYTES);
-      drainReserved = false;
-    }
-  }
-
   private void openServer() {
-    Backend backend = group.pick(replicaPort);
-    if (backend == null) {
+    SessionRoute route = group.route(replicaPort);
+    if (!group.hasServer(replicaPort)) {
+      session.onNoServer();
+      if (route.overdue()) {
+        session.failWaitingRequests();
+      }
       return;
     }
-    boolean toMaster = group.route(replicaPort).toMaster();
-    ReplicationBarrier barrier = toMaster ? group.barrier(backend) : null;
+    if (nowMillis() < connectAt) {
+      return;
+    }
+    Backend backend = sought != null ? sought : requireNonNull(group.pick(replicaPort));
+    boolean scanOnly = route.backends().get(backend) != Use.OPEN;
+    ReplicationBarrier barrier = route.toMaster() && !scanOnly ? group.barrier(backend) : null;
     if (barrier == null || barrier.isOpen()) {
-      wantsServer = false;
+      sought = null;
       connectAt = nowMillis() + RECONNECT_MILLIS;
-      server = new ServerSide(backend, toMaster, barrier);
-      server.open();
+      ServerSide side = new ServerSide(backend, route.toMaster(), scanOnly, barrier);
+      upstream = side;
+      side.open();
+    } else if (barrier.isClosed()) {
+      session.onNoServer();
     }
   }
 
-  private void flushLater() {
+  void flushLater() {
     if (!flushPending) {
       flushPending = true;
       group.flushLater(this);
@@ -217,8 +335,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
       clientUnflushed = false;
       client.flush();
     }
-    if (server != null) {
-      server.flush();
+    measureOutput();
+    if (upstream instanceof ServerSide side) {
+      side.flush();
     }
     settle();
     return session.takeAnsweredCount();
@@ -231,7 +350,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void toClient(ByteBuf data) {
-    if (client.bytesBeforeWritable() > MAX_OUTPUT_BYTES) { // Also true once it is closed.
+    if (!client.isActive()
+        || outputBytes > MAX_OUTPUT_BYTES
+        || (outputBytes > SMALL_OUTPUT_BYTES && !clientWritable && budget.isExhausted())) {
       data.release();
       if (client.isActive()) {
         count(Incident.REJECTED);
@@ -239,6 +360,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
       }
       return;
     }
+    idleSeconds = 0;
+    setOutputBytes(outputBytes + data.readableBytes());
     client.write(data, client.voidPromise());
     clientUnflushed = true;
     flushLater();
@@ -246,49 +369,68 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void toServer(ByteBuf data) {
-    if (server == null || server.channel == null) {
+    if (!(upstream instanceof ServerSide side) || side.channel == null) {
       data.release();
       throw new IllegalStateException("the session sends without a server connection");
     }
-    server.channel.write(data, server.channel.voidPromise());
-    serverUnflushed = true;
+    side.channel.write(data, side.channel.voidPromise());
+    side.unflushed = true;
     flushLater();
   }
 
   @Override
   public void connect() {
-    wantsServer = true;
+    upstream = Wanted.SERVER;
+  }
+
+  @Override
+  public boolean seek(String tag) {
+    Map<Backend, Use> uses = replicaPort ? group.route(true).backends() : Map.of();
+    uses.forEach(
+        (backend, use) -> {
+          if ((use == Use.OPEN || use == Use.SPARE)
+              && tag.equals(ScanCursors.tagOf(backend.id()))) {
+            sought = backend;
+            connectAt = 0;
+          }
+        });
+    return sought != null;
   }
 
   @Override
   public void disconnect() {
-    ServerSide side = server;
-    server = null;
-    wantsServer = false;
-    if (side != null && side.channel != null) {
-      if (closing) {
-        side.channel.flush();
-      }
-      side.channel.close();
+    replaceUpstream(None.FOR_NOW);
+  }
+
+  private void replaceUpstream(Upstream next) {
+    Upstream last = upstream;
+    upstream = last == None.FOR_GOOD ? last : next;
+    if (last instanceof ServerSide side) {
+      side.close(next == None.FOR_GOOD);
     }
   }
 
   /** Closing a socket with unread input would reset it, and the client could lose its replies. */
   @Override
   public void closeClient() {
-    closing = true;
+    replaceUpstream(None.FOR_GOOD);
     if (client.isActive()) {
       group.loop.execute(
           () -> client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> endOutput()));
+      closeAfter(LAST_REPLIES_MILLIS);
     }
   }
 
   private void endOutput() {
     if (client.isActive()) {
       ((DuplexChannel) client).shutdownOutput().addListener(done -> closeIfBothSidesEnded());
-      var linger = group.loop.schedule(() -> client.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
-      client.closeFuture().addListener(closed -> linger.cancel(false));
+      closeAfter(LINGER_MILLIS);
     }
+  }
+
+  private void closeAfter(long millis) {
+    var timer = group.loop.schedule(() -> client.close(), millis, TimeUnit.MILLISECONDS);
+    client.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
   private void closeIfBothSidesEnded() {
@@ -299,8 +441,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void unblock(long serverClientId) {
-    ServerSide side = server;
-    if (side != null) {
+    if (upstream instanceof ServerSide side) {
       group.toControl(
           () ->
               group.service.unblock(
@@ -314,8 +455,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void confirmWrites() {
-    ServerSide side = server;
-    if (side != null && side.barrier != null) {
+    if (upstream instanceof ServerSide side && side.barrier != null) {
       side.barrier.confirm(confirmed -> side.deliver(() -> session.onConfirmed(confirmed)));
       flushLater();
     }
@@ -327,57 +467,138 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   }
 
   /** One server connection. Its events are ignored once the session has given it up. */
-  private final class ServerSide extends ChannelInboundHandlerAdapter {
+  private final class ServerSide extends ChannelInboundHandlerAdapter implements Upstream {
     final Backend backend;
-    final boolean toMaster;
     final @Nullable ReplicationBarrier barrier;
     @Nullable Channel channel;
-    boolean connected;
+    Stage stage = Stage.CONNECTING;
+    boolean unflushed;
+    private final boolean toMaster;
+    private final boolean scanOnly;
+    private final long openedAt = nowMillis();
     private boolean writable = true;
 
-    ServerSide(Backend backend, boolean toMaster, @Nullable ReplicationBarrier barrier) {
+    ServerSide(
+        Backend backend, boolean toMaster, boolean scanOnly, @Nullable ReplicationBarrier barrier) {
       this.backend = backend;
       this.toMaster = toMaster;
+      this.scanOnly = scanOnly;
       this.barrier = barrier;
     }
 
     void open() {
+      if (replicaPort) {
+        group.balancer.onOpened(backend);
+      }
       ChannelFuture attempt = group.resources.connect(group.loop, backend.socket(), this);
       channel = attempt.channel();
       attempt.addListener(done -> group.loop.execute(() -> deliver(this::onAttemptEnded)));
     }
 
-    private void onAttemptEnded() {
-      if (channel == null || !channel.isActive()) {
-        onClosed();
-      } else if (!connected) {
-        connected = true;
-        session.onConnected(backend.toString(), barrier != null);
+    void close(boolean flushFirst) {
+      if (replicaPort) {
+        group.balancer.onClosed(backend);
       }
+      if (channel != null) {
+        if (flushFirst) {
+          channel.flush();
+        }
+        channel.close();
+      }
+    }
+
+    void follow(SessionRoute route) {
+      Use use = route.backends().get(backend);
+      boolean lacksBarrier = barrier != null && barrier.isClosed() && !route.held();
+      if (stage == Stage.CONNECTING) {
+        if (use != (scanOnly ? Use.SPARE : Use.OPEN) || lacksBarrier) {
+          retry();
+        }
+      } else if (use == null) {
+        session.onServerLost(LinkLoss.GIVEN_UP);
+      } else if (use == Use.STALLED) {
+        if (group.hasServer(replicaPort)) {
+          session.flee();
+        }
+      } else if (use == Use.LEAVE
+          || (use == Use.SPARE && !scanOnly)
+          || toMaster != route.toMaster()) {
+        session.leave();
+      } else if (lacksBarrier && stage == Stage.OPEN) {
+        session.onServerLost(LinkLoss.CRASH);
+      }
+    }
+
+    private void retry() {
+      replaceUpstream(Wanted.SERVER);
+      session.onNoServer();
+    }
+
+    private void onAttemptEnded() {
+      if (stage != Stage.CONNECTING) {
+        return;
+      }
+      if (channel == null || !channel.isActive()) {
+        retry();
+      } else {
+        stage = Stage.OPEN;
+        session.onConnected(new ServerInfo(backend.id(), traits()));
+      }
+    }
+
+    private Set<Trait> traits() {
+      Set<Trait> traits = EnumSet.noneOf(Trait.class);
+      if (barrier != null) {
+        traits.add(Trait.CONFIRMS_WRITES);
+      }
+      if (group.resources.config.tlsReplication.value()) {
+        traits.add(Trait.SAW_CERTIFICATE);
+      }
+      if (!toMaster && group.isReadOnly(backend)) {
+        traits.add(Trait.READ_ONLY);
+      }
+      if (scanOnly) {
+        traits.add(Trait.SCAN_ONLY);
+      }
+      return traits;
     }
 
     private void onClosed() {
-      if (connected) {
-        session.onServerLost();
-      } else {
-        disconnect();
-        wantsServer = true;
+      if (stage == Stage.CONNECTING) {
+        retry();
+        return;
+      }
+      stage = Stage.CLOSED;
+      if (session.onServerClosed()) {
+        var inquiry =
+            new CloseInquiries.Inquiry(
+                backend,
+                openedAt,
+                loss -> group.loop.execute(() -> deliver(() -> session.onServerLost(loss))));
+        group.toControl(() -> group.service.inquire(inquiry));
       }
     }
 
+    private boolean isCurrent() {
+      return equals(upstream);
+    }
+
     void deliver(Runnable event) {
-      if (server == this) {
+      if (isCurrent()) {
         event.run();
         settle();
       }
     }
 
     void flush() {
-      if (channel != null && serverUnflushed) {
-        serverUnflushed = false;
+      if (channel != null && unflushed) {
+        unflushed = false;
         channel.flush();
       }
-      if (channel != null && connected && server == this && writable != channel.isWritable()) {
+      if (channel != null
+          && stage == Stage.OPEN
+          && isCurrent()
+          && writable != channel.isWritable()) {
         writable = !writable;
         session.onServerWritable(writable);
       }
@@ -388,10 +609,10 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-      if (server == this && !connected) {
+      if (isCurrent()) {
         onAttemptEnded();
       }
-      if (server == this) {
+      if (isCurrent()) {
         session.onServerData((ByteBuf) message);
         settle();
       } else {

@@ -23,6 +23,9 @@ public final class ProxyConfig {
   final TextSetting zone = settings.add(TextSetting.of("zone", ""));
   final BoolSetting tlsReplication = settings.add(new BoolSetting("tls-replication", false));
   final LongSetting maxClients = settings.add(LongSetting.of("maxclients", 10_000, 1, 10_000_000));
+  final LongSetting tcpKeepAlive =
+      settings.add(LongSetting.of("tcp-keepalive", 300, 0, Integer.MAX_VALUE));
+  final LongSetting idleTimeout = settings.add(LongSetting.of("timeout", 0, 0, Integer.MAX_VALUE));
   final LongSetting ioThreads =
       settings.add(LongSetting.of("io-threads", defaultThreads(), 1, 128));
   final LongSetting queryBufferLimit =

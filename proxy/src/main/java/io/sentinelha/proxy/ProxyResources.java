@@ -1,7 +1,6 @@
 package io.sentinelha.proxy;
 
 import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -10,6 +9,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.proxy.session.BufferBudget;
@@ -26,18 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class ProxyResources implements AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;
 
-  /**
-   * Reads begin small, because a request keeps its buffer until it is answered, and in a switch
-   * every client can be waiting at once.
-   */
-  static final RecvByteBufAllocator READ_SIZES =
-      new AdaptiveRecvByteBufAllocator(256, 256, 64 << 10).maxMessagesPerRead(16);
-
   final String id = UUID.randomUUID().toString().replace("-", "");
   final ProxyConfig config;
   final IoEventLoopGroup io;
   final EventLoop control;
   final BufferBudget budget;
+  final RecvByteBufAllocator readSizes;
   final AtomicInteger clients = new AtomicInteger();
 
   /** For name lookups, which block. */
@@ -53,6 +47,7 @@ final class ProxyResources implements AutoCloseable {
     this.io = EventLoops.create((int) config.ioThreads.value(), "proxy-io");
     this.control = controlGroup.next();
     this.budget = new BufferBudget(config.maxMemoryClients.value());
+    this.readSizes = new ReadSizes(budget);
   }
 
   long nowMillis() {
@@ -69,18 +64,34 @@ final class ProxyResources implements AutoCloseable {
   /** Connects to a server or a supervisor. */
   ChannelFuture connect(EventLoop loop, InetSocketAddress address, ChannelHandler handler) {
     SslContext tls = outgoingTls;
-    return new Bootstrap()
+    Bootstrap bootstrap = new Bootstrap();
+    keepAlive(bootstrap::option);
+    return bootstrap
         .group(loop)
         .channelFactory(EventLoops.connector(io))
         .disableResolver()
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
         .option(ChannelOption.TCP_NODELAY, true)
-        .option(ChannelOption.SO_KEEPALIVE, true)
-        .option(ChannelOption.RECVBUF_ALLOCATOR, READ_SIZES)
+        .option(ChannelOption.RECVBUF_ALLOCATOR, readSizes)
         // After a failed write, the replies that have already arrived are still read.
         .option(ChannelOption.AUTO_CLOSE, false)
         .handler(tls == null ? handler : behindTls(tls, address, handler))
         .connect(address);
+  }
+
+  interface SocketOptions {
+    <T> void set(ChannelOption<T> option, T value);
+  }
+
+  /** As in Redis: the first probe after tcp-keepalive, then three within the same time again. */
+  void keepAlive(SocketOptions socket) {
+    int seconds = (int) Math.min(config.tcpKeepAlive.value(), Short.MAX_VALUE);
+    socket.set(ChannelOption.SO_KEEPALIVE, seconds > 0);
+    if (seconds > 0 && EventLoops.usesEpoll(io)) {
+      socket.set(EpollChannelOption.TCP_KEEPIDLE, seconds);
+      socket.set(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, seconds / 3));
+      socket.set(EpollChannelOption.TCP_KEEPCNT, 3);
+    }
   }
 
   private static ChannelHandler behindTls(

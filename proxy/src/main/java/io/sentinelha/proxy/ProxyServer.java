@@ -110,9 +110,8 @@ public final class ProxyServer implements AutoCloseable {
               .option(ChannelOption.SO_BACKLOG, BACKLOG)
               .option(ChannelOption.SO_REUSEADDR, true)
               .childOption(ChannelOption.TCP_NODELAY, true)
-              .childOption(ChannelOption.SO_KEEPALIVE, true)
               .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-              .childOption(ChannelOption.RECVBUF_ALLOCATOR, ProxyResources.READ_SIZES)
+              .childOption(ChannelOption.RECVBUF_ALLOCATOR, resources.readSizes)
               .childHandler(
                   new ChannelInitializer<>() {
                     @Override
@@ -151,6 +150,7 @@ public final class ProxyServer implements AutoCloseable {
           .addListener(ChannelFutureListener.CLOSE);
       return;
     }
+    resources.keepAlive(client.config()::setOption);
     if (tls) {
       client.pipeline().addLast(config.tls.context().newHandler(client.alloc()));
     }

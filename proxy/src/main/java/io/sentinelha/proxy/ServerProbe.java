@@ -3,21 +3,29 @@ package io.sentinelha.proxy;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.ServerReport;
+import io.sentinelha.proxy.session.CommandClassifier;
+import io.sentinelha.proxy.session.LinkLoss;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The proxy's own connection to one server. It checks liveness, role and offset; on the master it
- * also loads the known scripts before the first client arrives, and unblocks clients.
+ * The proxy's own connection to one server. It checks liveness, role and offset, and loads the
+ * known scripts before the first client arrives. On the master it also unblocks clients and reads
+ * the commands' flags.
  */
 final class ServerProbe implements AdminConnection.Listener {
+  private static final Logger log = LoggerFactory.getLogger(ServerProbe.class);
   private static final long PROBE_MILLIS = 250;
   private static final long RETRY_MILLIS = 50;
 
@@ -31,10 +39,13 @@ final class ServerProbe implements AdminConnection.Listener {
   private final RepeatedWarning unreachable = new RepeatedWarning();
   private final RepeatedWarning refused = new RepeatedWarning();
   private final Queue<Consumer<Boolean>> unblocking = new ArrayDeque<>();
+  private final CloseInquiries inquiries = new CloseInquiries();
   private @Nullable AdminConnection connection;
   private @Nullable Backend backend;
   private @Nullable Backend lastBackend;
-  private boolean scriptsLoaded;
+  private @Nullable Backend described;
+  private @Nullable Set<String> loadedScripts;
+  private boolean readOnly;
   private boolean probing;
   private long dueAt;
 
@@ -47,6 +58,22 @@ final class ServerProbe implements AdminConnection.Listener {
 
   boolean isMaster() {
     return isMaster;
+  }
+
+  /** The server, if it last reported to be a replica that refuses writes. */
+  Optional<Backend> readOnlyReplica() {
+    return readOnly ? Optional.ofNullable(lastBackend) : Optional.empty();
+  }
+
+  boolean leadsTo(Backend server) {
+    return lastBackend != null && lastBackend.socket().equals(server.socket());
+  }
+
+  void inquire(CloseInquiries.Inquiry inquiry) {
+    inquiries.add(inquiry);
+    if (backend != null && !probing) {
+      probe(backend);
+    }
   }
 
   void tick(long now) {
@@ -63,6 +90,7 @@ final class ServerProbe implements AdminConnection.Listener {
 
   @Override
   public void onOpened(InetSocketAddress remote) {
+    inquiries.onConnected(resources.nowMillis());
     List<String> login = service.section.serverLogin();
     if (!login.isEmpty()) {
       call(login, reply -> {});
@@ -83,16 +111,50 @@ final class ServerProbe implements AdminConnection.Listener {
 
   private void probe(Backend server) {
     probing = true;
+    inquiries.onReportRequested();
     call(
         List.of("PING"),
         pong -> {
-          boolean ready = !RespClient.text(pong).startsWith("LOADING");
-          if (isMaster && !scriptsLoaded && !isError(pong)) {
-            scriptsLoaded = true;
-            service.scripts.bodies().forEach(b -> call(List.of("SCRIPT", "LOAD", b), reply -> {}));
+          String text = RespClient.text(pong);
+          boolean ready = !text.startsWith("LOADING") && !text.startsWith("MASTERDOWN");
+          if (!isError(pong)) {
+            loadScripts();
           }
           call(List.of("INFO", "replication"), info -> report(server, ready, info));
         });
+  }
+
+  /** A master gets later scripts from its clients, but a reader may move to any replica. */
+  private void loadScripts() {
+    Set<String> before = loadedScripts;
+    if (isMaster && before != null) {
+      return;
+    }
+    List<String> bodies = isMaster ? service.scripts.bodies() : service.scripts.loadedBodies();
+    loadedScripts = isMaster ? Set.of() : Set.copyOf(bodies);
+    bodies.stream()
+        .filter(body -> before == null || !before.contains(body))
+        .forEach(body -> call(List.of("SCRIPT", "LOAD", body), reply -> {}));
+  }
+
+  /** The reply is large, so it is not asked for while a switchover waits for the proxy. */
+  private void readCommandFlags(Backend server) {
+    if (isMaster && connection != null && !server.equals(described) && !service.isHeld()) {
+      described = server;
+      connection.call(
+          List.of("COMMAND"),
+          reply -> {
+            if (reply instanceof RespValue.ErrorReply error) {
+              log.info(
+                  "Server {} answers COMMAND with {}, so the proxy takes commands that it does not"
+                      + " know for writes: allow COMMAND for masteruser",
+                  address,
+                  error.code());
+            } else {
+              service.commands = CommandClassifier.from(reply);
+            }
+          });
+    }
   }
 
   private void report(Backend server, boolean ready, RespValue reply) {
@@ -103,6 +165,7 @@ final class ServerProbe implements AdminConnection.Listener {
     boolean lacksReplicas =
         good.matches("\\d{1,9}")
             && Long.parseLong(good) < Math.max(1, service.section.waitReplicas.value());
+    readOnly = isReplica && info.getOrDefault("slave_read_only", "").equals("1");
     probing = false;
     dueAt =
         resources.nowMillis()
@@ -116,6 +179,17 @@ final class ServerProbe implements AdminConnection.Listener {
             info.getOrDefault("master_replid", ""),
             offset.matches("\\d{1,18}") ? Long.parseLong(offset) : -1,
             lacksReplicas));
+    String role =
+        isReplica
+            ? "replica of " + info.get("master_host") + " " + info.get("master_port")
+            : info.getOrDefault("role", "");
+    inquiries.onReport(server, role, resources.nowMillis());
+    if (ready) {
+      readCommandFlags(server);
+    }
+    if (inquiries.needsReport()) {
+      probe(server);
+    }
   }
 
   /** Client ids are valid for one server process only, so any other backend is refused. */
@@ -162,17 +236,24 @@ final class ServerProbe implements AdminConnection.Listener {
     boolean wasUp = backend != null;
     if (!wasUp) {
       unreachable.warn("Cannot reach server {} of {}: {}", address, service.section.name, reason);
+      inquiries.answerAll(LinkLoss.CRASH);
     }
-    close();
+    disconnect();
     connection = null;
     backend = null;
-    scriptsLoaded = false;
+    loadedScripts = null;
     probing = false;
     dueAt = resources.nowMillis() + (wasUp ? 0 : RETRY_MILLIS);
     service.onServerDisconnected(address);
   }
 
+  /** The server has got another role, or no longer belongs to the master. */
   void close() {
+    inquiries.answerAll(LinkLoss.CRASH);
+    disconnect();
+  }
+
+  private void disconnect() {
     unblocking.forEach(accepted -> accepted.accept(false));
     unblocking.clear();
     if (connection != null) {

@@ -26,6 +26,8 @@ final class SessionGroup {
   final ProxyResources resources;
   final MasterService service;
   final EventLoop loop;
+  final ReplicaBalancer balancer = new ReplicaBalancer();
+  final ReadTurns<ProxiedClient> turns = new ReadTurns<>(ProxiedClient::flushLater);
 
   private final Set<ProxiedClient> clients = new LinkedHashSet<>();
   private final Map<Backend, ReplicationBarrier> barriers = new HashMap<>();
@@ -41,14 +43,13 @@ final class SessionGroup {
   private final Queue<ProxiedClient> unflushed = new ArrayDeque<>();
 
   private final Runnable flushTask = this::flush;
-  private Routes routes = new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE);
+  private Routes routes = Routes.NONE;
   private List<Backend> masters = List.of();
   private List<Backend> replicas = List.of();
   private boolean flushScheduled;
   private boolean busyTickScheduled;
   private boolean quietDue;
   private boolean stopping;
-  private int nextReplica;
 
   SessionGroup(ProxyResources resources, MasterService service, EventLoop loop) {
     this.resources = resources;
@@ -58,6 +59,7 @@ final class SessionGroup {
 
   void start() {
     loop.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    loop.scheduleWithFixedDelay(this::everySecond, 1, 1, TimeUnit.SECONDS);
   }
 
   void add(ProxiedClient client) {
@@ -71,6 +73,7 @@ final class SessionGroup {
   void remove(ProxiedClient client) {
     clients.remove(client);
     ticking.remove(client);
+    turns.withdraw(client, resources.nowMillis());
     onQuiet(client);
   }
 
@@ -104,7 +107,15 @@ final class SessionGroup {
   /** Where a client connects now; null if it must wait. */
   @Nullable Backend pick(boolean replicaPort) {
     List<Backend> open = replicaPort ? replicas : masters;
-    return open.isEmpty() ? null : open.get(Math.floorMod(nextReplica++, open.size()));
+    return open.isEmpty() ? null : open.size() == 1 ? open.get(0) : balancer.pick(open);
+  }
+
+  boolean hasServer(boolean replicaPort) {
+    return !(replicaPort ? replicas : masters).isEmpty();
+  }
+
+  boolean isReadOnly(Backend server) {
+    return routes.readOnly().contains(server);
   }
 
   /** The master's barrier, which may still be connecting; null if writes need no confirmation. */
@@ -175,7 +186,24 @@ final class SessionGroup {
     long now = resources.nowMillis();
     barriers.values().removeIf(ReplicationBarrier::isClosed);
     barriers.values().forEach(barrier -> barrier.tick(now));
+    turns.tick(now);
     List.copyOf(ticking).forEach(ProxiedClient::tick);
+  }
+
+  private void everySecond() {
+    balancer
+        .surplus(replicas)
+        .ifPresent(
+            surplus ->
+                clients.stream()
+                    .filter(client -> client.isFreeToLeave(surplus.server()))
+                    .limit(surplus.connections())
+                    .toList()
+                    .forEach(ProxiedClient::leave));
+    long timeout = resources.config.idleTimeout.value();
+    if (timeout > 0) {
+      List.copyOf(clients).forEach(client -> client.countIdleSecond(timeout));
+    }
   }
 
   void setTicking(ProxiedClient client, boolean wanted) {

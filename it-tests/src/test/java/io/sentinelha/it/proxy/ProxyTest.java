@@ -6,6 +6,7 @@ import static io.sentinelha.it.proxy.RunningProxy.until;
 import static io.sentinelha.resp.client.RespClient.elements;
 import static io.sentinelha.resp.client.RespClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.JvmGroup;
@@ -15,13 +16,20 @@ import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -175,6 +183,120 @@ final class ProxyTest {
       }
       until(() -> proxy.status().get(0).incidents().getOrDefault(Incident.REJECTED, 0L) == 1);
       until(() -> proxy.status().get(0).clients() == 0);
+    }
+  }
+
+  private static void assertDisconnected(RespClient client) {
+    assertThatThrownBy(() -> client.receive(TIMEOUT_MILLIS))
+        .isInstanceOf(IOException.class)
+        .isNotInstanceOf(SocketTimeoutException.class);
+  }
+
+  @Test
+  void clientKillAndTheIdleTimeoutDisconnectAClient() throws Exception {
+    try (RunningProxy proxy = RunningProxy.start(group);
+        RunningProxy impatient = RunningProxy.start(group, "--timeout", "1");
+        RespClient subscriber = impatient.connect();
+        RespClient killed = proxy.connect();
+        RespClient direct = group.connect(group.master())) {
+      call(subscriber, "SUBSCRIBE", "spared");
+      call(direct, "CLIENT", "KILL", "ID", text(call(killed, "CLIENT", "ID")));
+      assertDisconnected(killed);
+
+      try (RespClient idle = impatient.connect()) {
+        assertDisconnected(idle);
+      }
+      assertThat(text(call(direct, "PUBLISH", "spared", "hi"))).isEqualTo("1");
+    }
+  }
+
+  @Test
+  @NeedsLinux
+  void firstKeepaliveProbeIsDueWithinFiveMinutes() throws Exception {
+    try (RunningProxy proxy = RunningProxy.start(group);
+        RespClient client = proxy.connect()) {
+      call(client, "PING");
+      // An established socket on the proxy's port, with the keepalive timer in 1/100 s.
+      Pattern timer =
+          Pattern.compile(":%04X \\S+ 01 \\S+ 02:(\\p{XDigit}+)".formatted(proxy.port()));
+      until(
+          () ->
+              timer
+                  .matcher(Files.readString(Path.of("/proc/net/tcp")))
+                  .results()
+                  .anyMatch(socket -> Long.parseLong(socket.group(1), 16) <= 30_000));
+    }
+  }
+
+  @Test
+  void scanThatAlternatesBetweenReplicasAndPortsEndsWithAllKeys() throws Exception {
+    int port = FreePorts.next();
+    try (RunningProxy proxy = RunningProxy.start(group, "--replica-port", Integer.toString(port));
+        RespClient master = proxy.connect()) {
+      for (int i = 0; i < 300; i++) {
+        call(master, "SADD", "scanned", "member" + i);
+      }
+      call(master, "WAIT", "2", "0");
+      until(() -> proxy.status().replicas() == 2);
+      try (RespClient one = new RespClient(port, TIMEOUT_MILLIS);
+          RespClient other = new RespClient(port, TIMEOUT_MILLIS)) {
+        assertThat(scan(List.of(one, other))).hasSize(300);
+        assertThat(scan(List.of(one, master, other))).hasSize(300);
+      }
+    }
+  }
+
+  private static Set<String> scan(List<RespClient> pool) throws IOException {
+    Set<String> members = new HashSet<>();
+    String cursor = "0";
+    for (int step = 0; step == 0 || !cursor.equals("0"); step++) {
+      assertThat(step).as("the iteration ends").isLessThan(100);
+      List<RespValue> reply =
+          elements(call(pool.get(step % pool.size()), "SSCAN", "scanned", cursor, "COUNT", "30"));
+      cursor = text(reply.get(0));
+      elements(reply.get(1)).forEach(member -> members.add(text(member)));
+    }
+    return members;
+  }
+
+  @Test
+  void scriptFromTheReplicaPortReachesEveryReplica() throws Exception {
+    int port = FreePorts.next();
+    try (RunningProxy proxy = RunningProxy.start(group, "--replica-port", Integer.toString(port));
+        RespClient client = new RespClient(port, TIMEOUT_MILLIS)) {
+      until(() -> proxy.status().replicas() == 2);
+      until(() -> text(elements(call(client, "ROLE")).get(0)).equals("slave"));
+      String sha = text(call(client, "SCRIPT", "LOAD", "return 'everywhere'"));
+      for (var server : group.servers().stream().filter(s -> !s.equals(group.master())).toList()) {
+        try (RespClient direct = group.connect(server)) {
+          until(() -> text(call(direct, "EVALSHA_RO", sha, "0")).equals("everywhere"));
+        }
+      }
+    }
+  }
+
+  @Test
+  void requestsBeyondTheMemoryLimitWaitAndAreAllServed() throws Exception {
+    String value = "x".repeat(60_000);
+    List<RespClient> clients = new ArrayList<>();
+    try (RunningProxy proxy = RunningProxy.start(group, "--maxmemory-clients", "2mb");
+        RespClient direct = group.connect(group.master())) {
+      call(direct, "CLIENT", "PAUSE", "60000", "WRITE");
+      try {
+        for (int i = 0; i < 100; i++) {
+          clients.add(proxy.connect());
+          clients.get(i).send("SET", "large", value);
+        }
+        until(() -> proxy.server().bufferedBytes() > 1 << 20);
+      } finally {
+        call(direct, "CLIENT", "UNPAUSE");
+      }
+      for (RespClient client : clients) {
+        assertThat(text(client.receive(TIMEOUT_MILLIS))).isEqualTo("OK");
+      }
+      until(() -> proxy.server().bufferedBytes() == 0);
+    } finally {
+      clients.forEach(RespClient::close);
     }
   }
 }

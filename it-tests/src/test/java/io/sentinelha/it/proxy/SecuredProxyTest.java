@@ -8,6 +8,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +31,15 @@ final class SecuredProxyTest {
 
   private final List<ServerProcess> processes = new ArrayList<>();
 
+  @BeforeEach
+  void makeCertificate() throws IOException {
+    CheckedCommand.run(
+        directory,
+        ("openssl req -x509 -newkey rsa:2048 -nodes -keyout node.key -out node.crt -days 2"
+                + " -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1")
+            .split(" "));
+  }
+
   @AfterEach
   void stop() {
     processes.forEach(ServerProcess::close);
@@ -37,11 +49,6 @@ final class SecuredProxyTest {
   @ValueSource(booleans = {false, true})
   void confirmsWritesAndFollowsAFailoverWithoutLoggingAPassword(boolean isRedisSentinel)
       throws Exception {
-    CheckedCommand.run(
-        directory,
-        ("openssl req -x509 -newkey rsa:2048 -nodes -keyout node.key -out node.crt -days 2"
-                + " -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1")
-            .split(" "));
     ServerProcess master = startServer("");
     ServerProcess replica = startServer("replicaof 127.0.0.1 " + master.port);
     until(() -> replica.output().contains("Finished with success"));
@@ -88,6 +95,29 @@ final class SecuredProxyTest {
     assertThat(call(sentinel, "--pass secret-of-sentinel ACL LOG")).isBlank();
     assertThat(call(master, "--pass secret-of-admin ACL LOG")).isBlank();
     assertThat(call(replica, "--pass secret-of-admin ACL LOG")).isBlank();
+  }
+
+  @Test
+  void clientDoesNotGetTheUserThatTheProxysCertificateNames() throws Exception {
+    ServerProcess master =
+        start(
+            List.of(ServerBinary.VALKEY_9.path(), "node.conf"),
+            "tls-auth-clients-user CN",
+            "requirepass secret-of-admin",
+            "user localhost on ~* &* +@all");
+    ServerProcess sentinel =
+        start(
+            List.of("redis-server", "node.conf", "--sentinel"),
+            "sentinel monitor orders 127.0.0.1 " + master.port + " 1");
+    ServerProcess proxy =
+        start(
+            List.of(Product.launcher(), "proxy", "node.conf"),
+            "master orders",
+            "sentinels 127.0.0.1:" + sentinel.port);
+
+    awaitReply(proxy, "--pass secret-of-admin PING", "PONG");
+    assertThat(call(master, "ACL WHOAMI")).startsWith("localhost");
+    assertThat(call(proxy, "SET key value")).startsWith("NOAUTH");
   }
 
   /** The proxy's user line below a heading of the security page. */

@@ -7,4 +7,9 @@ import java.net.InetSocketAddress;
  *
  * @param runId empty if the proxy may not read INFO
  */
-public record Backend(InetSocketAddress socket, String runId) {}
+public record Backend(InetSocketAddress socket, String runId) {
+  /** A name that does not depend on the address by which a proxy reaches the server. */
+  public String id() {
+    return runId.isEmpty() ? socket.toString() : runId;
+  }
+}

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one master through its switches, and derives the routes of its two ports. */
@@ -16,6 +18,9 @@ public final class MasterRouter {
 
   /** How long requests wait for the replicas of a new master that would answer NOREPLICAS. */
   static final long REPLICAS_MILLIS = 2_000;
+
+  /** The silence after which readers are moved off a replica. */
+  static final long REPLICA_STALL_MILLIS = 1_500;
 
   /** A longer gap between two ticks is this process's stall, and not a server's silence. */
   private static final long STALL_MILLIS = 1_000;
@@ -53,7 +58,9 @@ public final class MasterRouter {
   private @Nullable HostPort master;
   private long epoch = -1;
   private @Nullable Backend former;
+  private @Nullable Backend promoted;
   private long formerUntil;
+  private long availableAt;
   private long replicasAwaitedUntil;
   private int knownSupervisors;
   private long now;
@@ -62,6 +69,7 @@ public final class MasterRouter {
     this.policy = policy;
     this.freshness = new ReplicaFreshness(policy.maxLagMillis);
     this.now = now;
+    this.availableAt = now;
   }
 
   /** Sets the time of the following calls. Call it several times a second. */
@@ -71,6 +79,9 @@ public final class MasterRouter {
       servers.values().forEach(server -> server.heardAt += gap);
     }
     now = time;
+    if (!masterRoute().open().isEmpty()) {
+      availableAt = now;
+    }
   }
 
   public void onSupervisor(HostPort from, SupervisorReport report) {
@@ -141,7 +152,8 @@ public final class MasterRouter {
     former = old != null && isHeld() ? old.report.backend() : null;
     formerUntil = now + LEAVE_MILLIS;
     replicasAwaitedUntil = now + REPLICAS_MILLIS;
-    servers.remove(next); // Its reports as a replica are out of date.
+    Server replica = servers.remove(next); // Its reports as a replica are out of date.
+    promoted = replica == null ? null : replica.report.backend();
     master = next;
   }
 
@@ -220,7 +232,8 @@ public final class MasterRouter {
       Use use = takesConnections(server) && !awaitsReplicas ? Use.OPEN : Use.KEEP;
       uses.put(server.report.backend(), server.report.isReplica() ? Use.LEAVE : use);
     }
-    return new SessionRoute(uses, isHeld(), true);
+    boolean overdue = !uses.containsValue(Use.OPEN) && now - availableAt >= policy.holdMillis;
+    return new SessionRoute(uses, isHeld(), true, overdue);
   }
 
   /** The fresh replicas of the proxy's zone, or else all fresh replicas, or else the master. */
@@ -232,16 +245,34 @@ public final class MasterRouter {
             .toList();
     List<HostPort> chosen = near.isEmpty() ? fresh : near;
     Map<Backend, Use> uses = new HashMap<>();
+    if (now < formerUntil) {
+      Stream.of(former, promoted).filter(Objects::nonNull).forEach(b -> uses.put(b, Use.LEAVE));
+    }
     servers.forEach(
         (address, server) -> {
           if (!isSilent(server)) {
-            uses.put(server.report.backend(), chosen.contains(address) ? Use.OPEN : Use.LEAVE);
+            uses.put(
+                server.report.backend(),
+                chosen.contains(address) ? Use.OPEN : useOfUnchosen(address, server));
           }
         });
-    if (chosen.isEmpty()) {
-      uses.putAll(masterRoute().backends());
+    if (!chosen.isEmpty()) {
+      return new SessionRoute(uses, false, false, false);
     }
-    return new SessionRoute(uses, chosen.isEmpty() && isHeld(), chosen.isEmpty());
+    SessionRoute fallback = masterRoute();
+    uses.putAll(fallback.backends());
+    return new SessionRoute(uses, fallback.held(), true, fallback.overdue());
+  }
+
+  private Use useOfUnchosen(HostPort address, Server server) {
+    if (address.equals(master)) {
+      return takesConnections(server) && !isStalled(server) ? Use.SPARE : Use.LEAVE;
+    }
+    return isStalled(server) ? Use.STALLED : isUsableReplica(address) ? Use.SPARE : Use.LEAVE;
+  }
+
+  private boolean isStalled(Server server) {
+    return now - server.heardAt > REPLICA_STALL_MILLIS;
   }
 
   private boolean isUsableReplica(HostPort address) {
@@ -249,6 +280,7 @@ public final class MasterRouter {
     return server != null
         && !address.equals(master)
         && !isSilent(server)
+        && !isStalled(server)
         && takesConnections(server)
         && server.report.isReplica()
         && server.freshAt >= now - policy.maxLagMillis;

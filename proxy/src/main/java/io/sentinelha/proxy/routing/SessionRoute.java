@@ -9,9 +9,12 @@ import java.util.Map;
  *
  * @param held whether requests wait for a switchover
  * @param toMaster whether new connections lead to the master
+ * @param overdue whether no server has been found for a whole hold-timeout, so that waiting is
+ *     pointless
  */
-public record SessionRoute(Map<Backend, Use> backends, boolean held, boolean toMaster) {
-  public static final SessionRoute NOWHERE = new SessionRoute(Map.of(), false, true);
+public record SessionRoute(
+    Map<Backend, Use> backends, boolean held, boolean toMaster, boolean overdue) {
+  public static final SessionRoute NOWHERE = new SessionRoute(Map.of(), false, true, false);
 
   public enum Use {
     /** Takes new connections. */
@@ -19,7 +22,11 @@ public record SessionRoute(Map<Backend, Use> backends, boolean held, boolean toM
     /** Keeps its connections, but takes no new ones. */
     KEEP,
     /** Its connections end after their outstanding replies. */
-    LEAVE
+    LEAVE,
+    /** Like {@link #LEAVE}, but healthy: a SCAN that has begun there may continue there. */
+    SPARE,
+    /** Has stopped answering. Its connections end at once if no request fails by that. */
+    STALLED
   }
 
   public SessionRoute {

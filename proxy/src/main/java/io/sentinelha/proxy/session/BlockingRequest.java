@@ -88,7 +88,9 @@ final class BlockingRequest {
     return switch (name) {
       case "xread", "xreadgroup" -> blockOption(args);
       case "blmpop", "bzmpop" -> 1;
-      default -> args.size() - 1;
+      case "blpop", "brpop", "brpoplpush", "blmove", "bzpopmin", "bzpopmax", "wait", "waitaof" ->
+          args.size() - 1;
+      default -> -1; // Known only from the server's flags, so it gets its whole timeout again.
     };
   }
 

@@ -2,12 +2,15 @@ package io.sentinelha.proxy.session;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The memory that the large buffers of all sessions may use together. Thread-safe. */
+/**
+ * The memory that the buffers of all sessions may use together. Thread-safe.
+ *
+ * <p>Once half of it is in use it is <em>scarce</em>, and the proxy stops reading. The other half
+ * lets requests that have begun to arrive finish, and keeps small requests flowing.
+ */
 public final class BufferBudget {
-  /** Smaller buffers are not counted, so that one greedy client cannot starve ordinary ones. */
-  private static final int FREE_BYTES = 256 << 10;
-
-  static final BufferBudget UNLIMITED = new BufferBudget(Long.MAX_VALUE);
+  /** Never refused, so that one greedy client cannot get ordinary ones disconnected. */
+  private static final int SMALL_BYTES = 4 << 10;
 
   private final long limit;
   private final AtomicLong used = new AtomicLong();
@@ -17,19 +20,35 @@ public final class BufferBudget {
   }
 
   /** Reserves memory for one buffer; if that fails, nothing is reserved. */
-  public boolean reserve(long bytes) {
-    if (bytes <= FREE_BYTES || used.addAndGet(bytes) <= limit) {
+  boolean reserve(long bytes) {
+    if (used.addAndGet(bytes) <= limit || bytes <= SMALL_BYTES) {
       return true;
     }
     used.addAndGet(-bytes);
     return false;
   }
 
-  /** Returns exactly what one call of {@link #reserve} has reserved. */
-  public void release(long bytes) {
-    if (bytes > FREE_BYTES) {
-      used.addAndGet(-bytes);
+  /** Counts memory that is already allocated, or with a negative number, freed. */
+  public void charge(long bytes) {
+    if (bytes != 0) {
+      used.addAndGet(bytes);
     }
+  }
+
+  void release(long bytes) {
+    charge(-bytes);
+  }
+
+  public boolean isScarce() {
+    return used.get() > limit / 2;
+  }
+
+  public boolean isNearlyExhausted() {
+    return used.get() > limit - limit / 4;
+  }
+
+  public boolean isExhausted() {
+    return used.get() > limit;
   }
 
   public long used() {

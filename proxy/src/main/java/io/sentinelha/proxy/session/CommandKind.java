@@ -4,12 +4,20 @@ package io.sentinelha.proxy.session;
 enum CommandKind {
   /** Has no effect, so it may be sent again. */
   READ,
+  /**
+   * A read that can block a server for long, such as KEYS. It is not sent again after a failure.
+   */
+  COSTLY_READ,
   /** May change data. Every unknown command is a write. */
   WRITE,
   /** Has an effect that is not data, such as PUBLISH or CONFIG SET. */
   SIDE_EFFECT,
   /** A write that also adds its script to the server's cache. */
   EVAL,
+  /** EVALSHA and FCALL, which may write. */
+  SCRIPT_CALL,
+  /** A costly read that also adds its script to the server's cache. */
+  EVAL_RO,
   /** Changes only the script cache, and may be sent again. */
   SCRIPT,
   SCAN,
@@ -29,6 +37,8 @@ enum CommandKind {
   RESET,
   /** Ends the rule of one reply per request, such as MONITOR or CLIENT REPLY OFF. */
   PASS_THROUGH,
+  /** CLIENT REPLY SKIP. */
+  SKIP_REPLY,
   QUIT,
   /** An empty line or array, which has no reply. */
   EMPTY,
@@ -51,12 +61,25 @@ enum CommandKind {
 
   /** Whether an acknowledgement of this command promises that data has changed. */
   boolean writes() {
-    return this == WRITE || this == EVAL || this == EXEC || this == BLOCKING_WRITE;
+    return this == WRITE || runsScript() || this == EXEC || this == BLOCKING_WRITE;
   }
 
   /** Whether executing it twice could differ from executing it once. */
   boolean hasEffect() {
     return writes() || this == SIDE_EFFECT;
+  }
+
+  /** Whether it runs a script that may write. */
+  boolean runsScript() {
+    return this == EVAL || this == SCRIPT_CALL;
+  }
+
+  boolean isCostlyRead() {
+    return this == COSTLY_READ || this == EVAL_RO;
+  }
+
+  boolean reads() {
+    return this == READ || this == SCAN || this == BLOCKING_READ || isCostlyRead();
   }
 
   boolean blocks() {
@@ -69,6 +92,7 @@ enum CommandKind {
         || this == SETTING
         || this == SUBSCRIPTION
         || this == RESET
+        || this == SKIP_REPLY
         || this == PASS_THROUGH;
   }
 

@@ -3,34 +3,42 @@ package io.sentinelha.proxy.session;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A request of the proxy's own on a client's server connection. The client sees no reply to it. */
 public final class InternalCommand {
   private final byte[] request;
-  private final boolean required;
-  private final Consumer<ReplyRelay> listener;
+  private final Predicate<ReplyRelay> check;
   private int repliesLeft;
 
-  private InternalCommand(
-      byte[] request, int replies, boolean required, Consumer<ReplyRelay> listener) {
+  private InternalCommand(byte[] request, int replies, Predicate<ReplyRelay> check) {
     this.request = request;
     this.repliesLeft = replies;
-    this.required = required;
-    this.listener = listener;
+    this.check = check;
   }
 
   /** A command without which the session cannot continue. */
   static InternalCommand required(List<String> args, int replies) {
-    return new InternalCommand(encode(args), replies, true, reply -> {});
+    return new InternalCommand(encode(args), replies, reply -> !reply.isError());
+  }
+
+  /** A command whose reply decides whether the session can continue. */
+  static InternalCommand checked(Predicate<ReplyRelay> check, String... args) {
+    return new InternalCommand(encode(List.of(args)), 1, check);
   }
 
   /** Requests whose errors do not matter to the proxy. */
   static InternalCommand optional(byte[] requests, int replies) {
-    return new InternalCommand(requests, replies, false, reply -> {});
+    return new InternalCommand(requests, replies, reply -> true);
   }
 
   static InternalCommand query(Consumer<ReplyRelay> listener, String... args) {
-    return new InternalCommand(encode(List.of(args)), 1, false, listener);
+    return checked(
+        reply -> {
+          listener.accept(reply);
+          return true;
+        },
+        args);
   }
 
   /** Encodes arguments that have one character per byte. */
@@ -46,13 +54,13 @@ public final class InternalCommand {
     return request;
   }
 
-  boolean isRequired() {
-    return required;
+  /** Takes one reply, and returns whether the session can continue. */
+  boolean accept(ReplyRelay reply) {
+    repliesLeft--;
+    return check.test(reply);
   }
 
-  /** Returns whether this was the last reply. */
-  boolean onReply(ReplyRelay reply) {
-    listener.accept(reply);
-    return --repliesLeft == 0;
+  boolean isAnswered() {
+    return repliesLeft == 0;
   }
 }

@@ -9,6 +9,9 @@ final class LocalResponder {
   private final SessionContext session;
   private final RequestLog requests;
 
+  /** The requests before this offset have been sent to a server. */
+  private long sentUntil;
+
   LocalResponder(SessionContext session) {
     this.session = session;
     this.requests = session.requests;
@@ -20,7 +23,10 @@ final class LocalResponder {
         requests.take(kind);
         requests.acknowledge();
       }
-      case QUIT -> session.closeWith(ProxyReplies.OK);
+      case QUIT -> {
+        session.answer(ProxyReplies.OK);
+        session.close();
+      }
       case REJECTED -> session.reject(ProxyReplies.error(requests.rejection()));
       default -> {
         session.effects.count(Incident.REJECTED);
@@ -30,18 +36,27 @@ final class LocalResponder {
     return true;
   }
 
+  /** Call before the requests in flight become unsent again. */
+  void markAsSent() {
+    sentUntil = Math.max(sentUntil, requests.sent());
+  }
+
   void failWaitingRequests() {
     CommandKind kind;
-    while (!session.closed && (kind = requests.next()) != null) {
+    while (!session.isEnded() && (kind = requests.next()) != null) {
+      String error =
+          requests.sent() < sentUntil ? ProxyReplies.OUTCOME_UNKNOWN : ProxyReplies.NO_SERVER;
+      Incident incident =
+          requests.sent() < sentUntil ? Incident.OUTCOME_UNKNOWN : Incident.TIMED_OUT;
       if (kind.isLocal()) {
         handleLocally(kind);
       } else if (kind.changesSession()) {
         // The commands behind it would run as the wrong user or in the wrong database.
-        session.effects.count(Incident.TIMED_OUT);
-        session.closeWith(ProxyReplies.NO_SERVER);
+        session.effects.count(incident);
+        session.closeWith(error);
       } else {
         requests.take(kind);
-        failOldest(ProxyReplies.NO_SERVER, Incident.TIMED_OUT);
+        failOldest(error, incident);
       }
     }
     session.waitingSince = NEVER;
@@ -63,10 +78,10 @@ final class LocalResponder {
           default -> open;
         };
     if (succeeds) {
-      session.replies.inject(open && kind.isQueued() ? ProxyReplies.QUEUED : ProxyReplies.OK);
+      session.answer(open && kind.isQueued() ? ProxyReplies.QUEUED : ProxyReplies.OK);
     } else {
       session.effects.count(incident);
-      session.replies.inject(error);
+      session.answer(error);
     }
     boolean dropsSettings =
         kind == CommandKind.EXEC && !session.transaction.queuedSettings().isEmpty();

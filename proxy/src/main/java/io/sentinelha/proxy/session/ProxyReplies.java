@@ -26,6 +26,9 @@ final class ProxyReplies {
   static final String BUFFERS_FULL_MESSAGE =
       "OOM the proxy's buffers are full (maxmemory-clients): try again later";
 
+  static final String LENT_LOGIN =
+      "it logs clients in by the proxy's certificate, and RESET is disabled. Enable RESET";
+
   private ProxyReplies() {}
 
   static String error(String message) {

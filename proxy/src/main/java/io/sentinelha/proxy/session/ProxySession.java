@@ -3,6 +3,9 @@ package io.sentinelha.proxy.session;
 import static io.sentinelha.proxy.session.SessionContext.NEVER;
 
 import io.netty.buffer.ByteBuf;
+import io.sentinelha.proxy.session.LinkState.Unlinked;
+import io.sentinelha.proxy.session.ServerLink.Phase;
+import java.util.function.Supplier;
 
 /**
  * One client's session, which outlives its server connections. Three rules keep it correct:
@@ -14,7 +17,7 @@ import io.netty.buffer.ByteBuf;
  *   <li>A new connection gets that state replayed before it gets a request of the client.
  *   <li>When a connection is lost, the requests up to the last one that may have had an effect
  *       fail, and the others are sent again. A read before such a write fails too, because it could
- *       otherwise see the result of a later command.
+ *       otherwise see the result of a later command. A read survives one failed server only.
  * </ol>
  *
  * <p>A planned switch is {@link #hold}, {@link #leave}, {@link #release}. Nothing is in flight when
@@ -38,22 +41,24 @@ public final class ProxySession {
   private final LinkRecovery recovery;
   private final RequestDispatcher dispatcher;
   private final ReplyMatcher matcher;
+  private final SubscriberHandover subscriber;
 
   public ProxySession(
       SessionEffects effects,
       SessionLimits limits,
       ScriptRegistry scripts,
-      CursorRegistry cursors) {
-    session = new SessionContext(effects, limits);
+      Supplier<CommandClassifier> commands) {
+    session = new SessionContext(effects, limits, commands);
     responder = new LocalResponder(session);
-    recovery = new LinkRecovery(session, responder);
-    dispatcher = new RequestDispatcher(session, responder, recovery, cursors);
-    matcher = new ReplyMatcher(session, new StateTracker(session, scripts, cursors), recovery);
+    subscriber = new SubscriberHandover(session);
+    recovery = new LinkRecovery(session, responder, subscriber);
+    dispatcher = new RequestDispatcher(session, responder, recovery, subscriber);
+    matcher = new ReplyMatcher(session, new StateTracker(session, scripts), recovery);
   }
 
   /** Takes over the buffer. */
   public void onClientData(ByteBuf data) {
-    if (session.closed) {
+    if (session.isEnded()) {
       data.release();
       return;
     }
@@ -61,25 +66,34 @@ public final class ProxySession {
     dispatcher.advance();
   }
 
-  /** The client will send nothing more. What it has sent is still executed. */
+  /** The client will send nothing more. What it has sent is executed, unless it has to wait. */
   public void onClientInputEnded() {
-    dispatcher.endInput();
+    session.inputEnded = true;
     dispatcher.advance();
   }
 
-  /**
-   * A server connection is open.
-   *
-   * @param serverId identifies the server process
-   * @param confirmsWrites whether replies to writes wait for {@link SessionEffects#confirmWrites}
-   */
-  public void onConnected(String serverId, boolean confirmsWrites) {
-    ServerLink opened = new ServerLink(serverId, confirmsWrites);
-    session.state.replay(opened.internals);
-    session.transaction.replay(session.requests, opened.internals);
-    session.link = opened;
-    session.connecting = false;
+  public void onClientWritable(boolean writable) {
+    session.clientReads = writable;
     dispatcher.advance();
+  }
+
+  public void onConnected(ServerInfo server) {
+    recovery.beforeConnecting(server);
+    if (!session.isEnded()) {
+      ServerLink opened = new ServerLink(server, session.replies.end());
+      session.state.replay(opened.internals);
+      session.transaction.replay(session.requests, opened.internals);
+      session.linkState = opened;
+      dispatcher.advance();
+    }
+  }
+
+  /** No server takes a connection now. The attempts go on. */
+  public void onNoServer() {
+    if (session.linkState == Unlinked.CONNECTING) {
+      session.linkState = Unlinked.AWAITING_SERVER;
+      dispatcher.advance();
+    }
   }
 
   /** Takes over the buffer. */
@@ -90,21 +104,41 @@ public final class ProxySession {
   }
 
   public void onServerWritable(boolean writable) {
-    if (session.link != null) {
-      session.link.writable = writable;
+    if (session.linkState instanceof ServerLink link) {
+      link.writable = writable;
       dispatcher.advance();
     }
   }
 
-  /** The server connection has ended, or its server can no longer be trusted. */
-  public void onServerLost() {
-    recovery.dropLink();
+  /**
+   * The server has closed the connection, and all its data has been passed in.
+   *
+   * @return whether the session waits for {@link #onServerLost} to tell it why
+   */
+  public boolean onServerClosed() {
+    if (!(session.linkState instanceof ServerLink link)) {
+      return false;
+    }
+    if (link.phase == Phase.PASSING_THROUGH) {
+      session.close();
+      return false;
+    }
+    boolean wasLeaving = link.isLeaving();
+    link.phase = Phase.CLOSED;
+    if (wasLeaving) {
+      onServerLost(LinkLoss.SWITCH);
+    }
+    return !wasLeaving;
+  }
+
+  public void onServerLost(LinkLoss loss) {
+    recovery.dropLink(loss);
     dispatcher.advance();
   }
 
   public void onConfirmed(boolean confirmed) {
-    if (session.link != null && session.link.gate != null) {
-      session.link.gate.onConfirmed(confirmed);
+    if (session.linkState instanceof ServerLink link && link.gate != null) {
+      link.gate.onConfirmed(confirmed);
       matcher.relay();
       dispatcher.advance();
     }
@@ -112,8 +146,8 @@ public final class ProxySession {
 
   /** If the server refused, a blocked write stays until the server's demotion releases it. */
   public void onUnblockAnswered(boolean accepted) {
-    if (session.link != null) {
-      session.link.unblockAnswered(accepted);
+    if (session.linkState instanceof ServerLink link) {
+      link.unblockAnswered(accepted);
     }
   }
 
@@ -121,39 +155,81 @@ public final class ProxySession {
     return session.waitingSince != NEVER || session.blocking != null;
   }
 
-  /** Checks the deadline of waiting requests, and repeats CLIENT UNBLOCK if it came too early. */
+  /** Checks the deadlines, and repeats CLIENT UNBLOCK if it came too early. */
   public void onTick() {
     if (session.waitingSince != NEVER
-        && session.effects.nowMillis() - session.waitingSince >= session.limits.holdMillis()
-        && session.isIdle()) {
-      recovery.dropLink(); // Its transaction state would no longer match what the client is told.
+        && session.effects.nowMillis() - session.waitingSince >= session.limits.holdMillis()) {
+      failWaitingRequests();
+    }
+    if (session.linkState instanceof ServerLink link
+        && link.isLeaving()
+        && subscriber.isTooSlow()) {
+      session.abandon();
+    }
+    dispatcher.unblockIfNeeded();
+  }
+
+  /** Answers the requests that wait for a server with an error. */
+  public void failWaitingRequests() {
+    if (session.waitingSince != NEVER && session.isIdle()) {
+      // The connection's transaction state would no longer match what the client is told.
+      recovery.dropLink(LinkLoss.GIVEN_UP);
       responder.failWaitingRequests();
+      dispatcher.advance();
+    }
+  }
+
+  /** Stops forwarding at the next command boundary. */
+  public void hold() {
+    if (!session.held) {
+      session.held = true;
+      subscriber.onHold();
+      if (session.linkState instanceof ServerLink link) {
+        link.forgetUnblockRefusal();
+      }
       dispatcher.advance();
     }
     dispatcher.unblockIfNeeded();
   }
 
-  /** Stops forwarding at the next command boundary. */
-  public void hold() {
-    if (!session.held && session.link != null) {
-      session.link.forgetUnblockRefusal();
-    }
-    session.held = true;
-    dispatcher.unblockIfNeeded();
-  }
-
   public void release() {
+    if (session.held && subscriber.isLeftBehind()) {
+      session.abandon();
+    }
     session.held = false;
     dispatcher.advance();
   }
 
   /** Gives up the server connection once its outstanding replies and messages have arrived. */
   public void leave() {
-    if (session.link != null) {
-      session.link.leaving = true;
-      dispatcher.unblockIfNeeded();
-      dispatcher.advance();
+    if (!(session.linkState instanceof ServerLink link)) {
+      return;
     }
+    switch (link.phase) {
+      case RESTORING, SERVING -> link.phase = Phase.LEAVING;
+      case PASSING_THROUGH -> session.abandon();
+      case CLOSED -> recovery.dropLink(LinkLoss.SWITCH);
+      case LEAVING, FLUSHING, FINISHED -> {}
+    }
+    dispatcher.unblockIfNeeded();
+    dispatcher.advance();
+  }
+
+  /** Gives up a server that has stopped answering, unless the client would get an error. */
+  public void flee() {
+    if (session.linkState instanceof ServerLink link && recovery.isLossHarmless(link)) {
+      onServerLost(LinkLoss.GIVEN_UP);
+    }
+  }
+
+  /** Whether the client would not notice a change of its server. */
+  public boolean isFreeToMove() {
+    return session.isIn(Phase.SERVING)
+        && session.blocking == null
+        && session.state.isMovable()
+        && !session.state.isSubscribed()
+        && !session.state.isTracking()
+        && !session.transaction.isInUse();
   }
 
   /** Ends the session after the requests received so far and an open transaction. */
@@ -168,31 +244,59 @@ public final class ProxySession {
    * current server, and a subscriber is subscribed there.
    */
   public boolean isQuiet() {
-    if (session.closed || session.passingThrough) {
-      return true;
+    if (!(session.linkState instanceof ServerLink link)) {
+      return session.isEnded() || !session.state.isSubscribed();
     }
-    if (session.link == null || session.link.leaving) {
-      return !session.state.isSubscribed();
-    }
-    return session.link.running() == null
-        && (session.isIdle()
-            || session.isBlockedRead()
-            || (session.isBlockedWrite() && !session.link.canUnblock()));
+    return switch (link.phase) {
+      case PASSING_THROUGH -> true;
+      case RESTORING -> false;
+      case LEAVING, FLUSHING, FINISHED, CLOSED -> !session.state.isSubscribed();
+      case SERVING ->
+          (subscriber.isTooSlow() && session.requests.inFlight() == 0)
+              || (link.running() == null
+                  && (session.isIdle()
+                      || session.isBlockedRead()
+                      || (session.isBlockedWrite() && !link.canUnblock())));
+    };
   }
 
   /**
    * Whether to read from the client. One that is not reading its replies is read up to the hard
    * limit, because it may not begin to read before it has written everything.
    */
-  public boolean wantsClientData(boolean clientIsReading) {
-    return session.requests.unsentBytes() < MAX_BACKLOG_BYTES
-        || !clientIsReading
-        || (!session.passingThrough && isNextIncomplete());
+  public boolean wantsClientData() {
+    return session.requests.unsentBytes() < MAX_BACKLOG_BYTES || needsClientData();
   }
 
-  private boolean isNextIncomplete() {
+  /** Whether the requests that wait in the proxy cannot leave it unless more is read. */
+  public boolean needsClientData() {
+    if (!session.clientReads) {
+      return true;
+    }
+    if (session.isIn(Phase.PASSING_THROUGH)) {
+      return false;
+    }
     CommandKind next = session.requests.next();
     return next == null || next == CommandKind.REJECTED;
+  }
+
+  /** Whether a complete request keeps its memory until the server answers, and does not block. */
+  public boolean awaitsReply() {
+    return session.blocking == null
+        && session.clientReads
+        && (session.requests.inFlight() > 0 || !needsClientData());
+  }
+
+  public long unsentBytes() {
+    return session.requests.unsentBytes();
+  }
+
+  /** Whether the client is waiting neither for a reply nor for messages. */
+  public boolean expectsNothing() {
+    return session.isIdle()
+        && session.waitingSince == NEVER
+        && !session.state.isSubscribed()
+        && !session.isIn(Phase.PASSING_THROUGH);
   }
 
   public boolean wantsServerData() {

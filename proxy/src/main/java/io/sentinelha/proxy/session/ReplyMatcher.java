@@ -1,5 +1,6 @@
 package io.sentinelha.proxy.session;
 
+import io.sentinelha.proxy.session.ServerLink.Phase;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.ProtocolException;
 
@@ -19,20 +20,23 @@ final class ReplyMatcher {
   }
 
   void relay() {
-    if (session.passingThrough) {
+    if (session.isIn(Phase.PASSING_THROUGH)) {
       replies.passRaw();
-    } else {
-      try {
-        boolean progress = true;
-        while (progress && session.link != null && !session.link.finished && replies.next()) {
-          progress = onReply(session.link);
-        }
-      } catch (ProtocolException e) {
-        session.abandon();
-      }
+      return;
     }
-    if (session.link != null && session.link.finished) {
-      recovery.dropLink();
+    try {
+      boolean progress = true;
+      while (progress
+          && session.linkState instanceof ServerLink link
+          && link.phase != Phase.FINISHED
+          && replies.next()) {
+        progress = onReply(link);
+      }
+    } catch (ProtocolException e) {
+      session.abandon();
+    }
+    if (session.isIn(Phase.FINISHED)) {
+      recovery.dropLink(LinkLoss.SWITCH);
     }
   }
 
@@ -48,7 +52,10 @@ final class ReplyMatcher {
     InternalCommand internal = server.running();
     if (isMessage(internal != null || session.exclusive != null)) {
       replies.pass(true);
-    } else if (internal != null) {
+      return true;
+    }
+    server.repliedAt = replies.offset();
+    if (internal != null) {
       onInternalReply(internal, server);
     } else if (session.requests.inFlight() == 0) {
       replies.pass(true); // The server explains why it is about to hang up.
@@ -76,16 +83,20 @@ final class ReplyMatcher {
   }
 
   private void onInternalReply(InternalCommand internal, ServerLink server) {
-    String error = replies.isError() ? replies.firstText() : null;
-    if (internal.onReply(replies)) {
+    boolean accepted = internal.accept(replies);
+    String error =
+        accepted ? "" : replies.isError() ? replies.firstText() : ProxyReplies.LENT_LOGIN;
+    if (internal.isAnswered()) {
       server.internalAnswered();
     }
     replies.pass(false);
-    if (error == null || !internal.isRequired()) {
+    if (accepted) {
       return;
     }
-    if (error.startsWith("LOADING") || error.startsWith("BUSY") || server.leaving) {
-      server.finished = true;
+    if (error.startsWith("LOADING") || error.startsWith("BUSY") || server.isLeaving()) {
+      server.phase = Phase.FINISHED;
+    } else if (error.startsWith("ERR max number of clients")) {
+      session.closeWith(ProxyReplies.error(error));
     } else {
       session.effects.count(Incident.SESSION_LOST);
       session.closeWith(ProxyReplies.cannotRestore(error));
@@ -95,10 +106,12 @@ final class ReplyMatcher {
   /** Whether the error says that the switch ended a blocking command before it had any effect. */
   private boolean wasInterrupted(ServerLink server) {
     String error = replies.firstText();
-    server.finished = error.startsWith("UNBLOCKED force unblock");
-    return server.finished
-        || (error.startsWith("UNBLOCKED client unblocked")
-            && server.expectsUnblock(session.effects.nowMillis()));
+    if (error.startsWith("UNBLOCKED force unblock")) {
+      server.phase = Phase.FINISHED;
+      return true;
+    }
+    return error.startsWith("UNBLOCKED client unblocked")
+        && server.expectsUnblock(session.effects.nowMillis());
   }
 
   private boolean onClientReply(CommandKind kind, ServerLink server) {
@@ -123,12 +136,20 @@ final class ReplyMatcher {
       replacement = ProxyReplies.abortedExec(session.state.isResp3());
     }
     tracker.learn(kind, executed, server);
-    replies.pass(replacement == null);
+    boolean skipsNext = kind == CommandKind.SKIP_REPLY && !isError;
+    boolean forwards = replacement == null && !skipsNext && !session.isReplySkipped();
+    if (forwards && executed && kind == CommandKind.SCAN) {
+      replies.replaceCursor(ScanCursors.forClient(replies.firstText(), server.info.id()));
+    }
+    replies.pass(forwards);
     if (replacement != null) {
-      replies.inject(replacement);
+      session.answer(replacement);
     }
     answeredRequests++;
     session.acknowledge(kind, isError);
+    if (skipsNext) {
+      session.skippedRequest = session.requests.answered();
+    }
     session.reserveStateAfter(kind);
     return true;
   }

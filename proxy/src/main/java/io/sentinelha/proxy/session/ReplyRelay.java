@@ -15,9 +15,13 @@ import java.nio.charset.StandardCharsets;
 final class ReplyRelay {
   static final int STREAMING_BYTES = 64 << 10;
 
+  /** Enough to see what kind of reply it is. */
+  private static final int SCARCE_STREAMING_BYTES = 1 << 10;
+
   private final SessionEffects effects;
-  private final StreamWindow window = new StreamWindow(BufferBudget.UNLIMITED);
-  private final ReplyScanner scanner = new ReplyScanner(window);
+  private final BufferBudget budget;
+  private final StreamWindow window;
+  private final ReplyScanner scanner;
 
   /** The bytes between these two offsets are yet to be written to the client. */
   private long written;
@@ -29,7 +33,10 @@ final class ReplyRelay {
   private long scalarStart;
   private long scalarEnd;
 
-  ReplyRelay(SessionEffects effects) {
+  ReplyRelay(SessionEffects effects, BufferBudget budget) {
+    this.budget = budget;
+    this.window = new StreamWindow(budget);
+    this.scanner = new ReplyScanner(window);
     this.effects = effects;
   }
 
@@ -47,7 +54,9 @@ final class ReplyRelay {
       return false;
     }
     complete = complete || scanner.scan();
-    return complete || scanner.position() - passed >= STREAMING_BYTES;
+    return complete
+        || scanner.position() - passed
+            >= (budget.isScarce() ? SCARCE_STREAMING_BYTES : STREAMING_BYTES);
   }
 
   /** Forwards or drops the current reply, including what is yet to arrive. */
@@ -60,6 +69,14 @@ final class ReplyRelay {
     forwarding = forward;
     streaming = !complete;
     complete = false;
+  }
+
+  /** Replaces the first element of the current reply to a SCAN. Call {@link #pass} next. */
+  void replaceCursor(String cursor) {
+    if (type() == '*' && findFirstScalar() && !cursor.equals(firstText())) {
+      inject("*2\r\n$" + cursor.length() + "\r\n" + cursor);
+      written = scalarEnd;
+    }
   }
 
   /** Forwards all bytes without looking for replies in them. */

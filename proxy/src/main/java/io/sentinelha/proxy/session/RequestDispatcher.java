@@ -3,6 +3,8 @@ package io.sentinelha.proxy.session;
 import static io.sentinelha.proxy.session.SessionContext.NEVER;
 
 import io.netty.buffer.Unpooled;
+import io.sentinelha.proxy.session.LinkState.Unlinked;
+import io.sentinelha.proxy.session.ServerLink.Phase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,27 +13,26 @@ final class RequestDispatcher {
   private final SessionContext session;
   private final LocalResponder responder;
   private final LinkRecovery recovery;
-  private final CursorRegistry cursors;
+  private final SubscriberHandover subscriber;
+  private final PipelineWindow window = new PipelineWindow();
   private final RequestLog requests;
-  private boolean inputEnded;
 
   /** Requests from this offset on are not served, because the proxy is stopping. */
   private long stopAt = NEVER;
+
+  /** The offset of the last SCAN for which the session has changed its server. */
+  private long soughtFor = NEVER;
 
   RequestDispatcher(
       SessionContext session,
       LocalResponder responder,
       LinkRecovery recovery,
-      CursorRegistry cursors) {
+      SubscriberHandover subscriber) {
     this.session = session;
     this.responder = responder;
     this.recovery = recovery;
-    this.cursors = cursors;
+    this.subscriber = subscriber;
     this.requests = session.requests;
-  }
-
-  void endInput() {
-    inputEnded = true;
   }
 
   void stop() {
@@ -41,10 +42,13 @@ final class RequestDispatcher {
   /** Sends and answers all that is possible now, and writes to both sides. */
   void advance() {
     boolean progress = true;
-    while (progress && !session.closed) {
+    while (progress && !session.isEnded()) {
       progress = step();
     }
-    if (!session.closed) {
+    if (!session.isEnded()) {
+      if (requests.answered() == requests.end()) {
+        window.onIdle();
+      }
       requests.flush();
       long needed =
           session.transaction.isOpen() ? session.transaction.bodyStart() : requests.answered();
@@ -55,26 +59,43 @@ final class RequestDispatcher {
   }
 
   void unblockIfNeeded() {
-    if (session.link != null
-        && (session.held || session.link.leaving || stopAt != NEVER)
+    ServerLink link = session.link();
+    if (link != null
+        && (session.held || link.isLeaving() || stopAt != NEVER)
         && session.isBlockedWrite()) {
-      session.link.unblock(session.effects);
+      link.unblock(session.effects);
     }
   }
 
   /** Takes one step if one is possible. */
   private boolean step() {
-    ServerLink server = session.link;
-    if (session.passingThrough) {
-      passThrough();
+    ServerLink server = session.link();
+    if (server == null) {
+      return stepTowardsServing(null);
+    }
+    if (server.phase == Phase.CLOSED) {
       return false;
     }
-    if (server != null && server.runInternals(session.effects)) {
+    subscriber.catchUp(server);
+    if (server.runInternals(session.effects)) {
       return false;
     }
-    if (server != null && server.leaving) {
-      return stepTowardsLeaving(server);
-    }
+    return switch (server.phase) {
+      case RESTORING -> {
+        server.phase = Phase.SERVING;
+        yield true;
+      }
+      case SERVING -> stepTowardsServing(server);
+      case PASSING_THROUGH -> {
+        passThrough(server);
+        yield false;
+      }
+      case LEAVING, FLUSHING -> stepTowardsLeaving(server);
+      case FINISHED, CLOSED -> false;
+    };
+  }
+
+  private boolean stepTowardsServing(@Nullable ServerLink server) {
     CommandKind kind = requests.next();
     if (mustEnd(kind)) {
       session.close();
@@ -94,10 +115,19 @@ final class RequestDispatcher {
       connect();
       return false;
     }
-    if (!server.writable || !requests.reserveSlot()) {
+    if (server.info.has(ServerInfo.Trait.SCAN_ONLY) && requests.sent() != soughtFor) {
+      server.phase = Phase.LEAVING;
+      return true;
+    }
+    // A client that writes a whole pipeline before it reads would otherwise fill the proxy.
+    boolean hasRoom = !session.clientReads || window.hasRoom(requests, session.effects);
+    if (!server.writable || !hasRoom || !requests.reserveSlot()) {
       return false;
     }
-    if (!isExclusive(kind, server)) {
+    if (kind == CommandKind.SCAN) {
+      return sendScan(server);
+    }
+    if (!isExclusive(kind)) {
       requests.send(kind);
       return true;
     }
@@ -105,19 +135,17 @@ final class RequestDispatcher {
   }
 
   private void connect() {
-    if (session.link == null && !session.connecting) {
-      session.connecting = true;
+    if (session.linkState == Unlinked.IDLE) {
+      session.linkState = Unlinked.CONNECTING;
       session.effects.connect();
     }
   }
 
-  private void passThrough() {
-    if (session.link == null || session.link.leaving) {
-      session.abandon();
-    } else if (session.link.writable) {
+  private void passThrough(ServerLink server) {
+    if (server.writable) {
       requests.sendRaw();
     }
-    if (stopAt != NEVER || (inputEnded && requests.unsentBytes() == 0)) {
+    if (stopAt != NEVER || (session.inputEnded && requests.unsentBytes() == 0)) {
       session.close();
     }
   }
@@ -127,15 +155,17 @@ final class RequestDispatcher {
   }
 
   private boolean mustEnd(@Nullable CommandKind next) {
-    if (!inputEnded && stopAt == NEVER) {
+    if (!session.inputEnded && stopAt == NEVER) {
       return false;
     }
     if (!session.isIdle()) {
-      return session.isBlockedRead() || (inputEnded && session.isBlockedWrite());
+      return session.isBlockedRead() || (session.inputEnded && session.isBlockedWrite());
     }
+    // A client that has hung up may repeat its requests elsewhere, so they must not run later.
     return isStopped()
+        || (session.inputEnded && (session.held || session.linkState == Unlinked.AWAITING_SERVER))
         || (next == null
-            ? inputEnded
+            ? session.inputEnded
             : stopAt != NEVER && next.blocks() && !session.transaction.isOpen());
   }
 
@@ -143,22 +173,48 @@ final class RequestDispatcher {
     if (!session.isIdle() && !session.isBlockedRead()) {
       return false;
     }
-    if (session.state.isSubscribed() && session.isIdle() && !server.flushing) {
-      // The reply follows every message that was published on this server.
-      server.flushing = true;
-      server.internals.add(InternalCommand.query(reply -> {}, "PING"));
+    if (session.state.isSubscribed() && session.isIdle() && server.phase == Phase.LEAVING) {
+      server.phase = Phase.FLUSHING;
+      subscriber.ping(server);
     } else {
-      recovery.dropLink();
+      recovery.dropLink(LinkLoss.SWITCH);
     }
     return true;
   }
 
-  private boolean isExclusive(CommandKind kind, ServerLink server) {
+  private boolean sendScan(ServerLink server) {
+    List<String> args = requests.nextArguments();
+    String tag = ScanCursors.tagIn(args);
+    if (tag.isEmpty()) {
+      requests.send(CommandKind.SCAN);
+      return true;
+    }
+    boolean isForeign = !tag.equals(ScanCursors.tagOf(server.info.id()));
+    if (!session.isIdle()) {
+      return false; // Only replies tell whether a transaction is open.
+    }
+    if (session.transaction.isOpen()) {
+      session.transaction.bindToServer();
+    } else if (isForeign
+        && soughtFor != requests.sent()
+        && session.state.isMovable()
+        && !session.state.isSubscribed()
+        && session.effects.seek(tag)) {
+      // A pool that alternates between replicas would otherwise restart for ever.
+      soughtFor = requests.sent();
+      server.phase = Phase.LEAVING;
+      return true;
+    }
+    requests.take(CommandKind.SCAN);
+    toServer(InternalCommand.encode(ScanCursors.forServer(args, server.info.id())));
+    return true;
+  }
+
+  private boolean isExclusive(CommandKind kind) {
     return switch (kind) {
       case READ, WRITE -> false;
       case MULTI -> !session.transaction.isPermitted();
       case EXEC -> session.transaction.isWatchLost();
-      case SCAN -> cursors.isForeign(requests.nextArguments(), server.serverId);
       default -> kind.blocks() || kind.changesSession();
     };
   }
@@ -167,18 +223,19 @@ final class RequestDispatcher {
     List<String> args = requests.nextArguments();
     boolean queued = session.transaction.isOpen() && kind.isQueued();
     if (kind == CommandKind.PASS_THROUGH
-        || (queued && (kind == CommandKind.LOGIN || kind == CommandKind.SUBSCRIPTION))) {
-      if (server.gate != null) {
-        session.reject(ProxyReplies.CANNOT_CONFIRM);
-      }
-      session.passingThrough = true;
-      session.replies.passRaw();
+        || (kind == CommandKind.SUBSCRIPTION && session.isReplySkipped())
+        || (queued
+            && (kind == CommandKind.LOGIN
+                || kind == CommandKind.SUBSCRIPTION
+                || kind == CommandKind.SKIP_REPLY))) {
+      beginPassingThrough(server);
     } else if (kind.blocks() && !queued) {
       sendBlocking(kind, args, server);
     } else if (kind == CommandKind.EXEC && session.transaction.isOpen()) {
       sendInstead(CommandKind.DISCARD, args, InternalCommand.encode(List.of("DISCARD")));
-    } else if (kind == CommandKind.SCAN) {
-      sendInstead(kind, args, InternalCommand.encode(CursorRegistry.restarted(args)));
+    } else if (kind == CommandKind.SKIP_REPLY) {
+      // The server checks the permission, and the proxy drops both replies.
+      sendInstead(kind, args, InternalCommand.encode(List.of("CLIENT", "REPLY", "ON")));
     } else {
       int expected = kind == CommandKind.SUBSCRIPTION ? session.state.confirmations(args) : 1;
       session.exclusive = new ExclusiveRequest(args, expected);
@@ -187,17 +244,33 @@ final class RequestDispatcher {
     return true;
   }
 
+  private void beginPassingThrough(ServerLink server) {
+    if (server.gate != null) {
+      session.reject(ProxyReplies.CANNOT_CONFIRM);
+      return;
+    }
+    if (session.isReplySkipped()) {
+      toServer(InternalCommand.encode(List.of("CLIENT", "REPLY", "SKIP")));
+    }
+    server.phase = Phase.PASSING_THROUGH;
+    session.replies.passRaw();
+  }
+
+  private void toServer(byte[] request) {
+    session.effects.toServer(Unpooled.wrappedBuffer(request));
+  }
+
   private void sendInstead(CommandKind kind, List<String> args, byte[] replacement) {
     session.exclusive = new ExclusiveRequest(args, 1);
     requests.take(kind);
-    session.effects.toServer(Unpooled.wrappedBuffer(replacement));
+    toServer(replacement);
   }
 
   private void sendBlocking(CommandKind kind, List<String> args, ServerLink server) {
     if (kind == CommandKind.WAIT && session.unwaited.mayBeLost()) {
       // This server would count replicas that may never have had the writes.
       requests.take(kind);
-      session.replies.inject(ProxyReplies.noCopies(CommandClassifier.keyword(args, 0)));
+      session.answer(ProxyReplies.noCopies(CommandClassifier.keyword(args, 0)));
       session.acknowledge(kind, false);
       return;
     }

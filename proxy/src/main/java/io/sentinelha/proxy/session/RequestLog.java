@@ -3,6 +3,7 @@ package io.sentinelha.proxy.session;
 import io.netty.buffer.ByteBuf;
 import io.sentinelha.resp.ProtocolException;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,28 +47,31 @@ final class RequestLog {
   private long nextEnd = RequestScanner.INCOMPLETE;
   private @Nullable String rejection;
 
-  RequestLog(SessionLimits limits, SessionEffects effects) {
+  RequestLog(SessionLimits limits, SessionEffects effects, Supplier<CommandClassifier> commands) {
     this.limits = limits;
     this.effects = effects;
     this.window = new StreamWindow(limits.budget());
-    this.scanner = new RequestScanner(window);
+    this.scanner = new RequestScanner(window, commands);
   }
 
   /** Takes over the data. After a limit is exceeded, all further data is dropped. */
   void append(ByteBuf data) {
     if (rejection == null) {
       if (unsentBytes() + data.readableBytes() > limits.maxRequestBytes()) {
-        rejection =
-            "ERR the request exceeds the proxy's client-query-buffer-limit of "
-                + limits.maxRequestBytes()
-                + " bytes";
-      } else if (window.append(data)) {
+        rejection = tooLarge();
+      } else if (window.offer(data)) {
         return;
       } else {
         rejection = ProxyReplies.BUFFERS_FULL_MESSAGE;
       }
     }
     data.release();
+  }
+
+  private String tooLarge() {
+    return "ERR the request exceeds the proxy's client-query-buffer-limit of "
+        + limits.maxRequestBytes()
+        + " bytes";
   }
 
   /** The kind of the first unsent request; null until it has arrived completely. */
@@ -79,6 +83,9 @@ final class RequestLog {
         rejection = "ERR " + e.getMessage();
       }
       if (nextEnd == RequestScanner.INCOMPLETE) {
+        if (rejection == null && scanner.announcedBytes() > limits.maxRequestBytes()) {
+          rejection = tooLarge();
+        }
         return rejection == null ? null : CommandKind.REJECTED;
       }
     }
@@ -103,7 +110,7 @@ final class RequestLog {
     if (inFlight < slots.length) {
       return true;
     }
-    if (!limits.budget().reserve(2L * slots.length * Long.BYTES)) {
+    if (!limits.budget().reserve(slotBytes(2 * slots.length))) {
       return false;
     }
     long[] larger = new long[2 * slots.length];
@@ -114,8 +121,13 @@ final class RequestLog {
     return true;
   }
 
+  /** A ring that an idle connection may keep is part of its fixed cost, and no buffer. */
+  private static long slotBytes(int count) {
+    return count > MAX_IDLE_SLOTS ? (long) count * Long.BYTES : 0;
+  }
+
   private void replaceSlots(long[] next) {
-    limits.budget().release((long) slots.length * Long.BYTES);
+    limits.budget().release(slotBytes(slots.length));
     slots = next;
     first = 0;
   }
@@ -171,6 +183,11 @@ final class RequestLog {
   /** The kind of a request in flight; 0 is the oldest. */
   CommandKind kind(int index) {
     return CommandKind.of((int) (slot(index) & ((1 << KIND_BITS) - 1)));
+  }
+
+  /** The size in bytes of a request in flight. */
+  long length(int index) {
+    return slot(index) >>> KIND_BITS;
   }
 
   /** The first arguments of the oldest request in flight; empty if it was forgotten. */

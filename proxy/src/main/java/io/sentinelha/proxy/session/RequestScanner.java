@@ -4,6 +4,7 @@ import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Finds the end and the kind of each request in place, and resumes where the data ran out.
@@ -20,6 +21,7 @@ final class RequestScanner {
   private static final int MAX_KEYWORD_BYTES = 32;
 
   private final StreamWindow window;
+  private final Supplier<CommandClassifier> commands;
   private long start;
   private long position;
 
@@ -29,9 +31,11 @@ final class RequestScanner {
   private long nameAt = -1;
   private long nameLength;
   private long afterLine;
+  private long announcedBytes;
   private CommandKind kind = CommandKind.EMPTY;
 
-  RequestScanner(StreamWindow window) {
+  RequestScanner(StreamWindow window, Supplier<CommandClassifier> commands) {
+    this.commands = commands;
     this.window = window;
   }
 
@@ -41,11 +45,17 @@ final class RequestScanner {
     position = offset;
     argumentsLeft = 0;
     nameAt = -1;
+    announcedBytes = 0;
   }
 
   /** The kind of the request that {@link #scan} has completed. */
   CommandKind kind() {
     return kind;
+  }
+
+  /** The least size of the incomplete request, according to the lengths in it. */
+  long announcedBytes() {
+    return announcedBytes;
   }
 
   /** Returns the offset after the current request, or {@link #INCOMPLETE}. */
@@ -70,11 +80,11 @@ final class RequestScanner {
         return INCOMPLETE;
       }
     }
-    CommandKind named = CommandClassifier.byName(window, nameAt, nameLength);
+    CommandKind named = commands.get().byName(window, nameAt, nameLength);
     kind =
         named != null
             ? named
-            : CommandClassifier.of(arguments(start, position, MAX_KEYWORDS, MAX_KEYWORD_BYTES));
+            : commands.get().of(arguments(start, position, MAX_KEYWORDS, MAX_KEYWORD_BYTES));
     return position;
   }
 
@@ -95,6 +105,7 @@ final class RequestScanner {
     }
     long end = afterLine + length;
     if (end + 2 > window.end()) {
+      announcedBytes = end + 2 - start;
       return false;
     }
     if (window.at(end) != '\r' || window.at(end + 1) != '\n') {
@@ -149,7 +160,7 @@ final class RequestScanner {
     }
     List<String> args =
         ConfigTokens.split(line).orElseThrow(() -> invalid("unbalanced quotes in request"));
-    kind = CommandClassifier.of(args);
+    kind = commands.get().of(args);
     return lineFeed + 1;
   }
 

@@ -61,6 +61,11 @@ public final class ScriptRegistry {
     return (long) body.length() + ENTRY_BYTES;
   }
 
+  /** The scripts from SCRIPT LOAD, which clients call without a fallback to EVAL. */
+  public synchronized List<String> loadedBodies() {
+    return List.copyOf(loaded);
+  }
+
   /** The scripts, with one character per byte. */
   public synchronized List<String> bodies() {
     return Stream.concat(loaded.stream(), evaluated.stream()).distinct().toList();

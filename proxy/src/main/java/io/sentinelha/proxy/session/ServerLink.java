@@ -2,35 +2,48 @@ package io.sentinelha.proxy.session;
 
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a session's state that ends with its server connection. */
-final class ServerLink {
+final class ServerLink implements LinkState {
+  enum Phase {
+    /** Gets the session's state replayed. */
+    RESTORING,
+    /** Takes the client's requests. */
+    SERVING,
+    /** Relays bytes, because requests and replies no longer pair up. */
+    PASSING_THROUGH,
+    /** Ends as soon as nothing is outstanding. */
+    LEAVING,
+    /** A leaving subscriber has asked for the end of its messages. */
+    FLUSHING,
+    /** Ends after the current reply. */
+    FINISHED,
+    /** The server has closed the connection, and the reason is not yet known. */
+    CLOSED
+  }
+
   private static final long NOT_ASKED = 0;
   private static final long UNKNOWN = -1;
 
   /** How long an UNBLOCKED error is attributed to the proxy's own CLIENT UNBLOCK. */
   private static final long UNBLOCK_MILLIS = 5_000;
 
-  final String serverId;
+  final ServerInfo info;
 
   /** Null unless writes wait for replicas. */
   final @Nullable WriteGate gate;
 
   /** Sent one at a time and before any client request, because each may depend on the last. */
-  final Queue<InternalCommand> internals = new ArrayDeque<>(1);
+  final Deque<InternalCommand> internals = new ArrayDeque<>(1);
 
   boolean writable = true;
 
-  /** The connection is closed as soon as nothing is outstanding on it. */
-  boolean leaving;
+  Phase phase = Phase.RESTORING;
 
-  /** A leaving subscriber has asked for the end of its messages. */
-  boolean flushing;
-
-  /** The session gives the connection up after the current reply. */
-  boolean finished;
+  /** Where the latest reply begins in the server's stream. All earlier messages have arrived. */
+  long repliedAt;
 
   private @Nullable InternalCommand running;
   private long clientId = NOT_ASKED;
@@ -38,9 +51,21 @@ final class ServerLink {
   private boolean unblockRefused;
   private long unblockUntil = Long.MIN_VALUE;
 
-  ServerLink(String serverId, boolean confirmsWrites) {
-    this.serverId = serverId;
-    this.gate = confirmsWrites ? new WriteGate() : null;
+  ServerLink(ServerInfo info, long streamOffset) {
+    this.repliedAt = streamOffset;
+    this.info = info;
+    this.gate = info.has(ServerInfo.Trait.CONFIRMS_WRITES) ? new WriteGate() : null;
+    if (info.has(ServerInfo.Trait.SAW_CERTIFICATE)) {
+      CertificateLogout.addTo(internals);
+    }
+  }
+
+  boolean isLeaving() {
+    return phase == Phase.LEAVING || phase == Phase.FLUSHING;
+  }
+
+  boolean hasInternals() {
+    return running != null || !internals.isEmpty();
   }
 
   /** Sends the next internal command if it is due. Returns whether one is outstanding. */

@@ -1,6 +1,8 @@
 package io.sentinelha.proxy.session;
 
+import io.sentinelha.proxy.session.LinkState.Unlinked;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the parts of one {@link ProxySession} share, and the ways in which it ends. */
@@ -15,11 +17,15 @@ final class SessionContext {
   final TransactionState transaction = new TransactionState();
   final UnwaitedWrites unwaited = new UnwaitedWrites();
 
-  @Nullable ServerLink link;
-  boolean connecting;
+  LinkState linkState = Unlinked.IDLE;
   boolean held;
-  boolean passingThrough;
-  boolean closed;
+  boolean inputEnded;
+
+  /** Whether the client takes its replies as fast as they come. */
+  boolean clientReads = true;
+
+  /** The offset of the request whose reply CLIENT REPLY SKIP suppresses. */
+  long skippedRequest = NEVER;
 
   /** Since when the oldest request has been waiting for a server. */
   long waitingSince = NEVER;
@@ -31,11 +37,36 @@ final class SessionContext {
 
   private long reservedStateBytes;
 
-  SessionContext(SessionEffects effects, SessionLimits limits) {
+  SessionContext(
+      SessionEffects effects, SessionLimits limits, Supplier<CommandClassifier> commands) {
     this.effects = effects;
     this.limits = limits;
-    this.requests = new RequestLog(limits, effects);
-    this.replies = new ReplyRelay(effects);
+    this.requests = new RequestLog(limits, effects, commands);
+    this.replies = new ReplyRelay(effects, limits.budget());
+  }
+
+  @Nullable ServerLink link() {
+    return linkState instanceof ServerLink link ? link : null;
+  }
+
+  boolean isEnded() {
+    return linkState == Unlinked.ENDED;
+  }
+
+  boolean isIn(ServerLink.Phase phase) {
+    return linkState instanceof ServerLink link && link.phase == phase;
+  }
+
+  /** Whether the client expects no reply to the oldest unanswered request. */
+  boolean isReplySkipped() {
+    return requests.answered() == skippedRequest;
+  }
+
+  /** Answers the oldest unanswered request in a server's place. */
+  void answer(String reply) {
+    if (!isReplySkipped()) {
+      replies.inject(reply);
+    }
   }
 
   boolean isIdle() {
@@ -97,9 +128,8 @@ final class SessionContext {
 
   /** Ends the session at once and frees its buffers. */
   void close() {
-    if (!closed) {
-      closed = true;
-      link = null;
+    if (!isEnded()) {
+      linkState = Unlinked.ENDED;
       requests.flush();
       requests.close();
       limits.budget().release(reservedStateBytes);

@@ -33,6 +33,12 @@ public interface SessionEffects {
   /** Tries to open a server connection until {@link ProxySession#onConnected} can be called. */
   void connect();
 
+  /**
+   * Has the next {@link #connect} lead to the server with this {@link ScanCursors#tagOf tag}.
+   * Returns false if the session may not use such a server.
+   */
+  boolean seek(String tag);
+
   /** Closes the server connection, or stops trying to open one. */
   void disconnect();
 

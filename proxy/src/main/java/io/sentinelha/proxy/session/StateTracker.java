@@ -2,17 +2,15 @@ package io.sentinelha.proxy.session;
 
 import java.util.List;
 
-/** Learns from replies what a switch must carry over: settings, scripts, cursors and writes. */
+/** Learns from replies what a switch must carry over: settings, scripts and writes. */
 final class StateTracker {
   private final SessionContext session;
   private final ScriptRegistry scripts;
-  private final CursorRegistry cursors;
   private final ReplyRelay replies;
 
-  StateTracker(SessionContext session, ScriptRegistry scripts, CursorRegistry cursors) {
+  StateTracker(SessionContext session, ScriptRegistry scripts) {
     this.session = session;
     this.scripts = scripts;
-    this.cursors = cursors;
     this.replies = session.replies;
   }
 
@@ -25,15 +23,9 @@ final class StateTracker {
       session.unwaited.onWrite();
     }
     switch (kind) {
-      case EVAL, SCRIPT -> {
-        if (!replies.isError() || (kind == CommandKind.EVAL && mayHaveCompiled())) {
+      case EVAL, EVAL_RO, SCRIPT -> {
+        if (!replies.isError() || (kind != CommandKind.SCRIPT && mayHaveCompiled())) {
           scripts.record(session.requests.oldestArguments(3));
-        }
-      }
-      case SCAN -> {
-        if (executed) {
-          cursors.advance(
-              session.requests.oldestArguments(3), replies.firstText(), server.serverId);
         }
       }
       case EXEC -> {

@@ -34,12 +34,22 @@ final class StreamWindow {
     return end;
   }
 
+  /** Takes over the data, even beyond the budget. */
+  void append(ByteBuf data) {
+    append(data, false);
+  }
+
   /** Takes over the data, unless the budget is exhausted: then it returns false. */
-  boolean append(ByteBuf data) {
+  boolean offer(ByteBuf data) {
+    return append(data, true);
+  }
+
+  private boolean append(ByteBuf data, boolean mayRefuse) {
     int length = data.readableBytes();
     if (start == end) {
-      replace(data, start - data.readerIndex(), 0);
-    } else if (buffer.writableBytes() >= length || grow(length)) {
+      budget.charge(data.capacity());
+      replace(data, start - data.readerIndex(), data.capacity());
+    } else if (buffer.writableBytes() >= length || grow(length, mayRefuse)) {
       buffer.writeBytes(data);
       data.release();
     } else {
@@ -49,10 +59,12 @@ final class StreamWindow {
     return true;
   }
 
-  private boolean grow(int more) {
+  private boolean grow(int more, boolean mayRefuse) {
     int kept = (int) (end - start);
     long capacity = ((long) kept + more) * 3 / 2;
-    if (capacity > Integer.MAX_VALUE || !budget.reserve(capacity)) {
+    if (!mayRefuse) {
+      budget.charge(capacity);
+    } else if (capacity > Integer.MAX_VALUE || !budget.reserve(capacity)) {
       return false;
     }
     ByteBuf larger = buffer.alloc().ioBuffer((int) capacity);

@@ -13,7 +13,7 @@ final class TransactionState {
   private long bodyStart;
   private int bodyReplies;
 
-  /** The client saw an error, so EXEC must fail even on a server that accepts the command. */
+  /** Whether EXEC must fail on any other server, for example because the client saw an error. */
   private boolean failed;
 
   private boolean watching;
@@ -27,6 +27,10 @@ final class TransactionState {
 
   boolean isOpen() {
     return open;
+  }
+
+  boolean isInUse() {
+    return open || watching;
   }
 
   long bodyStart() {
@@ -48,6 +52,11 @@ final class TransactionState {
 
   void userChanged() {
     permitted = false;
+  }
+
+  /** A queued command has no meaning on another server. */
+  void bindToServer() {
+    failed = true;
   }
 
   void queueSetting(List<String> args) {

@@ -168,4 +168,39 @@ final class MasterRouterTest {
 
     assertThat(router.master()).contains(A);
   }
+
+  @Test
+  void frozenReplicaLosesItsReadersWithinTwoSeconds() {
+    probe(B, true, 100);
+    probe(C, true, 100);
+    pass(
+        1_600,
+        () -> {
+          probe(A, false, 100);
+          probe(B, true, 100);
+        });
+
+    assertThat(router.replicaRoute().backends())
+        .containsEntry(backend(B), OPEN)
+        .containsEntry(backend(C), SessionRoute.Use.STALLED);
+  }
+
+  @Test
+  void readersOfAPromotedReplicaGetTheirOutstandingReplies() {
+    probe(B, true, 100);
+    announce(S1, B, 6, 0);
+
+    assertThat(router.replicaRoute().backends()).containsEntry(backend(B), LEAVE);
+  }
+
+  @Test
+  void requestsStopWaitingAfterOneHoldTimeoutWithoutAMaster() {
+    router.onServerDisconnected(A);
+    pass(9_900, () -> {});
+    assertThat(router.masterRoute().overdue()).isFalse();
+    pass(100, () -> {});
+    assertThat(router.masterRoute().overdue()).isTrue();
+    probe(A, false, 100);
+    assertThat(router.masterRoute().overdue()).isFalse();
+  }
 }

@@ -22,8 +22,8 @@ final class FrameFuzzTest {
   }
 
   private static List<String> scan(String bytes, int chunk, boolean requests) {
-    StreamWindow window = new StreamWindow(BufferBudget.UNLIMITED);
-    RequestScanner requestScanner = new RequestScanner(window);
+    StreamWindow window = new StreamWindow(new BufferBudget(Long.MAX_VALUE));
+    RequestScanner requestScanner = new RequestScanner(window, () -> CommandClassifier.DEFAULT);
     ReplyScanner replyScanner = new ReplyScanner(window);
     List<String> frames = new ArrayList<>();
     try {
@@ -40,7 +40,7 @@ final class FrameFuzzTest {
           frames.add(window.text(window.start(), end));
           if (requests) {
             List<String> args = requestScanner.arguments(window.start(), end, Integer.MAX_VALUE);
-            assertThat(requestScanner.kind()).isEqualTo(CommandClassifier.of(args));
+            assertThat(requestScanner.kind()).isEqualTo(CommandClassifier.DEFAULT.of(args));
           }
           window.discardBefore(end);
           requestScanner.seek(end);

@@ -16,7 +16,7 @@ final class ModelServer {
   private final Map<String, Integer> data;
   private final Set<String> channels = new LinkedHashSet<>();
   private final List<List<String>> queued = new ArrayList<>();
-  private String user = "default";
+  private String user;
   private String name = "";
   private String db = "0";
   private boolean resp3;
@@ -28,6 +28,7 @@ final class ModelServer {
 
   ModelServer(Map<String, Integer> data) {
     this.data = data;
+    this.user = data.containsKey("certificate login") ? "proxy" : "default";
   }
 
   static Map<String, Integer> emptyData() {
@@ -44,6 +45,9 @@ final class ModelServer {
       dirty = inMulti;
       return "-ERR wrong number of arguments\r\n";
     }
+    if (data.containsKey("disabled " + command)) {
+      return "-ERR unknown command\r\n";
+    }
     if (inMulti && !Set.of("EXEC", "DISCARD", "RESET").contains(command)) {
       queued.add(args);
       return "+QUEUED\r\n";
@@ -56,6 +60,7 @@ final class ModelServer {
       case "SCAN" ->
           "*2\r\n" + bulk(Integer.toString(Integer.parseInt(args.get(1)) + 7)) + "*0\r\n";
       case "XREVRANGE" -> "*1\r\n*2\r\n" + bulk("5-1") + "*0\r\n";
+      case "ACL" -> bulk(user);
       case "WAIT" -> ":1\r\n";
       case "EXEC" -> exec();
       case "SUBSCRIBE", "UNSUBSCRIBE" -> subscribe(command, args);

@@ -30,7 +30,7 @@ final class ProxySessionTest {
   void crashFailsUpToTheLastWriteAndResendsTheReadsBehindIt() {
     proxy.call("PING");
     proxy.send("GET a", "INCR a", "GET a");
-    session.onServerLost();
+    proxy.crash();
 
     assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN + OUTCOME_UNKNOWN + ":0\r\n");
   }
@@ -162,19 +162,9 @@ final class ProxySessionTest {
   }
 
   @Test
-  void scanRestartsOnAnotherServer() {
-    proxy.call("SCAN 0");
-    proxy.call("SCAN 7");
-    proxy.switchOver();
-    proxy.call("SCAN 14");
-
-    assertThat(proxy.executed).containsExactly("SCAN 0", "SCAN 7", "SCAN 0");
-  }
-
-  @Test
   void waitDoesNotVouchForWritesToACrashedMaster() {
     proxy.call("INCR a");
-    session.onServerLost();
+    proxy.crash();
 
     assertThat(proxy.call("WAIT 1 0", "INCR a", "WAIT 1 0")).isEqualTo(":0\r\n:2\r\n:1\r\n");
   }
@@ -198,7 +188,7 @@ final class ProxySessionTest {
 
   @Test
   void confirmationCoversOnlyRepliesThatPrecededIt() {
-    proxy.confirmsWrites = true;
+    proxy.traits.add(ServerInfo.Trait.CONFIRMS_WRITES);
     assertThat(proxy.call("GET a", "INCR a", "INCR a")).isEqualTo(":0\r\n");
     proxy.call("INCR a", "GET a");
 
@@ -211,9 +201,9 @@ final class ProxySessionTest {
 
   @Test
   void writeIsNotAcknowledgedIfTheMasterDiesBeforeItsConfirmation() {
-    proxy.confirmsWrites = true;
+    proxy.traits.add(ServerInfo.Trait.CONFIRMS_WRITES);
     proxy.call("INCR a");
-    session.onServerLost();
+    proxy.crash();
 
     assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN);
   }
@@ -226,7 +216,7 @@ final class ProxySessionTest {
       assertThat(proxy.step()).isTrue();
     }
     assertThat(proxy.received.length()).isEqualTo(proxy.chunk);
-    session.onServerLost();
+    proxy.crash();
 
     assertThat(proxy.closed).isTrue();
   }
@@ -247,7 +237,7 @@ final class ProxySessionTest {
     session.hold();
     proxy.sendRaw(SessionHarness.encode("INCR a").repeat(5_000));
 
-    assertThat(session.wantsClientData(true)).isFalse();
+    assertThat(session.wantsClientData()).isFalse();
   }
 
   @Test
@@ -286,7 +276,7 @@ final class ProxySessionTest {
 
   @Test
   void subscriptionsCountAgainstTheMemoryOfAllClients() {
-    long others = (64 << 20) - 500_000;
+    long others = (64 << 20) - 1_000_000;
     assertThat(proxy.budget.reserve(others)).isTrue();
     proxy.call("SUBSCRIBE " + "x".repeat(300_000));
     assertThat(proxy.closed).isFalse();

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A session between a recording client and a {@link ModelServer}, with a network that steps. */
@@ -19,7 +21,10 @@ final class SessionHarness implements SessionEffects {
   final ScriptRegistry scripts = new ScriptRegistry(1 << 20);
   final ProxySession session =
       new ProxySession(
-          this, new SessionLimits(HOLD_MILLIS, 2 << 20, budget), scripts, new CursorRegistry());
+          this,
+          new SessionLimits(HOLD_MILLIS, 2 << 20, budget),
+          scripts,
+          () -> CommandClassifier.DEFAULT);
 
   /** The commands that servers have executed or queued. */
   final List<String> executed = new ArrayList<>();
@@ -29,7 +34,11 @@ final class SessionHarness implements SessionEffects {
   @Nullable ModelServer server;
   String serverId = "a";
   boolean serverUp = true;
-  boolean confirmsWrites;
+  final Set<ServerInfo.Trait> traits = EnumSet.noneOf(ServerInfo.Trait.class);
+
+  /** A server that a SCAN may seek. */
+  String otherServerId = "";
+
   boolean closed;
   int chunk = Integer.MAX_VALUE;
   int confirmRequests;
@@ -38,6 +47,7 @@ final class SessionHarness implements SessionEffects {
   private final List<ByteBuf> buffers = new ArrayList<>();
   private final StringBuilder toServer = new StringBuilder();
   private boolean connecting;
+  private boolean toldNoServer;
   private boolean unblocking;
 
   static String encode(String... commands) {
@@ -83,7 +93,10 @@ final class SessionHarness implements SessionEffects {
     if (connecting && serverUp) {
       connecting = false;
       server = new ModelServer(data);
-      session.onConnected(serverId, confirmsWrites);
+      session.onConnected(new ServerInfo(serverId, Set.copyOf(traits)));
+    } else if (connecting && !closed && !toldNoServer) {
+      toldNoServer = true;
+      session.onNoServer();
     } else if (unblocking) {
       unblocking = false;
       unblockWith("-UNBLOCKED client unblocked via CLIENT UNBLOCK\r\n");
@@ -138,6 +151,12 @@ final class SessionHarness implements SessionEffects {
     session.release();
   }
 
+  /** The server dies, and another one takes its place. */
+  void crash() {
+    serverId += "'";
+    session.onServerLost(LinkLoss.CRASH);
+  }
+
   private void awaitQuiet() {
     while (!session.isQuiet()) {
       assertThat(step()).as("the session makes progress towards being quiet").isTrue();
@@ -172,6 +191,14 @@ final class SessionHarness implements SessionEffects {
   @Override
   public void connect() {
     connecting = true;
+    toldNoServer = false;
+  }
+
+  @Override
+  public boolean seek(String tag) {
+    boolean found = tag.equals(ScanCursors.tagOf(otherServerId));
+    serverId = found ? otherServerId : serverId;
+    return found;
   }
 
   @Override

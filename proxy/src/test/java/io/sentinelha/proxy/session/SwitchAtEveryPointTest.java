@@ -126,7 +126,7 @@ final class SwitchAtEveryPointTest {
     boolean interrupted = true;
     for (int at = 0; interrupted; at++) {
       SessionHarness harness = new SessionHarness();
-      interrupted = play(harness, conversation, chunk, at, h -> h.session.onServerLost());
+      interrupted = play(harness, conversation, chunk, at, SessionHarness::crash);
       String replies = harness.run();
 
       assertThat(data).as("crash at step %d", at).containsAllEntriesOf(harness.data);

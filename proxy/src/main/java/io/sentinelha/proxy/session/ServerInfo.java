@@ -1,0 +1,25 @@
+package io.sentinelha.proxy.session;
+
+import java.util.Set;
+
+/**
+ * What a session must know about a new server connection.
+ *
+ * @param id identifies the server process, and is the same in every proxy
+ */
+public record ServerInfo(String id, Set<Trait> traits) {
+  public enum Trait {
+    /** Replies to writes wait for {@link SessionEffects#confirmWrites}. */
+    CONFIRMS_WRITES,
+    /** The proxy has shown its certificate, which the server may have taken for a login. */
+    SAW_CERTIFICATE,
+    /** A replica on which no script can write. */
+    READ_ONLY,
+    /** The connection serves only the SCAN for which {@link SessionEffects#seek} was called. */
+    SCAN_ONLY
+  }
+
+  boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+}
