@@ -3,6 +3,7 @@ package io.sentinelha.metrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
@@ -12,20 +13,34 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sentinelha.proxy.ProxyServer;
 import io.sentinelha.proxy.ProxyStatus;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
-/** A proxy's metrics and health checks. */
+/** A proxy's metrics, health checks and list of clients. */
 final class ProxyMetrics implements EndpointRoutes {
   private static final String PREFIX = "sentinel.proxy.";
+  private static final Duration[] LATENCY_BUCKETS =
+      LongStream.of(
+              100, 250, 500, 1_000, 2_500, 5_000, 10_000, 50_000, 250_000, 1_000_000, 5_000_000)
+          .mapToObj(micros -> Duration.ofNanos(1_000 * micros))
+          .toArray(Duration[]::new);
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ProxyServer proxy;
+  private final HttpAuthorizer access;
 
-  ProxyMetrics(ProxyServer proxy) {
+  ProxyMetrics(ProxyServer proxy) throws IOException {
     this.proxy = proxy;
+    this.access =
+        HttpAuthorizer.of(proxy.tokenFile(), () -> CompletableFuture.completedFuture(false));
     new JvmMemoryMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
     new FileDescriptorMetrics().bindTo(registry);
@@ -57,6 +72,13 @@ final class ProxyMetrics implements EndpointRoutes {
       counter("requests", "Requests answered by a server", tags, ProxyStatus::requests);
       counter("switches", "Changes of the master", tags, ProxyStatus::switches);
       counter("hold.seconds", "Time spent holding requests", tags, s -> s.heldMillis() / 1000.0);
+      Timer latency =
+          Timer.builder(PREFIX + "latency")
+              .description("Time from a request to its reply, for a sample of the requests")
+              .tags(tags)
+              .serviceLevelObjectives(LATENCY_BUCKETS)
+              .register(registry);
+      proxy.onLatency(index, nanos -> latency.record(nanos, TimeUnit.NANOSECONDS));
       for (Incident incident : Incident.values()) {
         counter(
             "errors",
@@ -84,8 +106,22 @@ final class ProxyMetrics implements EndpointRoutes {
 
   @Override
   public CompletableFuture<EndpointResponse> handle(EndpointRequest request) {
+    if (request.isRead() && request.path().equals(List.of("clients"))) {
+      return proxy.tokenFile().isEmpty()
+          ? EndpointResponse.text(
+                  403, "the list of clients needs a token: set metrics-token-file\n")
+              .completed()
+          : access.authorizeRead(request, this::listClients);
+    }
     return (request.isRead() ? read(request) : EndpointResponse.methodNotAllowed("GET", "HEAD"))
         .completed();
+  }
+
+  private CompletableFuture<EndpointResponse> listClients() {
+    return proxy
+        .listClients()
+        .thenApply(lines -> lines.stream().map(line -> line + "\n").collect(Collectors.joining()))
+        .thenApply(text -> EndpointResponse.text(200, text));
   }
 
   private EndpointResponse read(EndpointRequest request) {
@@ -97,7 +133,9 @@ final class ProxyMetrics implements EndpointRoutes {
       case "healthz" -> check(proxy.isAlive(), "the proxy's control thread is not responding");
       case "readyz" ->
           check(proxy.isReady(), "stopping, or no supervisor has named the master yet");
-      default -> EndpointResponse.text(404, "not found; available: /metrics, /healthz, /readyz\n");
+      default ->
+          EndpointResponse.text(
+              404, "not found; available: /metrics, /healthz, /readyz, /clients\n");
     };
   }
 

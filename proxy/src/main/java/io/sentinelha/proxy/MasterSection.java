@@ -2,14 +2,16 @@ package io.sentinelha.proxy;
 
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The directives that apply to one master. They do not change after the start. */
+/** The directives that apply to one master. */
 final class MasterSection {
   private static final long DAY_MILLIS = 86_400_000;
 
@@ -24,6 +26,9 @@ final class MasterSection {
   final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
   final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
   final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
+  final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
+  final TextSetting unixMode =
+      settings.add(TextSetting.phrase("unixsocketperm", "0", MasterSection::checkedMode));
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
@@ -41,6 +46,13 @@ final class MasterSection {
 
   private LongSetting millis(String directive, long value, long min) {
     return settings.add(LongSetting.of(directive, value, min, DAY_MILLIS));
+  }
+
+  private static String checkedMode(String mode) {
+    if (!mode.matches("0*[0-7]{1,3}")) {
+      throw new IllegalArgumentException("argument must be an octal mode from 0 to 777");
+    }
+    return mode;
   }
 
   private static String checked(String addresses) {
@@ -64,20 +76,20 @@ final class MasterSection {
     return List.of(port, tlsPort, replicaPort, tlsReplicaPort);
   }
 
-  /** The port by which supervisors show this proxy to operators. */
-  int firstPort() {
+  /** The address by which supervisors show this proxy to operators. */
+  String addressAt(String host) {
     return ports().stream()
-        .mapToInt(p -> (int) p.value())
-        .filter(p -> p != 0)
+        .filter(port -> port.value() != 0)
+        .map(port -> new HostPort(host, (int) port.value()).toString())
         .findFirst()
-        .orElseThrow();
+        .orElse(host + ":0");
   }
 
   String describe() {
     String open =
-        ports().stream()
-            .filter(p -> p.value() != 0)
-            .map(p -> p.name() + " " + p.value())
+        Stream.<Setting>concat(ports().stream(), Stream.of(unixSocket))
+            .filter(p -> !p.get().isEmpty() && !p.get().equals("0"))
+            .map(p -> p.name() + " " + p.get())
             .collect(Collectors.joining(", "));
     return name + " on " + open + ", sentinels " + sentinels.value();
   }

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,7 @@ final class MasterService {
   final AtomicInteger clients = new AtomicInteger();
   final LongAdder requests = new LongAdder();
   final Map<EventLoop, SessionGroup> groups = new HashMap<>();
+  volatile LongConsumer latencyNanos = nanos -> {};
   volatile CommandClassifier commands = CommandClassifier.DEFAULT;
 
   private final ProxyResources resources;
@@ -203,7 +205,7 @@ final class MasterService {
   List<String> reportFor(HostPort supervisor, String localHost) {
     return List.of(
         resources.id,
-        new HostPort(localHost, section.firstPort()).toString(),
+        section.addressAt(localHost),
         ConfigTokens.toBytes(resources.config.zone.value()),
         Integer.toString(clients.get()),
         Long.toString(quietUnder(supervisor)),
@@ -221,10 +223,12 @@ final class MasterService {
     return routes.master.held();
   }
 
+  Optional<ServerProbe> probeOf(Backend server) {
+    return probes.values().stream().filter(probe -> probe.leadsTo(server)).findFirst();
+  }
+
   void inquire(CloseInquiries.Inquiry inquiry) {
-    probes.values().stream()
-        .filter(probe -> probe.leadsTo(inquiry.server()))
-        .findFirst()
+    probeOf(inquiry.server())
         .ifPresentOrElse(
             probe -> probe.inquire(inquiry), () -> inquiry.then().accept(LinkLoss.CRASH));
   }

@@ -22,8 +22,11 @@ import io.sentinelha.proxy.session.ServerInfo;
 import io.sentinelha.proxy.session.ServerInfo.Trait;
 import io.sentinelha.proxy.session.SessionEffects;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   /** A client with less output is not to blame when memory is exhausted. */
   private static final int SMALL_OUTPUT_BYTES = 256 << 10;
+
+  private static final long UNTIMED = Long.MIN_VALUE;
 
   /** What the session has asked for, on the server's side. */
   private sealed interface Upstream permits None, Wanted, ServerSide {}
@@ -93,6 +98,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   /** What has been written to the client but has not reached its socket. */
   private long outputBytes;
 
+  private long timedSince = UNTIMED;
   private int idleSeconds;
   private boolean clientWritable = true;
   private boolean wantsTurn;
@@ -128,6 +134,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     idleSeconds = 0;
     if (wantsTurn) {
       group.turns.renew(this, nowMillis());
+    }
+    if (timedSince == UNTIMED && session.expectsNothing() && group.samplesLatency()) {
+      timedSince = System.nanoTime();
     }
     session.onClientData((ByteBuf) message);
     settle();
@@ -188,9 +197,22 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     settle();
   }
 
-  void stop() {
-    session.stop();
+  void stop(long seconds) {
+    String host = group.resources.config.movingHost.value();
+    session.stop(
+        seconds,
+        !host.isEmpty() && client.localAddress() instanceof InetSocketAddress local
+            ? Optional.of(host + ":" + local.getPort())
+            : Optional.empty());
     settle();
+  }
+
+  ClientEntry entry() {
+    String address = ClientEntry.text(client.remoteAddress());
+    return upstream instanceof ServerSide side && side.stage == Stage.OPEN && side.channel != null
+        ? new ClientEntry(
+            address, Optional.of(side.backend), ClientEntry.text(side.channel.localAddress()))
+        : new ClientEntry(address, Optional.empty(), "");
   }
 
   boolean isFreeToLeave(Backend server) {
@@ -221,6 +243,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     }
     if (upstream == Wanted.SERVER) {
       openServer();
+    }
+    if (timedSince != UNTIMED && session.waitsByDesign()) {
+      timedSince = UNTIMED;
     }
     boolean scarce = budget.isScarce();
     boolean throttled = scarce && session.unsentBytes() > 0;
@@ -297,7 +322,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   private void openServer() {
     SessionRoute route = group.route(replicaPort);
-    if (!group.hasServer(replicaPort)) {
+    // A subscriber must be in place before the leader releases the publishers.
+    List<Backend> early = session.isSubscribed() ? route.with(Use.SUBSCRIBERS_ONLY) : List.of();
+    if (early.isEmpty() && !group.hasServer(replicaPort)) {
       session.onNoServer();
       if (route.overdue()) {
         session.failWaitingRequests();
@@ -307,8 +334,11 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     if (nowMillis() < connectAt) {
       return;
     }
-    Backend backend = sought != null ? sought : requireNonNull(group.pick(replicaPort));
-    boolean scanOnly = route.backends().get(backend) != Use.OPEN;
+    Backend backend =
+        !early.isEmpty()
+            ? early.get(0)
+            : sought != null ? sought : requireNonNull(group.pick(replicaPort));
+    boolean scanOnly = early.isEmpty() && route.backends().get(backend) != Use.OPEN;
     ReplicationBarrier barrier = route.toMaster() && !scanOnly ? group.barrier(backend) : null;
     if (barrier == null || barrier.isOpen()) {
       sought = null;
@@ -334,6 +364,10 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     if (clientUnflushed) {
       clientUnflushed = false;
       client.flush();
+      if (timedSince != UNTIMED) {
+        group.service.latencyNanos.accept(System.nanoTime() - timedSince);
+        timedSince = UNTIMED;
+      }
     }
     measureOutput();
     if (upstream instanceof ServerSide side) {
@@ -511,7 +545,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
       Use use = route.backends().get(backend);
       boolean lacksBarrier = barrier != null && barrier.isClosed() && !route.held();
       if (stage == Stage.CONNECTING) {
-        if (use != (scanOnly ? Use.SPARE : Use.OPEN) || lacksBarrier) {
+        boolean isEarly = use == Use.SUBSCRIBERS_ONLY && session.isSubscribed();
+        if ((use != (scanOnly ? Use.SPARE : Use.OPEN) && !isEarly) || lacksBarrier) {
           retry();
         }
       } else if (use == null) {

@@ -10,7 +10,7 @@ import io.sentinelha.resp.net.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A proxy's directives. They do not change after the start. */
+/** A proxy's directives. Only {@link ConfigReload} changes them after the start. */
 public final class ProxyConfig {
   final Settings settings = new Settings();
   final List<MasterSection> masters = new ArrayList<>();
@@ -22,6 +22,9 @@ public final class ProxyConfig {
 
   final TextSetting zone = settings.add(TextSetting.of("zone", ""));
   final BoolSetting tlsReplication = settings.add(new BoolSetting("tls-replication", false));
+  final BoolSetting reusePort = settings.add(new BoolSetting("reuse-port", false));
+  final TextSetting movingHost =
+      settings.add(TextSetting.phrase("moving-host", "", ProxyConfig::checkedHost));
   final LongSetting maxClients = settings.add(LongSetting.of("maxclients", 10_000, 1, 10_000_000));
   final LongSetting tcpKeepAlive =
       settings.add(LongSetting.of("tcp-keepalive", 300, 0, Integer.MAX_VALUE));
@@ -42,6 +45,7 @@ public final class ProxyConfig {
   final LongSetting shutdownTimeout = settings.add(LongSetting.of("shutdown-timeout", 10, 0, 3600));
   private final LongSetting metricsPort = settings.add(LongSetting.of("metrics-port", 0, 0, 65535));
   private final TextSetting metricsBind = settings.add(TextSetting.of("metrics-bind", "127.0.0.1"));
+  final TextSetting tokenFile = settings.add(TextSetting.of("metrics-token-file", ""));
   private final TextSetting logFile = settings.add(TextSetting.of("logfile", ""));
   private final TextSetting logLevel =
       settings.add(
@@ -76,6 +80,14 @@ public final class ProxyConfig {
     return masters.stream().anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() > 0);
   }
 
+  /** Libraries split the address at its colon, so they take no IPv6 address. */
+  private static String checkedHost(String host) {
+    if (!host.matches("[\\w.-]*")) {
+      throw new IllegalArgumentException("argument must be a host name or an IPv4 address");
+    }
+    return host;
+  }
+
   private static int defaultThreads() {
     return Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
   }
@@ -83,6 +95,11 @@ public final class ProxyConfig {
   /** The port of the HTTP endpoint; 0 if there is none. */
   public int metricsPort() {
     return (int) metricsPort.value();
+  }
+
+  /** Whether another proxy may have the same ports, and so may hold the metrics port for now. */
+  public boolean sharesPorts() {
+    return reusePort.value();
   }
 
   public String metricsBind() {

@@ -4,6 +4,7 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.ConfigLines;
+import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.InvalidValueException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -87,6 +89,7 @@ final class ProxyConfigReader {
     }
     List<String> all = words.get().stream().map(ConfigTokens::toAnyText).toList();
     Line line = new Line(place, all.get(0).toLowerCase(Locale.ROOT), all.subList(1, all.size()));
+    lint(line);
     if (line.name.equals("include") && line.values.size() == 1) {
       include(line.values.get(0), place);
     } else if (line.name.equals("master")) {
@@ -112,6 +115,7 @@ final class ProxyConfigReader {
       List<String> values = new ArrayList<>(List.of(parts).subList(1, parts.length));
       values.addAll(option.values());
       Line line = new Line(COMMAND_LINE, parts[0].toLowerCase(Locale.ROOT), values);
+      lint(line);
       if (line.name.equals("master")) {
         addMaster(line);
       } else if (defaults.settings.find(line.name) == null) {
@@ -135,14 +139,36 @@ final class ProxyConfigReader {
     }
   }
 
+  private void lint(Line line) {
+    line.values.stream()
+        .flatMap(value -> ConfigLint.inValue(value).stream())
+        .findFirst()
+        .ifPresent(
+            warning ->
+                config.warnings.add(
+                    line.place + ": " + ConfigLint.visiblePart(line.name) + " " + warning));
+  }
+
   private void apply(Settings settings, Line line) {
     try {
-      settings.load(line.name, line.values);
+      settings.load(
+          line.name, line.values.stream().map(v -> TimeUnits.toNumber(line.name, v)).toList());
     } catch (Settings.RefusedException e) {
-      // An unknown word in a file may be a password that ended up on a line of its own.
-      boolean isShown = settings.find(line.name) != null || line.place.equals(COMMAND_LINE);
-      problems.add(line.place + ": " + (isShown ? line.name + ": " : "") + e.reason());
+      problems.add(
+          line.place + ": " + describe(line, settings.find(line.name) != null, e.reason()));
     }
+  }
+
+  private static String describe(Line line, boolean isKnown, String reason) {
+    String name = ConfigLint.visiblePart(line.name);
+    Optional<String> slip =
+        isKnown ? ConfigLint.inInvalidLine(line.values) : ConfigLint.inName(line.name);
+    if (slip.isPresent()) {
+      return name + " " + slip.get();
+    }
+    // An unknown word without a value may be a password that ended up on a line of its own.
+    boolean isShown = isKnown || !line.values.isEmpty() || line.place.equals(COMMAND_LINE);
+    return (isShown ? name + ": " : "") + reason;
   }
 
   private void checkFiles(String source) {
@@ -174,6 +200,7 @@ final class ProxyConfigReader {
     if (config.masters.isEmpty()) {
       problems.add(source + "no master is configured: add --master NAME --sentinels HOST:PORT,...");
     }
+    Set<String> sockets = new HashSet<>();
     Map<Long, String> owners = new HashMap<>();
     for (MasterSection master : config.masters) {
       String subject = source + "master " + master.name + ": ";
@@ -181,8 +208,15 @@ final class ProxyConfigReader {
         problems.add(subject + "sentinels is missing: list the supervisors as HOST:PORT,...");
       }
       List<LongSetting> ports = master.ports();
-      if (ports.stream().allMatch(port -> port.value() == 0)) {
-        problems.add(subject + "all ports are 0: set port or tls-port");
+      String socket = master.unixSocket.value();
+      if (!socket.isEmpty() && !sockets.add(socket)) {
+        problems.add(subject + "unixsocket " + socket + " belongs to another master");
+      }
+      if (!socket.isEmpty() && config.reusePort.value()) {
+        problems.add(subject + "two processes cannot share a unixsocket: remove it or reuse-port");
+      }
+      if (socket.isEmpty() && ports.stream().allMatch(port -> port.value() == 0)) {
+        problems.add(subject + "all ports are 0: set port, tls-port or unixsocket");
       }
       for (LongSetting port : ports) {
         String other = owners.put(port.value(), port.name() + " of master " + master.name);

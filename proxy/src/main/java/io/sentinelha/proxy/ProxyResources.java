@@ -34,6 +34,9 @@ final class ProxyResources implements AutoCloseable {
   final RecvByteBufAllocator readSizes;
   final AtomicInteger clients = new AtomicInteger();
 
+  /** {@code maxclients}, or less if there are too few file descriptors. */
+  volatile long maxClients;
+
   /** For name lookups, which block. */
   final ExecutorService resolver =
       Executors.newCachedThreadPool(new DefaultThreadFactory("proxy-dns", true));
@@ -48,6 +51,11 @@ final class ProxyResources implements AutoCloseable {
     this.control = controlGroup.next();
     this.budget = new BufferBudget(config.maxMemoryClients.value());
     this.readSizes = new ReadSizes(budget);
+  }
+
+  void applyLimits() {
+    maxClients = ClientLimit.of(config);
+    budget.setLimit(config.maxMemoryClients.value());
   }
 
   long nowMillis() {

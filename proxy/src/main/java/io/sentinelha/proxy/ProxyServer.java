@@ -1,29 +1,14 @@
 package io.sentinelha.proxy;
 
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.SocketProtocolFamily;
-import io.sentinelha.proxy.routing.HostPort;
-import io.sentinelha.proxy.session.SessionEffects.Incident;
-import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.resp.net.BindAddress;
-import io.sentinelha.resp.net.EventLoops;
-import io.sentinelha.resp.net.TcpListeners;
 import io.sentinelha.resp.server.ListenException;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,14 +20,14 @@ public final class ProxyServer implements AutoCloseable {
   private static final long TLS_TICK_MILLIS = 100;
   private static final long TLS_REFRESH_SECONDS = 10;
   private static final long STALLED_MILLIS = 5_000;
-  private static final int BACKLOG = 4096;
-  private static final byte[] TOO_MANY_CLIENTS =
-      "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  /** Before shutdown-timeout ends, clients that have not moved get their last replies. */
+  private static final long LAST_CALL_MILLIS = 500;
 
   private final ProxyConfig config;
   private final ProxyResources resources;
   private final List<MasterService> services = new ArrayList<>();
-  private final List<Channel> listeners = new ArrayList<>();
+  private final Listeners listeners;
   private final CountDownLatch drained = new CountDownLatch(1);
   private volatile List<ProxyStatus> status = List.of();
   private volatile long tickedAt;
@@ -51,6 +36,7 @@ public final class ProxyServer implements AutoCloseable {
   private ProxyServer(ProxyConfig config) {
     this.config = config;
     this.resources = new ProxyResources(config);
+    this.listeners = new Listeners(resources);
   }
 
   /** Listens on all ports. The proxy starts even if no supervisor is reachable yet. */
@@ -60,6 +46,7 @@ public final class ProxyServer implements AutoCloseable {
       proxy.open();
       return proxy;
     } catch (ListenException e) {
+      proxy.listeners.close();
       proxy.resources.close();
       throw e;
     } catch (IllegalArgumentException e) {
@@ -71,17 +58,13 @@ public final class ProxyServer implements AutoCloseable {
   private void open() throws ListenException {
     config.tls.start(config.listensWithTls());
     resources.refreshOutgoingTls();
-    List<BindAddress> addresses = config.bindAddresses();
+    resources.applyLimits();
+    config.warnings.forEach(log::warn);
     for (MasterSection master : config.masters) {
       MasterService service = new MasterService(resources, master);
       services.add(service);
       service.groups.values().forEach(SessionGroup::start);
-      for (BindAddress address : addresses) {
-        listen(service, address, master.port, false, false);
-        listen(service, address, master.tlsPort, false, true);
-        listen(service, address, master.replicaPort, true, false);
-        listen(service, address, master.tlsReplicaPort, true, true);
-      }
+      listeners.open(service);
     }
     status = services.stream().map(MasterService::status).toList();
     var control = resources.control;
@@ -92,70 +75,49 @@ public final class ProxyServer implements AutoCloseable {
         resources::refreshOutgoingTls, TLS_REFRESH_SECONDS, TLS_REFRESH_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void listen(
-      MasterService service, BindAddress address, LongSetting port, boolean toReplicas, boolean tls)
-      throws ListenException {
-    if (port.value() == 0) {
-      return;
-    }
-    Throwable failure;
-    try {
-      InetAddress host = address.resolve();
-      SocketProtocolFamily family =
-          host instanceof Inet6Address ? SocketProtocolFamily.INET6 : SocketProtocolFamily.INET;
-      ChannelFuture attempt =
-          new ServerBootstrap()
-              .group(resources.io)
-              .channelFactory(EventLoops.listener(resources.io, family))
-              .option(ChannelOption.SO_BACKLOG, BACKLOG)
-              .option(ChannelOption.SO_REUSEADDR, true)
-              .childOption(ChannelOption.TCP_NODELAY, true)
-              .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-              .childOption(ChannelOption.RECVBUF_ALLOCATOR, resources.readSizes)
-              .childHandler(
-                  new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel client) {
-                      accept(service, client, toReplicas, tls);
-                    }
-                  })
-              .bind(host, (int) port.value())
-              .awaitUninterruptibly();
-      if (attempt.isSuccess()) {
-        listeners.add(attempt.channel());
-        log.info(
-            "{} of {}: {}",
-            port.name(),
-            service.section.name,
-            new HostPort(host.getHostAddress(), (int) port.value()));
-        return;
-      }
-      failure = attempt.cause();
-    } catch (UnknownHostException | UnsupportedOperationException e) {
-      failure = e;
-    }
-    if (!address.isOptional()) {
-      throw new ListenException(
-          address.host(), (int) port.value(), TcpListeners.reason(failure), failure);
-    }
+  /** Takes over the logins, certificates and limits of a newly read configuration. */
+  public void reload(ProxyConfig next) {
+    next.warnings.forEach(log::warn);
+    resources.control.submit(() -> apply(next)).syncUninterruptibly();
   }
 
-  private void accept(MasterService service, Channel client, boolean toReplicas, boolean tls) {
-    client.closeFuture().addListener(closed -> resources.clients.decrementAndGet());
-    if (resources.clients.incrementAndGet() > config.maxClients.value()) {
-      service.count(Incident.REJECTED);
-      // As in Redis, a rejected TLS client costs no handshake.
-      client
-          .writeAndFlush(tls ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(TOO_MANY_CLIENTS))
-          .addListener(ChannelFutureListener.CLOSE);
-      return;
+  private void apply(ProxyConfig next) {
+    ConfigReload reload = ConfigReload.apply(config, next);
+    resources.applyLimits();
+    try {
+      config.tls.start(config.listensWithTls());
+      resources.refreshOutgoingTls();
+    } catch (IllegalArgumentException e) {
+      log.warn("Cannot reload the TLS certificates, keeping the old ones: {}", e.getMessage());
     }
-    resources.keepAlive(client.config()::setOption);
-    if (tls) {
-      client.pipeline().addLast(config.tls.context().newHandler(client.alloc()));
+    if (!reload.needRestart().isEmpty()) {
+      log.warn("Changes of {} take effect only after a restart", reload.needRestart());
     }
-    SessionGroup group = Objects.requireNonNull(service.groups.get(client.eventLoop()));
-    client.pipeline().addLast(new ProxiedClient(group, client, toReplicas));
+    log.info("Reloaded the configuration. Changed: {}", reload.applied());
+  }
+
+  /** One line for each client: its address, its server, and its address and id there. */
+  public CompletableFuture<List<String>> listClients() {
+    var all = CompletableFuture.completedFuture(List.<String>of());
+    for (MasterService service : services) {
+      all = all.thenCombine(ClientList.of(service, resources), ClientList::concat);
+    }
+    return all;
+  }
+
+  /** The file with the token that {@link #listClients} needs over HTTP. */
+  public Optional<Path> tokenFile() {
+    return Optional.of(config.tokenFile.value()).filter(name -> !name.isEmpty()).map(Path::of);
+  }
+
+  /**
+   * Reports, for a sample of the requests, the nanoseconds until the reply.
+   *
+   * @param master the index in {@link #status}
+   * @param listener is called on I/O threads
+   */
+  public void onLatency(int master, LongConsumer listener) {
+    services.get(master).latencyNanos = listener;
   }
 
   private void tick() {
@@ -196,11 +158,16 @@ public final class ProxyServer implements AutoCloseable {
     if (stopping) {
       return;
     }
-    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
+    listeners.close();
     stopping = true;
-    services.forEach(s -> s.groups.forEach((loop, group) -> loop.execute(group::stop)));
+    long seconds = config.shutdownTimeout.value();
+    stopSessions(seconds);
     try {
-      if (!drained.await(config.shutdownTimeout.value(), TimeUnit.SECONDS)) {
+      if (seconds > 0
+          && !drained.await(1_000 * seconds - LAST_CALL_MILLIS, TimeUnit.MILLISECONDS)) {
+        stopSessions(0);
+      }
+      if (!drained.await(seconds > 0 ? LAST_CALL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
         log.warn("Closing {} clients after shutdown-timeout", resources.clients.get());
       }
     } catch (InterruptedException e) {
@@ -208,5 +175,10 @@ public final class ProxyServer implements AutoCloseable {
     }
     resources.control.submit(() -> services.forEach(MasterService::close)).awaitUninterruptibly();
     resources.close();
+  }
+
+  private void stopSessions(long seconds) {
+    services.forEach(
+        s -> s.groups.forEach((loop, group) -> loop.execute(() -> group.stop(seconds))));
   }
 }

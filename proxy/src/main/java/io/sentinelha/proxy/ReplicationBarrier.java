@@ -26,6 +26,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   private final RepeatedWarning refused;
   private List<Consumer<Boolean>> running = List.of();
   private List<Consumer<Boolean>> next = new ArrayList<>();
+  private List<String> login = List.of();
   private boolean closed;
   private long keepaliveAt;
 
@@ -58,10 +59,17 @@ final class ReplicationBarrier implements AdminConnection.Listener {
 
   @Override
   public void onOpened(InetSocketAddress remote) {
-    if (!section.serverLogin().isEmpty()) {
-      connection.call(section.serverLogin(), this::isAccepted);
-    }
+    logIn();
     changed.run();
+  }
+
+  private void logIn() {
+    if (isOpen() && !login.equals(section.serverLogin())) {
+      login = section.serverLogin();
+      if (!login.isEmpty()) {
+        connection.call(login, this::isAccepted);
+      }
+    }
   }
 
   /** Joins the next round, which {@link #flush} starts. A running one may precede the write. */
@@ -117,6 +125,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
     connection.checkTimeout(section.waitTimeout.value() + section.serverTimeout.value());
     if (running.isEmpty() && now >= keepaliveAt) { // The server may close idle connections.
       keepaliveAt = now + KEEPALIVE_MILLIS;
+      logIn();
       connection.call(List.of("PING"), reply -> {});
     }
   }

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ final class ServerProbe implements AdminConnection.Listener {
   private static final Logger log = LoggerFactory.getLogger(ServerProbe.class);
   private static final long PROBE_MILLIS = 250;
   private static final long RETRY_MILLIS = 50;
+  private static final Pattern CLIENT_LINE = Pattern.compile("(?m)^id=(\\d+) addr=(\\S+)");
 
   /** Clients are waiting for the master, so it is asked at every tick. */
   private static final long AWAITED_MILLIS = 10;
@@ -45,6 +48,7 @@ final class ServerProbe implements AdminConnection.Listener {
   private @Nullable Backend lastBackend;
   private @Nullable Backend described;
   private @Nullable Set<String> loadedScripts;
+  private List<String> login = List.of();
   private boolean readOnly;
   private boolean probing;
   private long dueAt;
@@ -77,6 +81,11 @@ final class ServerProbe implements AdminConnection.Listener {
   }
 
   void tick(long now) {
+    if (connection != null && backend != null && !login.equals(service.section.serverLogin())) {
+      described = null;
+      loadedScripts = null;
+      logIn();
+    }
     if (connection != null) {
       connection.checkTimeout(service.section.serverTimeout.value());
     }
@@ -91,10 +100,7 @@ final class ServerProbe implements AdminConnection.Listener {
   @Override
   public void onOpened(InetSocketAddress remote) {
     inquiries.onConnected(resources.nowMillis());
-    List<String> login = service.section.serverLogin();
-    if (!login.isEmpty()) {
-      call(login, reply -> {});
-    }
+    logIn();
     call(
         List.of("INFO", "server"),
         reply -> {
@@ -107,6 +113,13 @@ final class ServerProbe implements AdminConnection.Listener {
           lastBackend = found;
           probe(found);
         });
+  }
+
+  private void logIn() {
+    login = service.section.serverLogin();
+    if (!login.isEmpty()) {
+      call(login, reply -> {});
+    }
   }
 
   private void probe(Backend server) {
@@ -201,6 +214,22 @@ final class ServerProbe implements AdminConnection.Listener {
           reply -> unblocking.remove().accept(!isError(reply)));
     } else {
       accepted.accept(false);
+    }
+  }
+
+  /** Gives the server's client ids by the address of each connection; none if it refuses. */
+  void listClients(Consumer<Map<String, String>> then) {
+    if (connection != null && backend != null) {
+      connection.call(
+          List.of("CLIENT", "LIST"),
+          reply ->
+              then.accept(
+                  CLIENT_LINE
+                      .matcher(RespClient.text(reply))
+                      .results()
+                      .collect(Collectors.toMap(m -> m.group(2), m -> m.group(1), (a, b) -> a))));
+    } else {
+      then.accept(Map.of());
     }
   }
 

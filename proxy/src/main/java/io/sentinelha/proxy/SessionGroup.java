@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionGroup {
   private static final long TICK_MILLIS = 50;
   private static final long BUSY_TICK_MILLIS = 5;
+  private static final int LATENCY_SAMPLING = 16;
 
   final ProxyResources resources;
   final MasterService service;
@@ -66,7 +68,7 @@ final class SessionGroup {
     clients.add(client);
     client.follow();
     if (stopping) {
-      client.stop();
+      client.stop(0);
     }
   }
 
@@ -137,6 +139,15 @@ final class SessionGroup {
       barrier.open();
     }
     return barrier;
+  }
+
+  List<ClientEntry> entries() {
+    return clients.stream().map(ProxiedClient::entry).toList();
+  }
+
+  /** Whether to time this request. A random sample keeps the histogram cheap. */
+  boolean samplesLatency() {
+    return ThreadLocalRandom.current().nextInt(LATENCY_SAMPLING) == 0;
   }
 
   boolean isAwaitingQuiet() {
@@ -231,8 +242,9 @@ final class SessionGroup {
     service.requests.add(answered);
   }
 
-  void stop() {
+  /** Ends all sessions. Clients that can reconnect by themselves get so many seconds to do it. */
+  void stop(long seconds) {
     stopping = true;
-    List.copyOf(clients).forEach(ProxiedClient::stop);
+    List.copyOf(clients).forEach(client -> client.stop(seconds));
   }
 }

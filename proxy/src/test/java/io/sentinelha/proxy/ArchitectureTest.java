@@ -22,6 +22,7 @@ final class ArchitectureTest {
     assertUses(
         "io.sentinelha.proxy..",
         "java..",
+        "com.sun.management",
         "org.jspecify..",
         "io.netty..",
         "org.slf4j..",

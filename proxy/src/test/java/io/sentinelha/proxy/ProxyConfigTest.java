@@ -52,4 +52,67 @@ final class ProxyConfigTest {
             () -> ProxyConfig.of(List.of("--master", "a", "--master", "b", "--sentinels", "s:1")))
         .hasMessage("master b: port 6379 is also the port of master a");
   }
+
+  @Test
+  void timesMayHaveUnits(@TempDir Path directory) throws Exception {
+    ProxyConfig config =
+        ProxyConfig.of(
+            List.of(
+                file(
+                    directory,
+                    "master a",
+                    "sentinels s:1",
+                    "hold-timeout 1m15s",
+                    "timeout 500ms")));
+
+    assertThat(config.masters.get(0).holdTimeout.value()).isEqualTo(75_000);
+    assertThat(config.idleTimeout.value()).isEqualTo(1);
+  }
+
+  @Test
+  void suspiciousValuesGetAWarningWithoutTheValue(@TempDir Path directory) throws Exception {
+    String file =
+        file(
+            directory,
+            "master a",
+            "sentinels s:1",
+            "masterauth \u201chunter2\u201d",
+            "sentinel-pass ${PW}");
+
+    assertThat(String.join("\n", ProxyConfig.of(List.of(file)).warnings()))
+        .contains(":3: masterauth has typographic quotes", ":4: sentinel-pass has a value that")
+        .doesNotContain("hunter2");
+  }
+
+  @Test
+  void unknownDirectiveIsNamed(@TempDir Path directory) throws IOException {
+    String file = file(directory, "hold-timout 100", "masterauth=hunter2");
+
+    assertThatThrownBy(() -> ProxyConfig.of(List.of(file)))
+        .hasMessageContainingAll(":1: hold-timout: unknown", ":2: masterauth is followed by '='")
+        .hasMessageNotContaining("hunter2");
+  }
+
+  private static ProxyConfig options(String more) throws ProxyConfigException {
+    return ProxyConfig.of(List.of(("--master a --sentinels s:1 " + more).split(" ")));
+  }
+
+  @Test
+  void reloadChangesLoginsAndLimitsButNoPorts() throws Exception {
+    ProxyConfig running = options("--masterauth old --timeout 5");
+
+    ConfigReload reload =
+        ConfigReload.apply(running, options("--masterauth new --maxclients 7 --port 7000"));
+
+    assertThat(reload.applied()).containsExactlyInAnyOrder("masterauth", "maxclients", "timeout");
+    assertThat(reload.needRestart()).containsExactly("port");
+    assertThat(running.masters.get(0).serverLogin()).endsWith("new");
+    assertThat(running.masters.get(0).port.value()).isEqualTo(6379);
+  }
+
+  @Test
+  void maxclientsLeavesTwoFilesForEachClient() throws Exception {
+    assertThat(ClientLimit.of(options("--maxclients 600"), 1_024)).isEqualTo(440);
+    assertThat(ClientLimit.of(options("--maxclients 600"), 2_048)).isEqualTo(600);
+  }
 }

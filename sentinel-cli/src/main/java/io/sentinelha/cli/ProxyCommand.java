@@ -9,19 +9,22 @@ import io.sentinelha.proxy.ProxyConfig;
 import io.sentinelha.proxy.ProxyConfigException;
 import io.sentinelha.proxy.ProxyServer;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The {@code proxy} command: runs a proxy until it gets a signal. */
+/** The {@code proxy} command: runs a proxy until SIGTERM or SIGINT. */
 @Command(
     name = "proxy",
     mixinStandardHelpOptions = true,
@@ -45,6 +48,11 @@ import picocli.CommandLine.Parameters;
 final class ProxyCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
+  private enum Signal {
+    RELOAD,
+    STOP
+  }
+
   @Parameters(
       paramLabel = "[FILE] [--directive value ...]",
       arity = "0..*",
@@ -67,28 +75,59 @@ final class ProxyCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static void run(ProxyConfig config)
+  private void run(ProxyConfig config)
       throws ProxyConfigException, IOException, InterruptedException {
     LogLevel level = LogLevel.valueOf(config.logLevel().toUpperCase(Locale.ROOT));
     LoggingSetup.configure(
         new ServerSettings.Logging(level, config.logFile(), false, "proxy", "local0"), Path.of(""));
-    CountDownLatch end = new CountDownLatch(1);
+    BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
+    ProxyReloadSignal.register(() -> signals.add(Signal.RELOAD));
     Optional<HttpEndpoint> http = Optional.empty();
     try (ProxyServer proxy = ProxyServer.start(config)) {
-      if (config.metricsPort() != 0) {
-        var at =
-            new HttpEndpoint.Address(config.metricsBind(), config.metricsPort(), Optional.empty());
-        http = Optional.of(HttpEndpoint.open(at, proxy));
-      }
-      GracefulShutdown.PROCESS.registerSignalHandlers(end::countDown, end::countDown);
+      http = openHttp(config, proxy, true);
+      Runnable stop = () -> signals.add(Signal.STOP);
+      GracefulShutdown.PROCESS.registerSignalHandlers(stop, stop);
       log.info("Sentinel HA {} proxy, PID: {}", Version.text(), ProcessHandle.current().pid());
       log.info("Ready to accept connections");
       SystemdNotifier systemd = SystemdNotifier.of(Supervision.AUTO);
       systemd.ready("Ready to accept connections");
-      end.await();
+      for (Signal signal; (signal = signals.poll(1, TimeUnit.SECONDS)) != Signal.STOP; ) {
+        if (signal == Signal.RELOAD) {
+          reload(proxy);
+        }
+        http = http.isPresent() ? http : openHttp(config, proxy, false);
+      }
       systemd.stopping();
     } finally {
       http.ifPresent(HttpEndpoint::close); // Last, so that /readyz reports the shutdown.
+    }
+  }
+
+  /** The proxy that this one replaces keeps the metrics port until it exits. */
+  private static Optional<HttpEndpoint> openHttp(
+      ProxyConfig config, ProxyServer proxy, boolean isFirstAttempt) throws IOException {
+    if (config.metricsPort() == 0) {
+      return Optional.empty();
+    }
+    var at = new HttpEndpoint.Address(config.metricsBind(), config.metricsPort(), Optional.empty());
+    try {
+      return Optional.of(HttpEndpoint.open(at, proxy));
+    } catch (IOException e) {
+      if (isFirstAttempt) {
+        if (!config.sharesPorts() || !(e.getCause() instanceof BindException)) {
+          throw e;
+        }
+        log.info("{}; trying again every second", e.getMessage());
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void reload(ProxyServer proxy) {
+    try {
+      proxy.reload(ProxyConfig.of(arguments));
+    } catch (ProxyConfigException e) {
+      log.warn("Cannot reload the configuration, keeping the old one: {}", e.getMessage());
     }
   }
 }

@@ -8,8 +8,10 @@ import static io.sentinelha.resp.client.RespClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lettuce.core.RedisClient;
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.JvmGroup;
+import io.sentinelha.metrics.HttpEndpoint;
 import io.sentinelha.proxy.ProxyConfig;
 import io.sentinelha.proxy.ProxyServer;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
@@ -21,18 +23,28 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The proxy with real sockets, in front of a group in this JVM. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -297,6 +309,78 @@ final class ProxyTest {
       until(() -> proxy.server().bufferedBytes() == 0);
     } finally {
       clients.forEach(RespClient::close);
+    }
+  }
+
+  @Test
+  void unixSocketLeadsToTheMaster(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("proxy.sock");
+    try (RunningProxy proxy = RunningProxy.start(group, "--unixsocket", file.toString());
+        SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(file))) {
+      socket.write(StandardCharsets.US_ASCII.encode("PING\r\n"));
+      socket.shutdownOutput();
+
+      assertThat(Channels.newInputStream(socket)).hasContent("+PONG\r\n");
+      until(() -> proxy.status().clients() == 0);
+    }
+    assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void httpEndpointListsClientsForATokenAndTimesRequests(@TempDir Path directory) throws Exception {
+    String token = "0123456789abcdef";
+    Path file = Files.writeString(directory.resolve("token"), token);
+    var address = new HttpEndpoint.Address("127.0.0.1", 0, Optional.empty());
+    try (RunningProxy proxy = RunningProxy.start(group, "--metrics-token-file", file.toString());
+        HttpEndpoint http = HttpEndpoint.open(address, proxy.server());
+        Socket socket = RespClient.connect("127.0.0.1", proxy.port(), TIMEOUT_MILLIS);
+        RespClient client = new RespClient(socket)) {
+      String id = text(call(client, "CLIENT", "ID"));
+
+      assertThat(get(http, "clients", "wrong").statusCode()).isEqualTo(401);
+      assertThat(get(http, "clients", token).body())
+          .startsWith("master=mymaster addr=127.0.0.1:" + socket.getLocalPort() + " ")
+          .endsWith(" id=" + id + "\n");
+      Pattern counted = Pattern.compile("sentinel_proxy_latency_seconds_bucket\\S+ [1-9]");
+      until(
+          () -> {
+            for (int i = 0; i < 50; i++) {
+              call(client, "PING");
+            }
+            return counted.matcher(get(http, "metrics", "none").body()).find();
+          });
+    }
+  }
+
+  private static HttpResponse<String> get(HttpEndpoint http, String route, String token)
+      throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + http.port() + "/" + route);
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + token).build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  @NeedsLinux
+  void replacingAProxyLosesAndRepeatsNoWrite() throws Exception {
+    int port = FreePorts.next();
+    List<String> arguments = RunningProxy.arguments(group, port);
+    arguments.addAll(List.of("--reuse-port", "yes", "--moving-host", "127.0.0.1"));
+    ProxyServer old = ProxyServer.start(ProxyConfig.of(arguments));
+    try (RedisClient lettuce = RedisClient.create("redis://127.0.0.1:" + port)) {
+      var connection = lettuce.connect();
+      var redis = connection.sync();
+      redis.set("replaced", "0");
+      try (ProxyServer next = ProxyServer.start(ProxyConfig.of(arguments))) {
+        var stopped = CompletableFuture.runAsync(old::close);
+        for (long n = 1; !stopped.isDone() || next.status().get(0).requests() < 10; n++) {
+          assertThat(redis.incr("replaced")).isEqualTo(n);
+        }
+        connection.close();
+      }
+    } finally {
+      old.close();
     }
   }
 }

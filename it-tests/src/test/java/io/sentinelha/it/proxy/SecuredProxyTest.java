@@ -120,6 +120,37 @@ final class SecuredProxyTest {
     assertThat(call(proxy, "SET key value")).startsWith("NOAUTH");
   }
 
+  @Test
+  void sighupReloadsPasswordsAndSurvivesAnInvalidFile() throws Exception {
+    ServerProcess master = startServer("");
+    ServerProcess sentinel =
+        start(
+            List.of("redis-server", "node.conf", "--sentinel"),
+            "sentinel monitor orders 127.0.0.1 " + master.port + " 1");
+    ServerProcess proxy =
+        start(
+            List.of(Product.launcher(), "proxy", "node.conf"),
+            "master orders",
+            "sentinels 127.0.0.1:" + sentinel.port,
+            "masteruser proxy",
+            "masterauth secret-of-yesterday");
+    until(() -> proxy.output().contains("WRONGPASS") && proxy.output().contains("Ready to"));
+    Path file = directory.resolve("node" + proxy.port).resolve("node.conf");
+    String valid = Files.readString(file).replace("yesterday", "proxy");
+
+    reload(proxy, file, valid + "maxclients many\n");
+    until(() -> proxy.output().contains("keeping the old one"));
+    reload(proxy, file, valid);
+
+    awaitReply(master, "--pass secret-of-admin CLIENT LIST", "user=proxy");
+    assertThat(proxy.output()).doesNotContain("secret-of");
+  }
+
+  private void reload(ServerProcess proxy, Path file, String text) throws IOException {
+    Files.writeString(file, text);
+    CheckedCommand.run(directory, "sh", "-c", "kill -HUP " + proxy.pid());
+  }
+
   /** The proxy's user line below a heading of the security page. */
   private static String documentedUser(String heading) throws IOException {
     return Files.readAllLines(Path.of("..", "docs", "security.md")).stream()

@@ -229,7 +229,8 @@ public final class MasterRouter {
     Server server = servers.get(master);
     if (server != null && !isSilent(server)) {
       boolean awaitsReplicas = server.report.lacksReplicas() && now < replicasAwaitedUntil;
-      Use use = takesConnections(server) && !awaitsReplicas ? Use.OPEN : Use.KEEP;
+      Use ready = awaitsReplicas ? Use.SUBSCRIBERS_ONLY : Use.OPEN;
+      Use use = takesConnections(server) ? ready : Use.KEEP;
       uses.put(server.report.backend(), server.report.isReplica() ? Use.LEAVE : use);
     }
     boolean overdue = !uses.containsValue(Use.OPEN) && now - availableAt >= policy.holdMillis;

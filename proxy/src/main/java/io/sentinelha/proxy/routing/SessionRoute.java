@@ -21,6 +21,8 @@ public record SessionRoute(
     OPEN,
     /** Keeps its connections, but takes no new ones. */
     KEEP,
+    /** Like {@link #KEEP}, but takes subscribers: a new master that waits for its replicas. */
+    SUBSCRIBERS_ONLY,
     /** Its connections end after their outstanding replies. */
     LEAVE,
     /** Like {@link #LEAVE}, but healthy: a SCAN that has begun there may continue there. */
@@ -34,6 +36,10 @@ public record SessionRoute(
   }
 
   public List<Backend> open() {
-    return backends.keySet().stream().filter(b -> backends.get(b) == Use.OPEN).toList();
+    return with(Use.OPEN);
+  }
+
+  public List<Backend> with(Use use) {
+    return backends.keySet().stream().filter(b -> backends.get(b) == use).toList();
   }
 }

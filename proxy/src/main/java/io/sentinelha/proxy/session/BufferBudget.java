@@ -12,11 +12,15 @@ public final class BufferBudget {
   /** Never refused, so that one greedy client cannot get ordinary ones disconnected. */
   private static final int SMALL_BYTES = 4 << 10;
 
-  private final long limit;
+  private volatile long limit;
   private final AtomicLong used = new AtomicLong();
 
   public BufferBudget(long limit) {
     this.limit = limit;
+  }
+
+  public void setLimit(long bytes) {
+    limit = bytes;
   }
 
   /** Reserves memory for one buffer; if that fails, nothing is reserved. */

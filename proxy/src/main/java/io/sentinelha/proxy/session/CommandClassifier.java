@@ -219,6 +219,7 @@ public final class CommandClassifier {
             case "skip" -> CommandKind.SKIP_REPLY;
             default -> CommandKind.READ;
           };
+      case "maint_notifications" -> CommandKind.NOTIFICATIONS;
       case "id", "info", "list", "getname", "getredir", "trackinginfo" -> CommandKind.READ;
       default -> CommandKind.SIDE_EFFECT;
     };

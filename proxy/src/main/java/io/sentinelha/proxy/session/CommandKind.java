@@ -39,6 +39,8 @@ enum CommandKind {
   PASS_THROUGH,
   /** CLIENT REPLY SKIP. */
   SKIP_REPLY,
+  /** CLIENT MAINT_NOTIFICATIONS, which the proxy answers. */
+  NOTIFICATIONS,
   QUIT,
   /** An empty line or array, which has no reply. */
   EMPTY,
@@ -98,7 +100,12 @@ enum CommandKind {
 
   /** Whether the proxy may copy all its arguments to the heap. */
   boolean isParsed() {
-    return blocks() || changesSession() || this == SCAN || this == MULTI || this == EXEC;
+    return blocks()
+        || changesSession()
+        || this == SCAN
+        || this == NOTIFICATIONS
+        || this == MULTI
+        || this == EXEC;
   }
 
   /** Whether the proxy handles it without a server. */

@@ -5,6 +5,7 @@ import static io.sentinelha.proxy.session.SessionContext.NEVER;
 import io.netty.buffer.ByteBuf;
 import io.sentinelha.proxy.session.LinkState.Unlinked;
 import io.sentinelha.proxy.session.ServerLink.Phase;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +33,9 @@ public final class ProxySession {
 
   /** The server is not read while this much waits for a confirmation. */
   private static final int MAX_GATED_BYTES = 4 * ReplyRelay.STREAMING_BYTES;
+
+  /** Clients reconnect after half the time, in whole seconds. */
+  private static final long MIN_MOVING_SECONDS = 2;
 
   /** The channel of a PUBLISH that makes the following WAIT cover all earlier writes. */
   public static final String BARRIER_CHANNEL = "__sentinel__:barrier";
@@ -232,9 +236,18 @@ public final class ProxySession {
         && !session.transaction.isInUse();
   }
 
-  /** Ends the session after the requests received so far and an open transaction. */
-  public void stop() {
-    dispatcher.stop();
+  /**
+   * Ends the session after the requests received so far and an open transaction. A client that
+   * takes notifications is instead asked to leave within so many seconds.
+   *
+   * @param address where clients reach the next proxy, as HOST:PORT
+   */
+  public void stop(long seconds, Optional<String> address) {
+    if (session.isEnded()
+        || seconds < MIN_MOVING_SECONDS
+        || !session.notices.askToMove(seconds, address)) {
+      dispatcher.stop();
+    }
     dispatcher.unblockIfNeeded();
     dispatcher.advance();
   }
@@ -285,6 +298,17 @@ public final class ProxySession {
     return session.blocking == null
         && session.clientReads
         && (session.requests.inFlight() > 0 || !needsClientData());
+  }
+
+  /** Whether the time until the next reply says nothing about the server's speed. */
+  public boolean waitsByDesign() {
+    return session.blocking != null
+        || session.isIn(Phase.PASSING_THROUGH)
+        || session.isReplySkipped();
+  }
+
+  public boolean isSubscribed() {
+    return session.state.isSubscribed();
   }
 
   public long unsentBytes() {

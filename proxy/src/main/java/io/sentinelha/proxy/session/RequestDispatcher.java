@@ -54,6 +54,7 @@ final class RequestDispatcher {
           session.transaction.isOpen() ? session.transaction.bodyStart() : requests.answered();
       requests.trim(
           requests.isKept(needed) ? needed : requests.answered(), session.exclusive == null);
+      session.notices.update();
       session.replies.flush();
     }
   }
@@ -213,6 +214,7 @@ final class RequestDispatcher {
   private boolean isExclusive(CommandKind kind) {
     return switch (kind) {
       case READ, WRITE -> false;
+      case NOTIFICATIONS -> true;
       case MULTI -> !session.transaction.isPermitted();
       case EXEC -> session.transaction.isWatchLost();
       default -> kind.blocks() || kind.changesSession();
@@ -233,6 +235,10 @@ final class RequestDispatcher {
       sendBlocking(kind, args, server);
     } else if (kind == CommandKind.EXEC && session.transaction.isOpen()) {
       sendInstead(CommandKind.DISCARD, args, InternalCommand.encode(List.of("DISCARD")));
+    } else if (kind == CommandKind.NOTIFICATIONS && session.notices.configure(args)) {
+      requests.take(kind);
+      session.answer(ProxyReplies.OK);
+      session.acknowledge(kind, false);
     } else if (kind == CommandKind.SKIP_REPLY) {
       // The server checks the permission, and the proxy drops both replies.
       sendInstead(kind, args, InternalCommand.encode(List.of("CLIENT", "REPLY", "ON")));

@@ -16,6 +16,7 @@ final class SessionContext {
   final SessionState state = new SessionState();
   final TransactionState transaction = new TransactionState();
   final UnwaitedWrites unwaited = new UnwaitedWrites();
+  final MaintenanceNotices notices = new MaintenanceNotices(this);
 
   LinkState linkState = Unlinked.IDLE;
   boolean held;

@@ -140,10 +140,11 @@ final class MasterRouterTest {
   }
 
   @Test
-  void newMasterGetsNoSessionsForAWhileIfItWouldRefuseTheirWrites() {
+  void newMasterGetsOnlySubscribersForAWhileIfItWouldRefuseWrites() {
     announce(S1, B, 6, 0);
     router.onServer(B, new ServerReport(backend(B), true, false, "history", 100, true));
-    assertThat(router.masterRoute().open()).isEmpty();
+    assertThat(router.masterRoute().backends())
+        .isEqualTo(Map.of(backend(B), SessionRoute.Use.SUBSCRIBERS_ONLY));
 
     pass(MasterRouter.REPLICAS_MILLIS, () -> {});
     assertThat(router.masterRoute().open()).containsExactly(backend(B));

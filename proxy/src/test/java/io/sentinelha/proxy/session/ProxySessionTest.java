@@ -7,6 +7,7 @@ import static io.sentinelha.proxy.session.ProxyReplies.OUTCOME_UNKNOWN;
 import static io.sentinelha.proxy.session.ProxyReplies.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -261,7 +262,7 @@ final class ProxySessionTest {
   @Test
   void stopLetsAnOpenTransactionFinish() {
     proxy.send("MULTI", "INCR a");
-    session.stop();
+    session.stop(10, Optional.empty());
 
     assertThat(proxy.call("EXEC", "INCR b")).isEqualTo(OK + QUEUED + "*1\r\n:1\r\n");
     assertThat(proxy.closed).isTrue();

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens on a Unix domain socket and manages its file. */
-final class UnixListener {
+public final class UnixListener {
 
   private static final Logger log = LoggerFactory.getLogger(UnixListener.class);
 
@@ -44,7 +44,7 @@ final class UnixListener {
    * @param mode permission bits from 0 to 0777; 0 leaves the choice to the umask
    * @param ownerGroup the group that owns the file; empty for the default
    */
-  static UnixListener open(
+  public static UnixListener open(
       IoEventLoopGroup group, ServerBootstrap bootstrap, Path file, int mode, String ownerGroup)
       throws ListenException {
     int bytes = file.toString().getBytes(UTF_8).length;
@@ -119,7 +119,7 @@ final class UnixListener {
   }
 
   /** Stops listening and removes the file. */
-  void close(long millis) {
+  public void close(long millis) {
     channel.close().awaitUninterruptibly(millis);
     try {
       Files.deleteIfExists(file);
