@@ -19,6 +19,8 @@ public final class RestartTracker {
 
   private NodeData before = NodeData.UNKNOWN;
 
+  private long savedAt = EngineTime.NEVER;
+
   /** The master's first report after loading; empty until then. */
   private Optional<NodeData> start = Optional.empty();
 
@@ -42,13 +44,15 @@ public final class RestartTracker {
   /**
    * The master has restarted, or may have, because this supervisor has not seen it before.
    *
+   * @param savedAt when it last reported, if it had no unsaved changes then; otherwise NEVER
    * @param replicas by address, each with its data
    */
-  public void begin(NodeData had, Map<Endpoint, NodeData> replicas) {
+  public void begin(NodeData had, long savedAt, Map<Endpoint, NodeData> replicas) {
     // In a series of restarts, the first one counts until a replica has synced in between.
     if (witnesses.isEmpty()
         || replicas.values().stream().anyMatch(r -> r.hasKeys() && r.hasIdOf(had))) {
       before = had;
+      this.savedAt = savedAt;
       start = Optional.empty();
     }
     witnesses = List.copyOf(replicas.keySet());
@@ -99,8 +103,14 @@ public final class RestartTracker {
   }
 
   /** Whether a replica's data proves that the master, which now holds {@code master}, lost some. */
-  boolean provesLoss(Endpoint replica, NodeData data, NodeData master) {
+  boolean provesLoss(Endpoint replica, NodeData data, WriteProgress writes, NodeData master) {
+    // Pings and hellos move the offset too, so an idle master's snapshot is always behind.
+    boolean lacksOnlyPings =
+        savedAt != EngineTime.NEVER
+            && writes.writtenBy() <= savedAt
+            && master.keys().equals(data.keys());
     return witnesses.contains(replica)
+        && !lacksOnlyPings
         && data.hasKeys()
         && start.isPresent()
         && (hasMore(data, start.get()) || hasMore(data, master));
@@ -124,6 +134,7 @@ public final class RestartTracker {
     before = archive.value(NodeData.class, before);
     start = archive.optional(NodeData.class, start);
     witnesses = archive.list(Endpoint.class, witnesses);
+    savedAt = archive.number(savedAt);
     wasPaused = archive.flag(wasPaused);
     awaitsFirstInfo = archive.flag(awaitsFirstInfo);
     servingSince = archive.number(servingSince);

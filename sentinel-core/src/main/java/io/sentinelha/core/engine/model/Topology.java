@@ -135,7 +135,7 @@ public final class Topology {
     long infoAt = master.info().receivedAt();
     long since = master.isDown() ? Math.min(infoAt, master.health().downSince()) : infoAt;
     for (DataNode r : replicas.values()) {
-      if (master.restartTracker.provesLoss(r.address, r.data(), master.data())
+      if (master.restartTracker.provesLoss(r.address, r.data(), r.writes(), master.data())
           && r.isReachable()
           && !r.info().isLoading()
           && r.info().receivedAt() >= since

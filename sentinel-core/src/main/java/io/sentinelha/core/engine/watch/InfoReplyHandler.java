@@ -71,7 +71,8 @@ public final class InfoReplyHandler {
       NodeData before = node.role().wasMaster() ? node.data() : NodeData.UNKNOWN;
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
-      node.restartTracker.begin(before, replicas);
+      long savedAt = node.writes().changes() == 0 ? node.info().receivedAt() : EngineTime.NEVER;
+      node.restartTracker.begin(before, savedAt, replicas);
       master.replicas().forEach(DataNode::scheduleInfo);
     }
     if (known.isEmpty()) {

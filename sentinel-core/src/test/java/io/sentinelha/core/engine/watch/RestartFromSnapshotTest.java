@@ -1,0 +1,58 @@
+package io.sentinelha.core.engine.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.machine.EngineFixture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A master that restarts from a snapshot is replaced only if a write came after that snapshot. */
+final class RestartFromSnapshotTest {
+
+  private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
+  private static final String KEYS = "\r\n# Keyspace\r\ndb0:keys=50,expires=0";
+
+  private final EngineFixture subject = new EngineFixture(EngineFixture.state(60_000));
+
+  private void masterReports(String lines) {
+    subject.answerInfo(
+        EngineFixture.MASTER,
+        "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online\r\n" + lines + KEYS);
+  }
+
+  private void replicaReports(String link, long offset, int changes) {
+    subject.answerInfo(
+        REPLICA,
+        String.join(
+                "\r\n",
+                "run_id:r",
+                "role:slave",
+                "master_host:10.0.0.1",
+                "master_port:6379",
+                "master_link_status:" + link,
+                "master_replid:a",
+                "master_repl_offset:" + offset,
+                "slave_repl_offset:" + offset,
+                "rdb_changes_since_last_save:" + changes)
+            + KEYS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, false", "1, 0, true", "0, 1, true"})
+  void pingsAloneAreNoLoss(int unsaved, int laterWrites, boolean isDown) {
+    subject.connect(EngineFixture.MASTER);
+    masterReports(
+        "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:"
+            + unsaved);
+    subject.connect(REPLICA);
+    replicaReports("up", 800, 0);
+    subject.advance(100);
+
+    masterReports(
+        "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:500\r\nsecond_repl_offset:501");
+    replicaReports("down", 900, laterWrites);
+
+    assertThat(subject.master().node().isDown()).isEqualTo(isDown);
+  }
+}
