@@ -2,7 +2,7 @@ package io.sentinelha.core.engine;
 
 /** Why the supervisors do not make a node a replica of the master. An operator must decide. */
 public enum LeftAlone {
-  UNRELATED("an unrelated server has taken this address"),
+  UNRELATED("an unrelated server seems to have taken this address"),
   ONLY_COPY("it has the group's data, and the master started without it");
 
   private final String text;

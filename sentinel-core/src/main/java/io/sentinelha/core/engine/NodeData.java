@@ -2,6 +2,7 @@ package io.sentinelha.core.engine;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * What INFO shows of the data that a node holds. {@link DataOrder} compares two of them.
@@ -60,6 +61,22 @@ public record NodeData(
   /** How much it took over from an earlier history, by a promotion or from a snapshot. */
   public long inheritedOffset() {
     return history.map(h -> Math.max(0, h.forkedAt() - 1)).orElse(0L);
+  }
+
+  /** Whether its history began with a promotion, or with a start from a snapshot. */
+  public boolean hasForked() {
+    return history.filter(h -> h.forkedAt() >= 0).isPresent();
+  }
+
+  /** Whether the two have a replication ID in common, even one with no writes. */
+  public boolean sharesIdWith(NodeData other) {
+    return ids().anyMatch(id -> other.ids().anyMatch(id::equals));
+  }
+
+  private Stream<String> ids() {
+    return history.stream()
+        .flatMap(h -> hasForked() ? Stream.of(h.id(), h.previousId()) : Stream.of(h.id()))
+        .filter(id -> !id.isEmpty());
   }
 
   /** Whether nothing shows that the process ever had data other than its own clients' writes. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -124,7 +125,7 @@ final class DryRun {
     nodes.put(dead, SimulatedNode.dead(master, end));
     for (NodeView replica : master.replicas()) {
       SimulatedNode actor =
-          lost.contains(replica.address()) || isUnrelated(master, replica)
+          lost.contains(replica.address()) || isOutranked(master, replica)
               ? SimulatedNode.lost(replica, dead)
               : SimulatedNode.asSeen(
                   replica,
@@ -160,9 +161,15 @@ final class DryRun {
         : new Event.PauseFailovers(0, name, live.until(), 0, 1, live.reason());
   }
 
-  /** The copy cannot know that, since it never saw the address change hands. */
-  static boolean isUnrelated(PrimaryView master, NodeView replica) {
-    return master.leftAlone().get(replica.address()) == LeftAlone.UNRELATED;
+  /** An unrelated server is the last resort. The copy cannot know which one that is. */
+  static boolean isOutranked(PrimaryView master, NodeView replica) {
+    Predicate<NodeView> isUnrelated =
+        r -> master.leftAlone().get(r.address()) == LeftAlone.UNRELATED;
+    return isUnrelated.test(replica)
+        && (master.eligibilityOf(replica).exclusion().isPresent()
+            || master.replicas().stream()
+                .anyMatch(
+                    isUnrelated.negate().and(r -> master.eligibilityOf(r).exclusion().isEmpty())));
   }
 
   private static DurableState state(SupervisorView view, PrimaryView master) {

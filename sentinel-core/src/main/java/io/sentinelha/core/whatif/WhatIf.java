@@ -174,10 +174,12 @@ public final class WhatIf {
             replica ->
                 replicaForecast(
                     replica,
-                    DryRun.isUnrelated(master, replica)
+                    DryRun.isOutranked(master, replica)
                         ? new Verdict(
                             replica.address(),
-                            Verdict.Judgement.EXCLUDED,
+                            master.eligibilityOf(replica).exclusion().isPresent()
+                                ? Verdict.Judgement.EXCLUDED
+                                : Verdict.Judgement.PASSED_OVER,
                             LeftAlone.UNRELATED.text())
                         : verdicts.get(replica.address()),
                     now))

@@ -154,11 +154,17 @@ public final class SimulatedDataServer extends SimulatedHost {
     follows = Optional.of(new Endpoint("10.9.9.9", 1));
   }
 
+  /** Its next start is as a master, since no file has its REPLICAOF. */
+  void forgetMaster() {
+    follows = Optional.empty();
+  }
+
   /** Starts the master of another application at the address of this dead server. */
   public void giveAddressAway() {
-    follows = Optional.empty();
+    forgetMaster();
     isAppendOnly = false;
     restart(StartupData.FOREIGN);
+    file = data.copy();
     isUnrelated = true;
   }
 
@@ -260,7 +266,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     StartupData with =
         isFlushed && wanted == StartupData.DATA ? StartupData.OLD : wanted; // A flush is not saved.
     isFlushed = false;
-    isUnrelated &= with == StartupData.DATA;
+    isUnrelated &= with != StartupData.EMPTY;
     start();
     world.journal.note(this, "has " + with);
     runId = world.newId();
@@ -617,7 +623,7 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** Its INFO reply. */
   NodeInfo info() {
-    List<Endpoint> replicas = isMaster() ? replication.attached() : List.of();
+    List<Endpoint> replicas = replication.attached();
     boolean replica = follows.isPresent();
     History history = lacksReplicationId ? new History(runId, "", 0, -1) : data.history();
     return new NodeInfo(

@@ -320,6 +320,24 @@ final class StockPromisesTest {
   }
 
   @Test
+  void theOnlyCopyIsRememberedOnAMasterThatWasOnceAReplica() {
+    SimulatedDataServer first = start(1, SETTINGS);
+    SimulatedDataServer second = world.data(2);
+    force();
+    awaitMaster(second, FAILOVER_MILLIS);
+    world.run(5_000);
+    second.kill();
+    first.kill();
+    first.restart(StartupData.EMPTY);
+    awaitMaster(first, DELAY_MILLIS + FAILOVER_MILLIS);
+    world.run(120_000);
+    second.restart();
+    world.run(30_000);
+
+    assertThat(second.data().contains(1)).isTrue();
+  }
+
+  @Test
   void aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted() {
     SimulatedDataServer former = start(1, SETTINGS);
     former.isAppendOnly = true;
@@ -353,6 +371,38 @@ final class StockPromisesTest {
 
     assertThat(other.isUnrelated()).isTrue();
     assertThat(other.write(world.newWrite())).isEqualTo(SimulatedDataServer.WriteResult.TAKEN);
+  }
+
+  @Test
+  void aServerThatSeemsUnrelatedIsTheLastResortAndTheFormerMasterIsThenKept() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer other = world.data(2);
+    other.kill();
+    other.giveAddressAway();
+    world.run(3_000);
+    master.kill();
+    world.run(DELAY_MILLIS);
+    assertThat(world.allAgreeOn(master)).isTrue();
+
+    awaitMaster(other, FAILOVER_MILLIS);
+    master.restart();
+    world.run(30_000);
+    assertThat(master.data().contains(1)).isTrue();
+  }
+
+  @Test
+  void aReplicaThatForgotItsMasterIsNotUnrelatedBecauseOfItsOwnReplica() {
+    start(1, SETTINGS);
+    SimulatedDataServer replica = world.data(2);
+    world.addGroup("chained", 0);
+    world.dataOf("chained").get(0).replicaOf(Optional.of(replica.address));
+    world.run(11_000);
+    replica.isAppendOnly = true;
+    replica.kill();
+    replica.forgetMaster();
+    replica.restart();
+
+    world.runUntil("it is a replica again", replica::isLinked, 15_000);
   }
 
   @Test

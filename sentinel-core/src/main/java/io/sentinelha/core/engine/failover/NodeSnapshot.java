@@ -23,7 +23,8 @@ import java.util.Optional;
  * @param isRecovering it restarted, and has not yet reached the offset that the master had then
  * @param zone empty if it is not known
  * @param isRequested a switchover names it, which overrides zone-policy
- * @param isUnrelated an unrelated server has taken its address
+ * @param isUnrelated an unrelated server seems to have taken its address
+ * @param isReassigned that is certain, by its host name or because it is in another monitored group
  */
 public record NodeSnapshot(
     Endpoint address,
@@ -36,7 +37,8 @@ public record NodeSnapshot(
     boolean refusedPromotion,
     String zone,
     boolean isRequested,
-    boolean isUnrelated) {
+    boolean isUnrelated,
+    boolean isReassigned) {
 
   /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
   static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
@@ -57,7 +59,8 @@ public record NodeSnapshot(
             .switchover()
             .flatMap(SwitchoverRequest::to)
             .equals(Optional.of(node.address)),
-        master.topology.isUnrelated(node));
+        master.topology.isUnrelated(node),
+        master.topology.isAddressReassigned(node));
   }
 
   NodeSnapshot asRequested() {
@@ -72,7 +75,8 @@ public record NodeSnapshot(
         refusedPromotion,
         zone,
         true,
-        isUnrelated);
+        isUnrelated,
+        isReassigned);
   }
 
   boolean isDown() {

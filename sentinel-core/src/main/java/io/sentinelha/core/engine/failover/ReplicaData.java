@@ -13,7 +13,7 @@ final class ReplicaData {
     INCOMPLETE("incomplete: it cannot run a command or function library of the master"),
     UNKNOWN("not certain that it has the master's data"),
     EMPTY("empty"),
-    UNRELATED("an unrelated server has taken its address");
+    UNRELATED("an unrelated server seems to have taken its address");
 
     final String text;
 
@@ -30,7 +30,8 @@ final class ReplicaData {
     NEVER_SYNCED("not synchronized since it restarted or was demoted"),
     OTHER_HISTORY("has not replicated from this master"),
     MASTER_ROLE("reports the master role, so it receives no writes"),
-    EMPTY("empty, although the master had data");
+    EMPTY("empty, although the master had data"),
+    UNRELATED(Lineage.UNRELATED.text);
 
     final String text;
 
@@ -66,6 +67,9 @@ final class ReplicaData {
     if (c.byRank() || r.info().masterLostWrites() || c.isAdopted(r) || tookOver(r, c)) {
       return Doubt.NONE;
     }
+    if (r.isUnrelated()) {
+      return Doubt.UNRELATED;
+    }
     if (lineage(r, c) == Lineage.EMPTY) {
       return Doubt.EMPTY;
     }
@@ -81,7 +85,17 @@ final class ReplicaData {
     if (c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData())) {
       return Doubt.OTHER_HISTORY;
     }
-    return r.isRecovering() && !c.masterState().isGone() ? Doubt.CATCHING_UP : Doubt.NONE;
+    boolean isCatchingUp =
+        r.isRecovering()
+            && !c.masterState().isGone()
+            && c.replicas().stream()
+                .noneMatch(
+                    o ->
+                        !o.isRecovering()
+                            && !o.isDown()
+                            && o.data().hasIdOf(r.data())
+                            && o.offset() <= r.offset());
+    return isCatchingUp ? Doubt.CATCHING_UP : Doubt.NONE;
   }
 
   /** Whether an operator, or a leader that then failed, has promoted it during this outage. */

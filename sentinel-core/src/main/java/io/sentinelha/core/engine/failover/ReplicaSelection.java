@@ -109,8 +109,8 @@ public final class ReplicaSelection {
                       + c.longestWithoutLink() / 1_000
                       + " s allowed"),
           overridable(
-              Lineage.UNRELATED.text,
-              (r, c) -> ReplicaData.lineage(r, c) == Lineage.UNRELATED,
+              "its address now belongs to another server",
+              (r, c) -> r.isReassigned() && !c.byRank(),
               (r, c) -> ""),
           overridable(
               "may lack the master's data",
@@ -281,7 +281,7 @@ public final class ReplicaSelection {
       return false;
     }
     Lineage lineage = ReplicaData.lineage(r, c);
-    return lineage == Lineage.EMPTY
+    return lineage.compareTo(Lineage.EMPTY) >= 0
         || (lineage == Lineage.UNKNOWN
             && r.info().wasNeverSynced()
             && r.data().history().isPresent());
@@ -319,7 +319,7 @@ public final class ReplicaSelection {
       return "rank " + r.rank();
     }
     Doubt doubt = ReplicaData.doubt(r, c);
-    return doubt == Doubt.NONE || lineage == Lineage.UNRELATED ? lineage.text : doubt.text;
+    return doubt == Doubt.NONE ? lineage.text : doubt.text;
   }
 
   private static String zones(NodeSnapshot r, SelectionContext c) {

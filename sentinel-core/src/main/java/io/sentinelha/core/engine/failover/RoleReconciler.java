@@ -57,8 +57,11 @@ public final class RoleReconciler {
    * Without a failover, the pause would be an outage of its own, so it is then given only once.
    */
   private static boolean isBeingReplaced(EngineContext ctx, MonitoredMaster master) {
+    boolean mayBeAgreed =
+        master.isObjectivelyDown() || master.hasMajority(o -> o.peer.isSentinelHa && !o.isDown());
     return !master.isIdle()
-        || (ctx.now < master.node().health().downSince() + PAUSE_MILLIS / 2
+        || (mayBeAgreed
+            && ctx.now < master.node().health().downSince() + PAUSE_MILLIS / 2
             && FailoverInhibitors.of(ctx, master).isEmpty());
   }
 

@@ -147,7 +147,7 @@ public final class SelectionContextFactory {
         followers.stream().map(node -> root(group, node)).distinct().toList();
     return (roots.size() == 1 ? roots.get(0) : Optional.<DataNode>empty())
         .filter(root -> root != group.node() && root.isReachable())
-        .filter(root -> followers.stream().noneMatch(node -> node.holdsOnlyCopyFor(root)));
+        .filter(root -> followers.stream().noneMatch(node -> node.hasKeysUnlike(root)));
   }
 
   /** The master at the end of a node's chain of replicas; empty for a cycle or an outside one. */

@@ -14,6 +14,7 @@ import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -63,6 +64,9 @@ public final class DataNode {
   /** Whether it was ever the group's master, so that clients may still write to its address. */
   boolean hasBeenMaster;
 
+  /** The replicas that it had as a replica of the group, which return when it restarts. */
+  List<Endpoint> subReplicas = List.of();
+
   /** Whether it holds data of the group that the master has never received. */
   boolean holdsOnlyCopy;
 
@@ -100,8 +104,19 @@ public final class DataNode {
    * remembered, since the other's new keys soon hide that it started empty.
    */
   public boolean holdsOnlyCopyFor(DataNode other) {
-    return (holdsOnlyCopy && !other.holdsOnlyCopy)
-        || DataOrder.of(other.data(), data()) == DataOrder.EMPTY;
+    // A master that has never been promoted may have deleted those keys itself.
+    boolean wasPromotedEmpty =
+        (other.data().hasForked() || other.data().wasEmptied()) && hasKeysUnlike(other);
+    boolean isReplacedByUnrelated =
+        other.affiliation == Affiliation.UNRELATED
+            && data().hasKeys()
+            && !data().sharesIdWith(other.data());
+    return (holdsOnlyCopy && !other.holdsOnlyCopy) || wasPromotedEmpty || isReplacedByUnrelated;
+  }
+
+  /** Whether it has keys that the other node, which started empty, has never received. */
+  public boolean hasKeysUnlike(DataNode other) {
+    return DataOrder.of(other.data(), data()) == DataOrder.EMPTY;
   }
 
   /** Why the supervisors leave it alone, as last published. */
@@ -422,6 +437,7 @@ public final class DataNode {
     awaitsRepointing = archive.flag(awaitsRepointing);
     affiliation = archive.value(Affiliation.class, affiliation);
     hasBeenMaster = archive.flag(hasBeenMaster);
+    subReplicas = archive.list(Endpoint.class, subReplicas);
     holdsOnlyCopy = archive.flag(holdsOnlyCopy);
     leftAlone = archive.optional(LeftAlone.class, leftAlone);
     link.checkpoint(archive);

@@ -181,6 +181,11 @@ public record LastInfo(
     return linkDownMillis < 0;
   }
 
+  /** Whether it replicates now. A promoted replica keeps its last {@link #replicationUp}. */
+  boolean isLinked() {
+    return isReplica && replicationUp;
+  }
+
   /** When its replication link was last up, to the second. */
   public long linkedUntil() {
     return isReplica && !wasNeverSynced() ? receivedAt - linkDownMillis : EngineTime.NEVER;

@@ -21,13 +21,16 @@ public final class RestartTracker {
 
   private long savedAt = EngineTime.NEVER;
 
+  /** If the restart itself was not seen, a replica's keys may come from these changes. */
+  private long unseenChanges;
+
   /** The master's first report after loading; empty until then. */
   private Optional<NodeData> start = Optional.empty();
 
   /** The replicas that were known at the restart and have not synced since. */
   private List<Endpoint> witnesses = List.of();
 
-  /** Since when the master serves and has data. */
+  /** Since when the master serves, and has data or has taken writes. */
   private long servingSince = EngineTime.NEVER;
 
   /** Whether failovers were paused at some time since the node's last INFO with its data loaded. */
@@ -45,14 +48,16 @@ public final class RestartTracker {
    * The master has restarted, or may have, because this supervisor has not seen it before.
    *
    * @param savedAt when it last reported, if it had no unsaved changes then; otherwise NEVER
+   * @param changes how many the new process had made when it was first seen
    * @param replicas by address, each with its data
    */
-  public void begin(NodeData had, long savedAt, Map<Endpoint, NodeData> replicas) {
+  public void begin(NodeData had, long savedAt, long changes, Map<Endpoint, NodeData> replicas) {
     // In a series of restarts, the first one counts until a replica has synced in between.
     if (witnesses.isEmpty()
         || replicas.values().stream().anyMatch(r -> r.hasKeys() && r.hasIdOf(had))) {
       before = had;
       this.savedAt = savedAt;
+      unseenChanges = had.keys().isPresent() ? 0 : changes;
       start = Optional.empty();
     }
     witnesses = List.copyOf(replicas.keySet());
@@ -60,7 +65,7 @@ public final class RestartTracker {
     servingSince = EngineTime.NEVER;
   }
 
-  void masterReported(LastInfo info, long now) {
+  void masterReported(LastInfo info, long changes, long now) {
     if (info.isLoading()) {
       servingSince = EngineTime.NEVER;
       return;
@@ -78,10 +83,8 @@ public final class RestartTracker {
       return;
     }
     start = start.or(() -> Optional.of(info.data()));
-    if (!info.data().hasKeys()) {
-      servingSince = EngineTime.NEVER;
-    } else if (servingSince == EngineTime.NEVER) {
-      servingSince = now;
+    if (servingSince == EngineTime.NEVER) {
+      servingSince = info.data().hasKeys() || changes > 0 ? now : EngineTime.NEVER;
     } else if (now - servingSince >= NodeInfo.SETTLED_MILLIS) {
       reset();
     }
@@ -108,7 +111,7 @@ public final class RestartTracker {
     boolean lacksOnlyPings =
         savedAt != EngineTime.NEVER
             && writes.writtenBy() <= savedAt
-            && master.keys().equals(data.keys());
+            && master.keys().orElse(0) + master.stats().dropped() >= data.keys().orElse(0);
     return witnesses.contains(replica)
         && !lacksOnlyPings
         && data.hasKeys()
@@ -117,17 +120,19 @@ public final class RestartTracker {
   }
 
   private boolean hasMore(NodeData replica, NodeData master) {
-    if (master.inheritedOffset() > 0) {
+    if (master.hasForked()) {
       // It loaded a snapshot. Offsets run on across replication IDs, so it may be of an earlier
       // one.
       return replica.progressIn(before).orElse(0) > master.inheritedOffset();
     }
-    boolean wasPromoted = master.history().filter(h -> h.forkedAt() >= 0).isPresent();
+
     // A replica that was behind may only have keys that the master has deleted since.
     boolean shouldHaveThem =
         DataOrder.of(replica, before) != DataOrder.BEHIND
             || DataOrder.of(master, before) == DataOrder.EMPTY;
-    return !wasPromoted && shouldHaveThem && DataOrder.of(master, replica) == DataOrder.EMPTY;
+    return shouldHaveThem
+        && 2 * unseenChanges < replica.keys().orElse(0)
+        && DataOrder.of(master, replica) == DataOrder.EMPTY;
   }
 
   void checkpoint(StateCodec archive) {
@@ -135,6 +140,7 @@ public final class RestartTracker {
     start = archive.optional(NodeData.class, start);
     witnesses = archive.list(Endpoint.class, witnesses);
     savedAt = archive.number(savedAt);
+    unseenChanges = archive.number(unseenChanges);
     wasPaused = archive.flag(wasPaused);
     awaitsFirstInfo = archive.flag(awaitsFirstInfo);
     servingSince = archive.number(servingSince);

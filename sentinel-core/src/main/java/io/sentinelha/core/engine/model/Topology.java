@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeData;
@@ -135,7 +134,7 @@ public final class Topology {
     long infoAt = master.info().receivedAt();
     long since = master.isDown() ? Math.min(infoAt, master.health().downSince()) : infoAt;
     for (DataNode r : replicas.values()) {
-      if (master.restartTracker.provesLoss(r.address, r.data(), r.writes(), master.data())
+      if (provesLoss(r)
           && r.isReachable()
           && !r.info().isLoading()
           && r.info().receivedAt() >= since
@@ -145,6 +144,11 @@ public final class Topology {
       }
     }
     return false;
+  }
+
+  private boolean provesLoss(DataNode replica) {
+    return master.restartTracker.provesLoss(
+        replica.address, replica.data(), replica.writes(), master.data());
   }
 
   /**
@@ -162,17 +166,25 @@ public final class Topology {
     if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
       master.scheduleInfo(); // The master may have been demoted, or restarted with less data.
     }
-    trackOnlyCopies(node, current);
     if (node == master) {
       node.affiliation = Affiliation.MEMBER;
-      node.restartTracker.masterReported(info, now);
-      return;
+      node.restartTracker.masterReported(info, reply.changes(), now);
+    } else {
+      updateAffiliation(node, before);
     }
-    // Without the master's replication ID, a member would look like any other server.
+    trackOnlyCopies(node, current);
+  }
+
+  private void updateAffiliation(DataNode node, LastInfo before) {
+    LastInfo info = node.info();
+    // Before the master has reported, a member would look like any other server.
     boolean isRelated = isRelated(node, before);
-    if (isRelated || master.data().history().isPresent()) {
+    if (isRelated || master.data().keys().isPresent()) {
       node.affiliation =
-          node.affiliation.updatedBy(info, isRelated, isLinkedOutside(info), node.hasBeenMaster);
+          node.affiliation.updatedBy(info, isRelated, isLinkedOutside(node), node.hasBeenMaster);
+    }
+    if (node.affiliation == Affiliation.MEMBER && info.isLinked()) {
+      node.subReplicas = info.attached();
     }
     if (info.replicationUp() && node.data().hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
@@ -182,14 +194,13 @@ public final class Topology {
   private void trackOnlyCopies(DataNode reporting, DataNode current) {
     NodeData data = reporting.data();
     boolean hasNewData =
-        (reporting.info().replicationUp()
-                && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
+        (reporting.info().isLinked() && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
             || !data.hasKeys()
             || (reporting.affiliation == Affiliation.NEWCOMER && data.startedEmpty());
     reporting.holdsOnlyCopy &= !hasNewData;
     for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {
-      node.holdsOnlyCopy |=
-          node != current && DataOrder.of(current.data(), node.data()) == DataOrder.EMPTY;
+      boolean isLost = current == master && provesLoss(node) && node.hasKeysUnlike(master);
+      node.holdsOnlyCopy |= node != current && (isLost || node.holdsOnlyCopyFor(current));
     }
   }
 
@@ -197,17 +208,18 @@ public final class Topology {
     boolean hasJustLoaded = before.isLoading() || !before.runId().equals(node.info().runId());
     return (node.affiliation == Affiliation.NEWCOMER
             && hasJustLoaded
-            && node.data().progressIn(before.data()).isPresent())
+            && node.data().sharesIdWith(before.data()))
         || (node.info().isReplica() && node.followsMaster())
-        || node.data().progressIn(master.data()).isPresent();
+        || node.data().sharesIdWith(master.data());
   }
 
-  private boolean isLinkedOutside(LastInfo info) {
+  private boolean isLinkedOutside(DataNode node) {
+    LastInfo info = node.info();
     Stream<Endpoint> linked =
         info.isReplica()
             ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
             : info.attached().stream();
-    return linked.anyMatch(at -> !has(at));
+    return linked.anyMatch(at -> !has(at) && !node.subReplicas.contains(at));
   }
 
   /** Before a group's first failover, no replica's address has been the master's. */

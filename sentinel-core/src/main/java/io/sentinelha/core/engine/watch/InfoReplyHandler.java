@@ -63,8 +63,9 @@ public final class InfoReplyHandler {
     if (info.runId().orElse(known).equals(known)) {
       return;
     }
-    // After this long with data, the master's new writes outweigh what it may have lost.
-    boolean isSettled = info.isLongUp() && !info.isLoading() && info.keys().orElse(0) > 0;
+    // After this long in use, the master's new writes outweigh what it may have lost.
+    boolean isInUse = known.isEmpty() || info.keys().orElse(0) > 0 || info.changes() > 0;
+    boolean isSettled = info.isLongUp() && !info.isLoading() && isInUse;
     if (node == master.node() && !isSettled) {
       // An INFO from its time as a replica says nothing: it may have been promoted after the
       // restart.
@@ -72,7 +73,7 @@ public final class InfoReplyHandler {
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
       long savedAt = node.writes().changes() == 0 ? node.info().receivedAt() : EngineTime.NEVER;
-      node.restartTracker.begin(before, savedAt, replicas);
+      node.restartTracker.begin(before, savedAt, info.changes(), replicas);
       master.replicas().forEach(DataNode::scheduleInfo);
     }
     if (known.isEmpty()) {

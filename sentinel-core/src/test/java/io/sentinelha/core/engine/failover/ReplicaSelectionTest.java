@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
@@ -23,6 +24,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.OffsetLog;
+import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,10 +41,11 @@ final class ReplicaSelectionTest {
   private static final long NOW = 100_000;
   private static final History STREAM = new History("abcdef0123", "", 900, -1);
 
-  private static final History OTHER_STREAM = new History("feedbeef99", "", 5, -1);
+  private static final Endpoint OTHER_MASTER = new Endpoint("10.0.9.9", 6379);
 
   private final EngineContext ctx =
       new EngineContext(EngineFixture.state(1_000), 26379, new SplittableRandom(1));
+  private final MasterRegistry directory = new MasterRegistry(ctx, FailoverRecorder::new);
   private final MonitoredMaster master = master();
   private final List<DataNode> replicas = new ArrayList<>();
   private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
@@ -53,7 +56,7 @@ final class ReplicaSelectionTest {
 
   private MonitoredMaster master() {
     ctx.now = NOW;
-    MasterRegistry directory = new MasterRegistry(ctx, FailoverRecorder::new);
+
     MonitoredMaster added = directory.add(EngineFixture.state(1_000).primaries().get(0));
     added.node().wentDown(NOW - 2_000);
     return added;
@@ -88,7 +91,7 @@ final class ReplicaSelectionTest {
     long offset = 800;
     long linkDownMillis;
     int priority = 100;
-    boolean isLinked;
+
     boolean keepsMore;
     boolean isLoading;
     boolean isSyncing;
@@ -101,14 +104,14 @@ final class ReplicaSelectionTest {
     }
 
     void report() {
-      master.topology.applyInfo(node, info(isLinked), master.node(), infoAt);
+      master.topology.applyInfo(node, info(), master.node(), infoAt);
       node.changedRole(reportedRole, false, NOW);
       if (downSince != EngineTime.NEVER) {
         node.wentDown(downSince);
       }
     }
 
-    private NodeInfo info(boolean linkUp) {
+    private NodeInfo info() {
       return new NodeInfo(
           Optional.of(runId),
           "",
@@ -116,7 +119,7 @@ final class ReplicaSelectionTest {
           List.of(),
           linkDownMillis / 1_000,
           follows,
-          Optional.of(linkUp),
+          Optional.of(false),
           OptionalInt.of(priority),
           OptionalLong.of(offset),
           Optional.empty(),
@@ -200,20 +203,11 @@ final class ReplicaSelectionTest {
                   r.node.cameUp(NOW);
                 }))
         .isEqualTo(text(told, "no INFO since it was down"));
-    master.topology.applyInfo(
-        master.node(),
-        NodeInfo.parse("role:master\r\nmaster_replid:" + STREAM.id()),
-        master.node(),
-        NOW);
-    assertThat(
-            reason(
-                r -> {
-                  r.history = Optional.of(OTHER_STREAM);
-                  r.follows = Optional.of(new Endpoint("10.0.9.9", 6379));
-                  r.keys = OptionalLong.of(7);
-                  r.isLinked = true;
-                }))
-        .isEqualTo(text(told, "an unrelated server has taken its address"));
+    directory.add(
+        new DurableState.Primary(
+            "other", OTHER_MASTER, Epoch.ZERO, Epoch.ZERO, master.settings, List.of(), List.of()));
+    assertThat(reason(r -> r.follows = Optional.of(OTHER_MASTER)))
+        .isEqualTo(text(told, "its address now belongs to another server"));
     occasion = Occasion.PLANNED;
     assertThat(reason(r -> r.isSyncing = true))
         .isEqualTo(text(told, "may lack the master's data") + ": its full sync is unfinished");

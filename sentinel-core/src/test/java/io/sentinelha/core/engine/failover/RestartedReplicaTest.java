@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
@@ -62,15 +63,21 @@ final class RestartedReplicaTest {
   }
 
   @Test
-  void itRanksBelowAReplicaThatKeptRunning() {
+  void eligibleIfNoOtherReplicaHasMore() {
     Endpoint other = new Endpoint("10.0.0.3", 6379);
     reportMaster(1_000, "\r\nslave1:ip=10.0.0.3,port=6379,state=online,offset=1,lag=0");
     subject.connect(other);
     reportReplica(other, "3", 1_000);
-    reportReplica("2", 1_000);
+    reportReplica("2", 999);
+    assertThat(subject.verdicts())
+        .filteredOn(v -> v.replica().equals(REPLICA))
+        .extracting(Account.Verdict::judgement)
+        .containsExactly(Judgement.EXCLUDED);
 
-    assertThat(subject.verdicts().get(0).replica()).isEqualTo(other);
-    assertThat(subject.verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+    reportReplica("2", 1_000);
+    assertThat(subject.verdicts())
+        .extracting(Account.Verdict::judgement)
+        .doesNotContain(Judgement.EXCLUDED);
   }
 
   private Judgement judgement() {

@@ -207,7 +207,7 @@ record SourceMutation(
               "servers are not reattached",
               "a lossless group becomes writable again",
               "failover.LosslessMaintenance",
-              "reattach(ctx, node, deadline);",
+              "reattach(ctx, master, node, deadline);",
               ""),
           engine(
               "a pause is not ended",

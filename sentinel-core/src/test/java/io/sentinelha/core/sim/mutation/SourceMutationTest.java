@@ -17,7 +17,7 @@ final class SourceMutationTest {
   private static final Map<String, Integer> LATE =
       Map.ofEntries(
           Map.entry("vote given although saving failed", 82),
-          Map.entry("votes of other epochs counted", 136),
+          Map.entry("votes of other epochs counted", 91),
           Map.entry("candidate does not stand down", 26),
           Map.entry("vote told with another epoch", 84),
           Map.entry("clients told before it is saved", 13),
@@ -29,10 +29,11 @@ final class SourceMutationTest {
           Map.entry("a pause outlives its switchover", 252),
           Map.entry("dead voters ignored", 86),
           Map.entry("no abort on timeout", 239),
-          Map.entry("lineage forgotten", 155),
-          Map.entry("never synchronised replica eligible", 155),
-          Map.entry("empty replica eligible", 210),
-          Map.entry("replica in a full sync eligible", 75),
+          Map.entry("vote in a past epoch", 415),
+          Map.entry("no wait for the master", 31),
+          Map.entry("a doubt excludes a replica", 19),
+          Map.entry("an operator cannot override an exclusion", 1179),
+          Map.entry("the only copy is erased", 210),
           Map.entry("smallest offset wins", 96));
 
   @Test

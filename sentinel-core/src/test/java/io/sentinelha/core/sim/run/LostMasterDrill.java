@@ -2,10 +2,8 @@ package io.sentinelha.core.sim.run;
 
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.sim.InvariantViolation;
-import io.sentinelha.core.sim.SimulatedDataServer;
 import io.sentinelha.core.sim.SimulatedHost;
 import io.sentinelha.core.sim.SimulatedSupervisor;
 import io.sentinelha.core.sim.SimulationRun;
@@ -91,18 +89,11 @@ public final class LostMasterDrill {
                 group.replicas().stream()
                     .allMatch(
                         r ->
-                            isUnrelated(r)
-                                || group
-                                    .eligibilityOf(r)
-                                    .exclusion()
-                                    .filter(
-                                        why -> REDIS_EXCLUSIONS.stream().anyMatch(why::startsWith))
-                                    .isPresent()));
-  }
-
-  private boolean isUnrelated(NodeView replica) {
-    SimulatedDataServer node = world.server(replica.address()).orElseThrow();
-    return node.isUnrelated() || (node.isMaster() && node.hasEverLostData());
+                            group
+                                .eligibilityOf(r)
+                                .exclusion()
+                                .filter(why -> REDIS_EXCLUSIONS.stream().anyMatch(why::startsWith))
+                                .isPresent()));
   }
 
   /** Sends SENTINEL FAILOVER, and returns whether there is no server that it could promote. */
@@ -111,18 +102,24 @@ public final class LostMasterDrill {
     // Like Redis Sentinel's, a forced failover can collide with another supervisor's election.
     boolean isQuiet =
         IntStream.range(0, world.members().size())
-            .mapToObj(this::view)
-            .allMatch(
-                v ->
-                    !v.isFailingOver()
-                        && v.node().isDown()
-                        && v.configEpoch().equals(group.configEpoch()));
+            .allMatch(i -> isStuck(i) && view(i).configEpoch().equals(group.configEpoch()));
     if (isQuiet) {
       elections.forces(supervisor(0), SimulationRun.MASTER);
       supervisor(0).ask(id -> new Event.ForceFailover(id, SimulationRun.MASTER), reply -> {});
     }
     return group.replicas().stream()
         .noneMatch(r -> r.priority() > 0 && world.server(r.address()).orElseThrow().isRunning());
+  }
+
+  /** Whether a supervisor will start no election in the next moments. */
+  private boolean isStuck(int index) {
+    PrimaryView group = view(index);
+    long soon = supervisor(index).localNow() + POLL_MILLIS;
+    return !group.isFailingOver()
+        && group.objectivelyDownSince() >= 0
+        && (group.restraint().filter(r -> r.until() > soon).isPresent()
+            || (group.eligibility().values().stream().allMatch(e -> e.exclusion().isPresent())
+                && group.outage().stream().allMatch(m -> m.at() < soon - 3 * POLL_MILLIS)));
   }
 
   private SimulatedSupervisor supervisor(int index) {
