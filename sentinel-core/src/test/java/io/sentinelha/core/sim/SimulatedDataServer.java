@@ -89,6 +89,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   private long expired;
 
   private boolean isUnrelated;
+  private boolean hasJustTakenAddress;
 
   public int promotions;
 
@@ -166,6 +167,12 @@ public final class SimulatedDataServer extends SimulatedHost {
     restart(StartupData.FOREIGN);
     file = data.copy();
     isUnrelated = true;
+    hasJustTakenAddress = true;
+  }
+
+  /** Whether it is unrelated, and its process is the first at this address that is. */
+  public boolean hasJustTakenAddress() {
+    return hasJustTakenAddress;
   }
 
   /** Whether it is the server of another application. */
@@ -267,6 +274,7 @@ public final class SimulatedDataServer extends SimulatedHost {
         isFlushed && wanted == StartupData.DATA ? StartupData.OLD : wanted; // A flush is not saved.
     isFlushed = false;
     isUnrelated &= with != StartupData.EMPTY;
+    hasJustTakenAddress = false;
     start();
     world.journal.note(this, "has " + with);
     runId = world.newId();

@@ -51,7 +51,7 @@ public final class LeftAloneNodes implements SimulationObserver {
     } else if (notice.event().equals("+reboot")) {
       world
           .server(EventPayloads.node(notice))
-          .filter(SimulatedDataServer::isUnrelated)
+          .filter(SimulatedDataServer::hasJustTakenAddress)
           .ifPresent(node -> restarts.computeIfAbsent(who, any -> new HashSet<>()).add(node));
     }
   }
