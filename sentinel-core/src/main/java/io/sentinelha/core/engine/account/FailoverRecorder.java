@@ -79,7 +79,7 @@ public final class FailoverRecorder implements FailoverObserver {
   public FailoverRecorder(EngineContext ctx, MonitoredMaster master) {
     this.ctx = ctx;
     this.master = master;
-    this.lossPublisher = new LossPublisher(ctx, master);
+    this.lossPublisher = new LossPublisher(master);
     this.lossTracker = new LossTracker(ctx, lossPublisher);
     this.restartLoss = new RestartDataLoss(ctx, master, lossPublisher);
   }

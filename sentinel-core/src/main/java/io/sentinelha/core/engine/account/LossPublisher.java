@@ -3,21 +3,18 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.StateCodec;
-import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
 /** Publishes the {@code +loss} event, and again whenever the estimate changes. */
 final class LossPublisher {
 
-  private final EngineContext ctx;
   private final MonitoredMaster master;
 
   private String recordId = "";
   private Optional<Loss> last = Optional.empty();
 
-  LossPublisher(EngineContext ctx, MonitoredMaster master) {
-    this.ctx = ctx;
+  LossPublisher(MonitoredMaster master) {
     this.master = master;
   }
 

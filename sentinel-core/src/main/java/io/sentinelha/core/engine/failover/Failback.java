@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.FailbackState;
 import io.sentinelha.core.engine.model.FailbackState.Healthy;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.Epoch;
 import java.util.Comparator;
@@ -113,7 +112,7 @@ public final class Failback {
         master.candidacy.votedFor().isPresent()
             && ctx.now < master.votedAt + master.settings.failoverTimeoutMillis();
     return master.isIdle()
-        && master.drain() == WriteDrain.NONE
+        && !master.isDraining()
         && !awaitsLeader
         && FailoverInhibitors.of(ctx, master).isEmpty()
         && !master.isDown()

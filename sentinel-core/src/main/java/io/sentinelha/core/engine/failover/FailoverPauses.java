@@ -50,7 +50,7 @@ public final class FailoverPauses {
       master.events.publish(EventName.FAILOVER_PAUSED, message);
     } else if (wasActive) {
       master.resumedAt = ctx.now;
-      announceEnd(ctx, master, "resumed by an operator");
+      announceEnd(master, "resumed by an operator");
     }
     long version = master.scheduleSave();
     answer(ctx, master); // Replies to a previous command that is still waiting.
@@ -63,7 +63,7 @@ public final class FailoverPauses {
     master.scheduleEvaluation();
   }
 
-  private static void announceEnd(EngineContext ctx, MonitoredMaster master, String why) {
+  private static void announceEnd(MonitoredMaster master, String why) {
     master.node().scheduleInfo(); // A restart after this INFO is not the operator's.
     String message = " reason=\"" + why + "\"";
     master.events.publish(EventName.FAILOVER_RESUMED, message);
@@ -82,7 +82,7 @@ public final class FailoverPauses {
     if (!master.pause.lifted() && deadline.due(ctx.now, master.pause.until())) {
       master.pause = master.pause.ended();
       master.scheduleSave();
-      announceEnd(ctx, master, "the pause has expired");
+      announceEnd(master, "the pause has expired");
     }
     // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
     if (master.pause.isActive(ctx.now) && ServerViews.mode(master) == ServerViews.Mode.NONE) {

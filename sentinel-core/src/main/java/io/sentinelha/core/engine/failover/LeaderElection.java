@@ -111,7 +111,7 @@ public final class LeaderElection {
       case WON -> win(ctx, master, electing);
       case LOST -> {
         String winner = ballot.winner().orElseThrow();
-        Optional<SwitchoverRequest> switchover = giveUp(ctx, master);
+        Optional<SwitchoverRequest> switchover = giveUp(master);
         master.observer.lostTo(winner);
         FailoverAbort.switchoverFailed(
             ctx, master, switchover, "another supervisor leads a failover");
@@ -185,12 +185,12 @@ public final class LeaderElection {
   }
 
   private static void notElected(EngineContext ctx, MonitoredMaster master, String why) {
-    Optional<SwitchoverRequest> switchover = giveUp(ctx, master);
+    Optional<SwitchoverRequest> switchover = giveUp(master);
     master.observer.aborted(why);
     FailoverAbort.switchoverFailed(ctx, master, switchover, why);
   }
 
-  private static Optional<SwitchoverRequest> giveUp(EngineContext ctx, MonitoredMaster master) {
+  private static Optional<SwitchoverRequest> giveUp(MonitoredMaster master) {
     master.events.publish(EventName.ABORT_NOT_ELECTED);
     return master.abortFailover();
   }

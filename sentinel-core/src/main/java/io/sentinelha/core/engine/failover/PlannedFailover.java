@@ -75,7 +75,7 @@ public final class PlannedFailover {
 
   /** Whether writes are paused and the switchover's replica has them all. The first call pauses. */
   static boolean isComplete(EngineContext ctx, MonitoredMaster master) {
-    if (master.drain() == WriteDrain.NONE) {
+    if (!master.isDraining()) {
       start(ctx, master, 0);
     }
     return master.drain() instanceof Promoting;

@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
@@ -11,7 +10,6 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.ProxyHold;
 import io.sentinelha.core.engine.model.ProxyHold.Stage;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +40,7 @@ public final class ProxyCoordinator {
     }
     master.proxies.put(status.id(), new Registration(status, ctx.now));
     if (isNew) {
-      announce(ctx, master, Level.NOTICE, EventName.PROXY, status);
+      announce(master, EventName.PROXY, status);
     }
     master.proxyHold =
         master.proxyHold.map(
@@ -61,7 +59,7 @@ public final class ProxyCoordinator {
   public static void left(EngineContext ctx, MonitoredMaster master, String id) {
     Registration gone = master.proxies.remove(id);
     if (gone != null) {
-      announce(ctx, master, Level.NOTICE, EventName.PROXY_LEFT, gone.status());
+      announce(master, EventName.PROXY_LEFT, gone.status());
       master.scheduleEvaluation();
     }
   }
@@ -115,7 +113,7 @@ public final class ProxyCoordinator {
     }
     if (master.configEpoch.value() != hold.fromEpoch()) {
       move(ctx, master, hold, deadline);
-    } else if (master.isIdle() && master.drain() == WriteDrain.NONE) {
+    } else if (master.isIdle() && !master.isDraining()) {
       release(ctx, master, hold);
     }
   }
@@ -148,7 +146,7 @@ public final class ProxyCoordinator {
     if (!pending.isEmpty() && !deadline.due(ctx.now, until)) {
       return false;
     }
-    pending.forEach(proxy -> announce(ctx, master, Level.WARNING, EventName.PROXY_TIMEOUT, proxy));
+    pending.forEach(proxy -> announce(master, EventName.PROXY_TIMEOUT, proxy));
     return true;
   }
 
@@ -170,8 +168,7 @@ public final class ProxyCoordinator {
     return master.proxies.values().stream().map(Registration::status);
   }
 
-  private static void announce(
-      EngineContext ctx, MonitoredMaster master, Level level, EventName event, Status proxy) {
+  private static void announce(MonitoredMaster master, EventName event, Status proxy) {
     String details = " proxy " + proxy.id() + " " + proxy.address();
     master.events.publish(event, details);
   }

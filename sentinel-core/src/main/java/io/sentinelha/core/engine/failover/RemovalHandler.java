@@ -15,7 +15,6 @@ import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.RemovalRequest;
 import io.sentinelha.core.engine.model.RemovalRequest.LeavingReplicaSet;
 import io.sentinelha.core.engine.model.RemovalRequest.Propagating;
-import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.View;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class RemovalHandler {
         Endpoint.parse(command.subject())
             .map(master.topology::canonicalAddress)
             .orElse(Endpoint.NOWHERE);
-    if (!master.isIdle() || master.drain() != WriteDrain.NONE) {
+    if (!master.isIdle() || master.isDraining()) {
       return Optional.of("INPROG Failover already in progress");
     }
     if (address.equals(master.node().address)) {

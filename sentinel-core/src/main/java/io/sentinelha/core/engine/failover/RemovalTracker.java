@@ -13,7 +13,6 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.List;
 
 /**
@@ -103,7 +102,7 @@ public final class RemovalTracker {
       }
     }
     // A failover may be about to promote the replica, or to copy from it.
-    if (master.isIdle() && master.drain() == WriteDrain.NONE) {
+    if (master.isIdle() && !master.isDraining()) {
       for (DataNode replica : List.copyOf(master.replicas())) {
         if (excludes(ctx, master, replica.address)) {
           master.events.publish(EventName.SLAVE_REMOVED, replica);

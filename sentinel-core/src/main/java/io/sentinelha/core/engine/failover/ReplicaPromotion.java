@@ -43,7 +43,7 @@ public final class ReplicaPromotion {
       abortWithoutReplica(ctx, master, selecting.forced());
       return;
     }
-    announceChoice(ctx, master, best.get());
+    announceChoice(master, best.get());
     master.advance(selecting.toSendingPromotion(best.get(), ctx.now));
   }
 
@@ -56,14 +56,14 @@ public final class ReplicaPromotion {
       Optional<View> view) {
     Optional<LinkRequest.Lead> lead = view.map(v -> new LinkRequest.Lead(v, chosen.info().runId()));
     if (chosen != master.node()) {
-      announceChoice(ctx, master, chosen);
+      announceChoice(master, chosen);
       master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
     }
     master.advance(stage.toAwaitingPromotion(chosen, lead, ctx.now));
     RoleCommands.promote(ctx, master, chosen, false);
   }
 
-  private static void announceChoice(EngineContext ctx, MonitoredMaster master, DataNode chosen) {
+  private static void announceChoice(MonitoredMaster master, DataNode chosen) {
     chosen.beingPromoted(true);
     master.observer.selected(chosen);
     master.events.publish(EventName.SELECTED_SLAVE, chosen);

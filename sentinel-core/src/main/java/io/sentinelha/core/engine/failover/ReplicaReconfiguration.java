@@ -70,7 +70,7 @@ public final class ReplicaReconfiguration {
       master.events.publish(EventName.FAILOVER_END_FOR_TIMEOUT);
     } else {
       reconfigureMore(ctx, master, stage);
-      if (!isComplete(ctx, master, stage)) {
+      if (!isComplete(master, stage)) {
         return;
       }
     }
@@ -169,7 +169,7 @@ public final class ReplicaReconfiguration {
                 .count();
     for (DataNode replica : master.replicas()) {
       boolean open =
-          isToFollow(ctx, master, replica, stage)
+          isToFollow(master, replica, stage)
               && replica.task().reconfiguration() == Reconfiguration.NONE;
       if (underWay < master.settings.parallelSyncs() && open && replica.link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
@@ -185,7 +185,7 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     for (DataNode replica : master.replicas()) {
       boolean isPending =
-          isToFollow(ctx, master, replica, stage)
+          isToFollow(master, replica, stage)
               && (replica.task().reconfiguration() == Reconfiguration.NONE
                   || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
       if (isPending && replica.link.canSend(1)) {
@@ -196,15 +196,13 @@ public final class ReplicaReconfiguration {
     }
   }
 
-  private static boolean isComplete(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private static boolean isComplete(MonitoredMaster master, Reconfiguring stage) {
     return master.replicas().stream()
-        .filter(r -> !r.isDown() && isToFollow(ctx, master, r, stage))
+        .filter(r -> !r.isDown() && isToFollow(master, r, stage))
         .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
   }
 
-  private static boolean isToFollow(
-      EngineContext ctx, MonitoredMaster master, DataNode replica, Reconfiguring stage) {
+  private static boolean isToFollow(MonitoredMaster master, DataNode replica, Reconfiguring stage) {
     return replica != stage.promoted()
         && !replica.isAliasOf(stage.promoted())
         && !master.isDetached(replica)

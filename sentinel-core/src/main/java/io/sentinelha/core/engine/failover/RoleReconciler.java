@@ -43,7 +43,7 @@ public final class RoleReconciler {
     if (hasLostData && isBeingReplaced(ctx, master)) {
       pause(ctx, master, current);
     } else if (!hasLostData && master.isIdle()) {
-      resume(ctx, master, current);
+      resume(master, current);
     }
     for (DataNode node : master.replicas()) {
       if (node.hasInfoSince(ctx.now, master.batchMillis())) {
@@ -73,7 +73,7 @@ public final class RoleReconciler {
       master.events.publish(EventName.SLAVE_LEFT_ALONE, node, reason);
     }
     if (!isMaster || master.topology.isUnrelated(node) || master.isDetached(node)) {
-      resume(ctx, master, node);
+      resume(master, node);
     }
     if (!isMaster
         && (node.info().replicatesFrom().isEmpty()
@@ -178,7 +178,7 @@ public final class RoleReconciler {
     }
   }
 
-  private static void resume(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private static void resume(MonitoredMaster master, DataNode node) {
     if (node.pausedUntil() != EngineTime.NEVER && node.link.canSend(1)) {
       node.pauseUntil(EngineTime.NEVER);
       master.send(node, new LinkRequest.PauseWrites(0, false));

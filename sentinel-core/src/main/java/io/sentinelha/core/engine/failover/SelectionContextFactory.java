@@ -163,7 +163,7 @@ public final class SelectionContextFactory {
 
   /** Whether the usual choice in a planned failover lacks writes that it can no longer receive. */
   private static boolean wouldLoseWrites(MonitoredMaster master, SelectionContext usual) {
-    return master.drain() != WriteDrain.NONE
+    return master.isDraining()
         && ReplicaSelection.best(usual.replicas(), usual)
             .filter(
                 best ->

@@ -28,7 +28,6 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
-import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -211,9 +210,7 @@ final class OperatorCommands {
   }
 
   private static boolean isBusy(MonitoredMaster master) {
-    return !master.isIdle()
-        || master.failover().switchover().isPresent()
-        || master.drain() != WriteDrain.NONE;
+    return !master.isIdle() || master.failover().switchover().isPresent() || master.isDraining();
   }
 
   void pauseFailovers(Event.PauseFailovers command) {

@@ -36,7 +36,9 @@ import java.util.stream.Stream;
  */
 public sealed interface Failover permits Failover.Active, Failover.Idle {
 
-  Idle IDLE = new Idle(Optional.empty());
+  static Idle idle() {
+    return new Idle(Optional.empty());
+  }
 
   /** The name in the {@code failover-state} field. */
   String wireName();
@@ -80,7 +82,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     public Transition<Idle> withoutSwitchover() {
-      return new Transition<>(this, IDLE);
+      return new Transition<>(this, idle());
     }
   }
 
@@ -116,7 +118,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
   sealed interface Abortable extends Active
       permits Electing, Selecting, Promising, SendingPromotion, AwaitingPromotion {
     default Transition<Idle> abort() {
-      return new Transition<>(this, IDLE);
+      return new Transition<>(this, idle());
     }
   }
 
@@ -278,7 +280,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     public Transition<Idle> finish() {
-      return new Transition<>(this, IDLE);
+      return new Transition<>(this, idle());
     }
   }
 }

@@ -60,9 +60,9 @@ public final class MonitoredMaster extends Schedulable {
   private final EngineContext ctx;
 
   private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
-  private Failover failover = Failover.IDLE;
+  private Failover failover = Failover.idle();
 
-  private WriteDrain drain = WriteDrain.NONE;
+  private WriteDrain drain = new WriteDrain.None();
   private Optional<SwitchoverVote> switchoverVote = Optional.empty();
 
   public FailoverPause pause = FailoverPause.NONE;
@@ -146,7 +146,7 @@ public final class MonitoredMaster extends Schedulable {
     durable = archive.optional(DurableState.Primary.class, durable);
     observer.checkpoint(archive);
     WriteDrain planned = archive.value(WriteDrain.class, drain);
-    drain = planned instanceof WriteDrain.None ? WriteDrain.NONE : planned;
+    drain = planned;
     quietUntil = archive.number(quietUntil);
     evaluatedAt = archive.number(evaluatedAt);
     lastLeader = archive.optional(String.class, lastLeader);
@@ -239,6 +239,10 @@ public final class MonitoredMaster extends Schedulable {
     return failover instanceof Failover.Idle;
   }
 
+  public boolean isDraining() {
+    return !(drain instanceof WriteDrain.None);
+  }
+
   public WriteDrain drain() {
     return drain;
   }
@@ -285,7 +289,7 @@ public final class MonitoredMaster extends Schedulable {
   public boolean isUnusable() {
     // During a planned failover, the pause itself can silence the master.
     boolean hangs =
-        drain == WriteDrain.NONE
+        !isDraining()
             && node().link.silence(ctx.now)
                 > PrimarySettings.writePauseMillis(settings.downAfterMillis()) / 2;
     return isDown()
@@ -337,7 +341,8 @@ public final class MonitoredMaster extends Schedulable {
   /** Begins to pause the master's writes; {@code requestId} is 0 if no client waits for that. */
   public void beginDrain(long requestId) {
     advanceDrain(
-        new Transition<>(WriteDrain.NONE, new WriteDrain.Pausing(node(), requestId, ctx.now)));
+        new Transition<>(
+            new WriteDrain.None(), new WriteDrain.Pausing(node(), requestId, ctx.now)));
   }
 
   public void awaitProxies(long requestId) {
@@ -349,7 +354,7 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   public void endDrain() {
-    drain = WriteDrain.NONE;
+    drain = new WriteDrain.None();
   }
 
   public void beginSwitchoverVote(String leader, Epoch epoch) {

@@ -19,8 +19,6 @@ public sealed interface WriteDrain
         WriteDrain.Promoting,
         WriteDrain.AwaitingProxies {
 
-  WriteDrain NONE = new None();
-
   record None() implements WriteDrain {}
 
   /** The master still takes writes, until the proxies have drained. */

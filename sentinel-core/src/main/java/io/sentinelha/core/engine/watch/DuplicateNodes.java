@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,14 +40,14 @@ final class DuplicateNodes {
     for (DataNode replica : List.copyOf(master.replicas())) {
       Endpoint first = known.get(ctx.names.resolve(replica.address));
       if (first != null && !first.equals(replica.address)) {
-        remove(ctx, master, replica);
+        remove(master, replica);
       }
     }
   }
 
   /** If two addresses lead to one process, keeps the one that the master has or lists. */
   static void removeByRunId(EngineContext ctx, MonitoredMaster primary, DataNode reporting) {
-    if (primary.activeFailover().isPresent() || primary.drain() != WriteDrain.NONE) {
+    if (primary.activeFailover().isPresent() || primary.isDraining()) {
       return;
     }
     DataNode master = primary.node();
@@ -57,13 +56,13 @@ final class DuplicateNodes {
         Stream.of(reporting, other)
             .filter(one -> one != master && !master.info().attached().contains(one.address))
             .findFirst()
-            .ifPresent(one -> remove(ctx, primary, one));
+            .ifPresent(one -> remove(primary, one));
         return;
       }
     }
   }
 
-  private static void remove(EngineContext ctx, MonitoredMaster master, DataNode replica) {
+  private static void remove(MonitoredMaster master, DataNode replica) {
     master.events.publish(EventName.DUPLICATE_SLAVE, replica);
     master.removeReplica(replica);
   }

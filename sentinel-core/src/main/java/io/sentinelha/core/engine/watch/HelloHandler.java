@@ -15,7 +15,6 @@ import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
-import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -160,7 +159,7 @@ public final class HelloHandler {
             master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
       }
     }
-    if (newer || !known || master.drain() != WriteDrain.NONE) {
+    if (newer || !known || master.isDraining()) {
       master.scheduleEvaluation();
     } else {
       master.viewChanged();
