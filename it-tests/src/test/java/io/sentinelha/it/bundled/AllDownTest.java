@@ -86,7 +86,7 @@ final class AllDownTest {
         String reason =
             RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
                 .getOrDefault("failover-paused-reason", "");
-        if (reason.contains("all nodes were down")) {
+        if (reason.startsWith("the master may return with data that no replica has")) {
           return true;
         }
       }

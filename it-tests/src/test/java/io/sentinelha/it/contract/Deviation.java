@@ -116,7 +116,7 @@ record Deviation(String request, String answer, String reason, List<String> undo
           of("sentinel get-primary-addr-by-name mymaster", "*2|$9|127.0.0.1|", VALKEY),
           of("sentinel is-primary-down-by-addr 127.0.0.1 1 0 *", "*3|:0|$1|*|:0|", VALKEY),
           of("sentinel cluster status", "-NOCLUSTER ", OWN_COMMAND),
-          of("sentinel whatif mymaster", "*34|$4|name|$8|mymaster|", OWN_COMMAND),
+          of("sentinel whatif mymaster", "*40|$4|name|$8|mymaster|", OWN_COMMAND),
           of("sentinel set mymaster min-replicas-to-write 0", "+OK|", OWN),
           of("sentinel set mymaster min-replicas-max-lag 10", "+OK|", OWN),
           of("sentinel set mymaster connection-refused-down-after-milliseconds 0", "+OK|", OWN),
