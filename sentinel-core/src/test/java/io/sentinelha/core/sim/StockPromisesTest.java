@@ -107,6 +107,19 @@ final class StockPromisesTest {
   }
 
   @Test
+  void aMasterThatCannotSaveIsDemotedOnlyOnceItCan() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    master.cannotSave = true;
+    awaitAnotherMaster(FAILOVER_MILLIS);
+    world.run(20_000);
+    assertThat(master.isMaster()).as("as a replica, Redis would exit on the first write").isTrue();
+
+    master.cannotSave = false;
+    world.run(15_000);
+    assertThat(master.isMaster()).isFalse();
+  }
+
+  @Test
   void expiriesAreNoClientWrites() {
     SimulatedDataServer master = start(2, SETTINGS);
     master.addExpiringKeys(500);

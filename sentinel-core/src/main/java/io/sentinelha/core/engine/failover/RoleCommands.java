@@ -60,7 +60,9 @@ public final class RoleCommands {
     boolean isItself =
         ctx.names.resolve(target.address).equals(ctx.names.resolve(node.address))
             || target.isAliasOf(node);
-    if (isItself || whyLeftAlone(master, node, target).isPresent()) {
+    if (isItself
+        || answersWithError(ctx, master, node)
+        || whyLeftAlone(master, node, target).isPresent()) {
       return false;
     }
     OptionalLong epoch =
@@ -84,6 +86,17 @@ public final class RoleCommands {
       node.scheduleInfo();
     }
     return true;
+  }
+
+  /**
+   * A master that answers with an error takes no writes, so its demotion can wait. If the error is
+   * a failed save, Redis 7 and later exit on the first write that they receive as a replica.
+   */
+  private static boolean answersWithError(
+      EngineContext ctx, MonitoredMaster master, DataNode node) {
+    return ServerViews.mode(master) == ServerViews.Mode.NONE
+        && node.role().reported() == Role.PRIMARY
+        && node.link.view().isRefusing(ctx.now);
   }
 
   /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
