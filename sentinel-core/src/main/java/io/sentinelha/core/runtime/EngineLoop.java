@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The engine thread: takes the events that other threads post, and carries out the effects in
- * order. It publishes a view for readers before each announcement or reply, and otherwise every 100
- * ms, or less often with many masters.
+ * order. It publishes a view for readers before each announcement or reply, on request, and
+ * otherwise every 100 ms, or less often with many masters.
  */
 final class EngineLoop {
 
@@ -63,9 +63,9 @@ final class EngineLoop {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final Thread thread;
 
-  private volatile SupervisorView view;
+  private volatile TimedView published;
   private volatile boolean stopped;
-  private volatile long viewedAt;
+  private volatile boolean isViewAwaited;
 
   /** Whether an urgent event is queued, which ends the batching delay. */
   private volatile boolean isUrgent;
@@ -96,7 +96,7 @@ final class EngineLoop {
     this.performer = performer;
     this.ioBarrier = ioBarrier;
     this.onFatal = onFatal;
-    this.view = engine.view();
+    this.published = new TimedView(engine.view(), clock.millis());
     this.thread = new Thread(this::run, "engine");
   }
 
@@ -134,7 +134,17 @@ final class EngineLoop {
   }
 
   SupervisorView view() {
-    return view;
+    return published.view();
+  }
+
+  TimedView published() {
+    return published;
+  }
+
+  /** Publishes a view after the next batch, for a reader that waits. Thread-safe. */
+  void requestView() {
+    isViewAwaited = true;
+    post(new Event.Tick());
   }
 
   private void run() {
@@ -168,8 +178,8 @@ final class EngineLoop {
 
   /** Waits for the rest of the batching delay, counted from the start of the last batch. */
   private void delayBatch() {
-    long moment =
-        Math.min(MAX_BATCH_DELAY_NANOS, BATCH_DELAY_NANOS_PER_MASTER * view.primaries().size());
+    int masters = view().primaries().size();
+    long moment = Math.min(MAX_BATCH_DELAY_NANOS, BATCH_DELAY_NANOS_PER_MASTER * masters);
     long rest = tookAt + moment - System.nanoTime();
     while (rest > SHORTEST_REST_NANOS && !isUrgent && !stopped) {
       LockSupport.parkNanos(rest);
@@ -197,7 +207,7 @@ final class EngineLoop {
       }
     }
     perform();
-    if (clock.millis() - viewedAt >= viewPeriod) {
+    if (isViewAwaited || clock.millis() - published.at() >= viewPeriod) {
       publish();
     }
   }
@@ -231,8 +241,9 @@ final class EngineLoop {
 
   private void publish() {
     long start = System.nanoTime();
-    view = engine.view();
-    viewedAt = clock.millis();
+    isViewAwaited = false;
+    long at = clock.millis();
+    published = new TimedView(engine.view(), at);
     // With a thousand masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
     long rest = TimeUnit.NANOSECONDS.toMillis(VIEW_COST_FACTOR * cost);
@@ -253,6 +264,6 @@ final class EngineLoop {
 
   /** Whether the thread is running and has recently published a view. */
   boolean isAlive() {
-    return thread.isAlive() && clock.millis() - viewedAt < LATE_MILLIS;
+    return thread.isAlive() && clock.millis() - published.at() < LATE_MILLIS;
   }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,7 +53,8 @@ final class LiveOverview implements Overview, AutoCloseable {
   /** With more masters than this, the status uses their last INFO replies. */
   private static final int MAX_REFRESHED = 20;
 
-  private final Supplier<SupervisorView> view;
+  private final Supplier<TimedView> published;
+  private final Runnable requestView;
   private final LongSupplier clock;
   private final Consumer<Event> engine;
   private final FailoverHistory history;
@@ -63,13 +65,15 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final BackgroundExecutor background = new BackgroundExecutor("what-if");
 
   LiveOverview(
-      Supplier<SupervisorView> view,
+      Supplier<TimedView> published,
+      Runnable requestView,
       LongSupplier clock,
       Consumer<Event> engine,
       FailoverHistory history,
       ProcessObserver process,
       Supplier<NodeProbe> probe) {
-    this.view = view;
+    this.published = published;
+    this.requestView = requestView;
     this.clock = clock;
     this.engine = engine;
     this.history = history;
@@ -80,7 +84,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public SupervisorView view() {
-    return view.get();
+    return published.get().view();
   }
 
   @Override
@@ -120,9 +124,10 @@ final class LiveOverview implements Overview, AutoCloseable {
             healthProbe.recheck(process.refusals(), maxAge))
         .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS)
         .join();
-    SupervisorView current = voters.getNow(UnaryOperator.identity()).apply(view());
+    TimedView seen = published.get().map(voters.getNow(UnaryOperator.identity()));
+    SupervisorView current = seen.view();
     Observations observed = process.observe(current, healthProbe.minReplicas(), withAdvice);
-    return HealthReport.of(current, select(current, names), clock.getAsLong(), observed);
+    return HealthReport.of(current, select(current, names), seen.at(), observed);
   }
 
   private static List<PrimaryView> select(SupervisorView view, Collection<String> names) {
@@ -131,25 +136,28 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<SupervisorView> viewWithCurrentVoters() {
-    return healthProbe.voters(view(), FRESH_MILLIS).thenApply(answers -> answers.apply(view()));
+    return withCurrentVoters().thenApply(TimedView::view);
+  }
+
+  private CompletableFuture<TimedView> withCurrentVoters() {
+    return healthProbe
+        .voters(view(), FRESH_MILLIS)
+        .thenApply(answers -> published.get().map(answers));
   }
 
   @Override
   public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
-    return forecast(
-        name,
-        () ->
-            WhatIf.of(viewWithCurrentVoters().join(), name, clock.getAsLong())
-                .map(ForecastFields::of));
+    return forecast(name, seen -> WhatIf.of(seen.view(), name, seen.at()).map(ForecastFields::of));
   }
 
-  private <T> CompletableFuture<T> forecast(String name, Supplier<T> answer) {
+  private <T> CompletableFuture<T> forecast(String name, Function<TimedView, T> answer) {
     // Waiting for INFO would make a sweep over hundreds of masters take minutes.
     long now = clock.getAsLong();
     boolean isSweep =
         now < sweepsUntil.getAndSet(now + SWEEP_MILLIS)
             && view().primaries().size() > MAX_REFRESHED;
-    return afterInfo(isSweep ? List.of() : List.of(name), answer);
+    return afterInfo(
+        isSweep ? List.of() : List.of(name), () -> answer.apply(withCurrentVoters().join()));
   }
 
   @Override
@@ -157,11 +165,9 @@ final class LiveOverview implements Overview, AutoCloseable {
       String name, String zone) {
     return forecast(
         name,
-        () -> {
-          SupervisorView seen = viewWithCurrentVoters().join();
-          return Optional.ofNullable(seen.primaries().get(name))
-              .map(master -> new ZoneLoss(seen, master, zone, clock.getAsLong()).fields());
-        });
+        seen ->
+            Optional.ofNullable(seen.view().primaries().get(name))
+                .map(master -> new ZoneLoss(seen.view(), master, zone, seen.at()).fields()));
   }
 
   @Override
@@ -193,6 +199,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     Predicate<String> isStale = name -> hasInfoOlderThan(name, asked - FRESH_MILLIS);
     names.stream().filter(isStale).forEach(name -> engine.accept(new Event.Refresh(name, 0)));
     while (names.stream().anyMatch(isStale) && clock.getAsLong() < asked + LONGEST_WAIT_MILLIS) {
+      requestView.run();
       LockSupport.parkNanos(POLL_NANOS);
     }
   }

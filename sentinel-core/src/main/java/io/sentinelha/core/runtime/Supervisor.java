@@ -128,7 +128,13 @@ public final class Supervisor implements AutoCloseable {
     this.selfCheck = new SelfCheck(config, file.history().folder());
     this.overview =
         new LiveOverview(
-            this::view, clock::millis, this::post, history, processObserver(settings), this::probe);
+            this::published,
+            this::requestView,
+            clock::millis,
+            this::post,
+            history,
+            processObserver(settings),
+            this::probe);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new ClientListener(config, commands(), group, observer);
@@ -322,6 +328,14 @@ public final class Supervisor implements AutoCloseable {
   /** The last published view. */
   public SupervisorView view() {
     return loop.view();
+  }
+
+  private TimedView published() {
+    return loop.published();
+  }
+
+  private void requestView() {
+    loop.requestView();
   }
 
   /** The status, forecast and history queries for operators. */
