@@ -17,9 +17,18 @@ import java.util.Optional;
  */
 public final class RestartTracker {
 
-  private NodeData before = NodeData.UNKNOWN;
+  /** A supervisor's hello as a master replicates it, with room for a share of the pings. */
+  public static final long HELLO_BYTES = 256;
 
-  private long savedAt = EngineTime.NEVER;
+  /**
+   * The master's last INFO before the restart.
+   *
+   * @param wasSaved it had no unsaved changes
+   * @param heartbeatBytes the most that pings and hellos can have added to its offset afterwards
+   */
+  public record LastReport(NodeData data, long at, boolean wasSaved, long heartbeatBytes) {}
+
+  private LastReport last = new LastReport(NodeData.UNKNOWN, EngineTime.NEVER, false, 0);
 
   /** If the restart itself was not seen, a replica's keys may come from these changes. */
   private long unseenChanges;
@@ -47,16 +56,15 @@ public final class RestartTracker {
   /**
    * The master has restarted, or may have, because this supervisor has not seen it before.
    *
-   * @param savedAt when it last reported, if it had no unsaved changes then; otherwise NEVER
    * @param changes how many the new process had made when it was first seen
    * @param replicas by address, each with its data
    */
-  public void begin(NodeData had, long savedAt, long changes, Map<Endpoint, NodeData> replicas) {
+  public void begin(LastReport report, long changes, Map<Endpoint, NodeData> replicas) {
+    NodeData had = report.data;
     // In a series of restarts, the first one counts until a replica has synced in between.
     if (witnesses.isEmpty()
         || replicas.values().stream().anyMatch(r -> r.hasKeys() && r.hasIdOf(had))) {
-      before = had;
-      this.savedAt = savedAt;
+      last = report;
       unseenChanges = had.keys().isPresent() ? 0 : changes;
       start = Optional.empty();
     }
@@ -102,44 +110,51 @@ public final class RestartTracker {
 
   /** The master's data before the restart. */
   public NodeData before() {
-    return before;
+    return last.data;
   }
 
   /** Whether a replica's data proves that the master, which now holds {@code master}, lost some. */
   boolean provesLoss(Endpoint replica, NodeData data, WriteProgress writes, NodeData master) {
-    // Pings and hellos move the offset too, so an idle master's snapshot is always behind.
-    boolean lacksOnlyPings =
-        savedAt != EngineTime.NEVER
-            && writes.writtenBy() <= savedAt
-            && master.keys().orElse(0) + master.stats().dropped() >= data.keys().orElse(0);
     return witnesses.contains(replica)
-        && !lacksOnlyPings
         && data.hasKeys()
         && start.isPresent()
+        && !mayLackOnlyHeartbeats(start.get(), data, writes)
         && (hasMore(data, start.get()) || hasMore(data, master));
+  }
+
+  /** Pings and hellos move the offset too, so even a complete snapshot is behind the replicas. */
+  private boolean mayLackOnlyHeartbeats(NodeData loaded, NodeData replica, WriteProgress writes) {
+    boolean wasIdle = last.wasSaved && writes.writtenBy() <= last.at;
+    long snapshot = loaded.inheritedOffset();
+    boolean hasJustSaved =
+        loaded.hasForked()
+            && snapshot >= last.data.offset()
+            && replica.offset() - snapshot <= last.heartbeatBytes;
+    return (wasIdle || hasJustSaved)
+        && loaded.keys().orElse(0) + loaded.stats().dropped() >= replica.keys().orElse(0);
   }
 
   private boolean hasMore(NodeData replica, NodeData master) {
     if (master.hasForked()) {
       // It loaded a snapshot. Offsets run on across replication IDs, so it may be of an earlier
       // one.
-      return replica.progressIn(before).orElse(0) > master.inheritedOffset();
+      return replica.progressIn(last.data).orElse(0) > master.inheritedOffset();
     }
 
     // A replica that was behind may only have keys that the master has deleted since.
     boolean shouldHaveThem =
-        DataOrder.of(replica, before) != DataOrder.BEHIND
-            || DataOrder.of(master, before) == DataOrder.EMPTY;
+        DataOrder.of(replica, last.data) != DataOrder.BEHIND
+            || DataOrder.of(master, last.data) == DataOrder.EMPTY;
     return shouldHaveThem
         && 2 * unseenChanges < replica.keys().orElse(0)
         && DataOrder.of(master, replica) == DataOrder.EMPTY;
   }
 
   void checkpoint(StateCodec archive) {
-    before = archive.value(NodeData.class, before);
+    last = archive.value(LastReport.class, last);
     start = archive.optional(NodeData.class, start);
     witnesses = archive.list(Endpoint.class, witnesses);
-    savedAt = archive.number(savedAt);
+
     unseenChanges = archive.number(unseenChanges);
     wasPaused = archive.flag(wasPaused);
     awaitsFirstInfo = archive.flag(awaitsFirstInfo);

@@ -13,6 +13,8 @@ import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.RestartTracker;
+import io.sentinelha.core.engine.model.RestartTracker.LastReport;
 import io.sentinelha.quorum.view.Member;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -67,13 +69,9 @@ public final class InfoReplyHandler {
     boolean isInUse = known.isEmpty() || info.keys().orElse(0) > 0 || info.changes() > 0;
     boolean isSettled = info.isLongUp() && !info.isLoading() && isInUse;
     if (node == master.node() && !isSettled) {
-      // An INFO from its time as a replica says nothing: it may have been promoted after the
-      // restart.
-      NodeData before = node.role().wasMaster() ? node.data() : NodeData.UNKNOWN;
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
-      long savedAt = node.writes().changes() == 0 ? node.info().receivedAt() : EngineTime.NEVER;
-      node.restartTracker.begin(before, savedAt, info.changes(), replicas);
+      node.restartTracker.begin(lastReport(ctx, master), info.changes(), replicas);
       master.replicas().forEach(DataNode::scheduleInfo);
     }
     if (known.isEmpty()) {
@@ -85,6 +83,20 @@ public final class InfoReplyHandler {
       node.recovery.begin(ctx.now);
       master.node().scheduleInfo();
     }
+  }
+
+  private static LastReport lastReport(EngineContext ctx, MonitoredMaster master) {
+    DataNode node = master.node();
+    long at = node.info().receivedAt();
+    // Had it run for longer, it would have answered another INFO.
+    long ran = Math.min(ctx.now - at, ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+    long hellosEach = 1 + ran / ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
+    return new LastReport(
+        // An INFO from its time as a replica says nothing: it may have been promoted since.
+        node.role().wasMaster() ? node.data() : NodeData.UNKNOWN,
+        at,
+        at != EngineTime.NEVER && node.writes().changes() == 0,
+        hellosEach * (1 + master.peerStates().size()) * RestartTracker.HELLO_BYTES);
   }
 
   private static void discoverReplicas(EngineContext ctx, MonitoredMaster master, NodeInfo info) {

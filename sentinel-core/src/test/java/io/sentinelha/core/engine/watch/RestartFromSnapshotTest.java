@@ -11,17 +11,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RestartFromSnapshotTest {
 
   private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
-  private static final String KEYS = "\r\n# Keyspace\r\ndb0:keys=50,expires=0";
+  private static final String KEYS = "\r\n# Keyspace\r\ndb0:keys=%d,expires=0";
 
   private final EngineFixture subject = new EngineFixture(EngineFixture.state(60_000));
 
   private void masterReports(String lines) {
     subject.answerInfo(
         EngineFixture.MASTER,
-        "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online\r\n" + lines + KEYS);
+        "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online\r\n"
+            + lines
+            + KEYS.formatted(50));
   }
 
-  private void replicaReports(String link, long offset, int changes) {
+  private void replicaReports(String link, long offset, int changes, int keys) {
     subject.answerInfo(
         REPLICA,
         String.join(
@@ -35,7 +37,7 @@ final class RestartFromSnapshotTest {
                 "master_repl_offset:" + offset,
                 "slave_repl_offset:" + offset,
                 "rdb_changes_since_last_save:" + changes)
-            + KEYS);
+            + KEYS.formatted(keys));
   }
 
   @ParameterizedTest
@@ -46,12 +48,29 @@ final class RestartFromSnapshotTest {
         "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:"
             + unsaved);
     subject.connect(REPLICA);
-    replicaReports("up", 800, 0);
+    replicaReports("up", 800, 0, 50);
     subject.advance(100);
 
     masterReports(
         "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:500\r\nsecond_repl_offset:501");
-    replicaReports("down", 900, laterWrites);
+    replicaReports("down", 900, laterWrites, 50);
+
+    assertThat(subject.master().node().isDown()).isEqualTo(isDown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5150, 50, false", "5150, 51, true", "9000, 50, true"})
+  void aSnapshotSinceTheLastInfoMayLackOnlyHeartbeats(long offset, int keys, boolean isDown) {
+    subject.connect(EngineFixture.MASTER);
+    masterReports(
+        "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:7");
+    subject.connect(REPLICA);
+    replicaReports("up", 800, 7, 50);
+    subject.advance(100);
+
+    masterReports(
+        "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:5000\r\nsecond_repl_offset:5001");
+    replicaReports("down", offset, 100, keys);
 
     assertThat(subject.master().node().isDown()).isEqualTo(isDown);
   }
