@@ -168,6 +168,17 @@ final class StockPromisesTest {
   }
 
   @Test
+  void thePeersKnowTheEpochOfAForcedFailoverBeforeTheyCanSeeItsPromotion() {
+    SimulatedDataServer replica = cacheThatRestartedEmpty(SETTINGS);
+    world.run(6_000);
+
+    force();
+    world.runUntil("the replica is promoted", replica::isMaster, FAILOVER_MILLIS);
+
+    assertThat(world.supervisors()).allMatch(s -> s.view().currentEpoch().value() == 1);
+  }
+
+  @Test
   void aSecondReasonToWaitDoesNotExtendTheDeadline() {
     SimulatedDataServer master = start(1, SETTINGS);
     world.members().forEach(member -> world.network.cut(member, master));

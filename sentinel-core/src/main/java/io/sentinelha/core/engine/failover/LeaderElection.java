@@ -65,6 +65,8 @@ public final class LeaderElection {
       return; // Evaluated again after the save.
     }
     if (electing.forced() && !master.needsVotesWhenForced()) {
+      // No vote request tells the peers that this epoch is taken, so a hello must.
+      master.peerStates().forEach(peerState -> peerState.hello.sendNow());
       win(ctx, master, electing);
       return;
     }

@@ -120,10 +120,8 @@ public final class ElectionSafetyChecker implements SimulationObserver {
     lastOrders.remove(new Subject(who.index, group));
     long epoch = who.persistedState(group).leaderEpoch();
     SimulatedSentinel other = leaders.putIfAbsent(new Term(group, epoch), who);
-    // A forced failover takes its epoch without votes, as in Redis Sentinel, so a rival can be
-    // elected in it. The two must still promote the same node.
     require(
-        other == null || (other != who && isForced(other, group)),
+        other == null,
         other == who ? "nobody is elected twice in one epoch" : "one leader for each epoch",
         () -> who + " is elected for " + group + " in epoch " + epoch + " after " + other);
     require(
@@ -172,9 +170,7 @@ public final class ElectionSafetyChecker implements SimulationObserver {
     PromotionCommand earlier = orders.putIfAbsent(new Term(node.group, epoch), now);
     lastOrders.putIfAbsent(new Subject(who.index, node.group), now);
     require(
-        earlier == null
-            || (earlier.node == node
-                && (earlier.leader == who || isForced(earlier.leader, node.group))),
+        earlier == null || (earlier.leader == who && earlier.node == node),
         "one promotion for each epoch",
         () -> who + " promotes " + node + " in epoch " + epoch + " after " + earlier);
   }

@@ -117,9 +117,9 @@ public final class LostMasterDrill {
     long soon = supervisor(index).localNow() + POLL_MILLIS;
     return !group.isFailingOver()
         && group.objectivelyDownSince() >= 0
-        && group.outage().stream().allMatch(m -> m.at() < soon - 3 * POLL_MILLIS)
         && (group.restraint().filter(r -> r.until() > soon).isPresent()
-            || group.eligibility().values().stream().allMatch(e -> e.exclusion().isPresent()));
+            || (group.eligibility().values().stream().allMatch(e -> e.exclusion().isPresent())
+                && group.outage().stream().allMatch(m -> m.at() < soon - 3 * POLL_MILLIS)));
   }
 
   private SimulatedSupervisor supervisor(int index) {
