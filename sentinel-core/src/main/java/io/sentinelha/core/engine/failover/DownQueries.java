@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -14,11 +15,6 @@ import java.util.Optional;
 
 /** Sends SENTINEL IS-MASTER-DOWN-BY-ADDR to the peers, to collect down reports and votes. */
 public final class DownQueries {
-
-  private static final long URGENT_MILLIS = 100;
-
-  /** After this time without agreement, queries slow down to the usual period. */
-  private static final long URGENCY_LASTS_MILLIS = 10_000;
 
   /** The minimum time between queries when a peer's query triggers one. */
   private static final long ASK_BACK_MILLIS = 30;
@@ -47,8 +43,10 @@ public final class DownQueries {
     long usual = ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     boolean undecided = !master.isObjectivelyDown() || master.failover() instanceof Electing;
     long since = master.isDown() ? master.node().health().downSince() : master.failover().since();
-    boolean young = ctx.now - since < URGENCY_LASTS_MILLIS;
-    return undecided && young ? Math.min(usual, ctx.throttle.stretch(URGENT_MILLIS)) : usual;
+    boolean young = ctx.now - since < Timings.URGENCY;
+    return undecided && young
+        ? Math.min(usual, ctx.throttle.stretch(Timings.DECISION_POLL))
+        : usual;
   }
 
   private static LinkRequest.IsDown query(
@@ -87,7 +85,7 @@ public final class DownQueries {
     boolean useful =
         master.isDown()
             && !master.isObjectivelyDown()
-            && ctx.now - master.node().health().downSince() < URGENCY_LASTS_MILLIS;
+            && ctx.now - master.node().health().downSince() < Timings.URGENCY;
     if (useful) {
       master.peerStates().stream()
           .filter(o -> !o.reportedDown())

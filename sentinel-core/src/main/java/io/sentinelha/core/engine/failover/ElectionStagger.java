@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -13,15 +14,9 @@ import java.util.Optional;
  * save its own vote and request the others, so that the first election is rarely split.
  */
 final class ElectionStagger {
-  /** For a peer that will probably not become a candidate now. */
-  private static final long SHORT_TURN_MILLIS = 15;
-
-  /** Covers a first election, in which the candidate still loads classes. */
-  private static final long TURN_MILLIS = 250;
 
   private static final long SAVES_IN_TURN = 3;
   private static final long BATCHES_IN_TURN = 6;
-  private static final long MAX_DELAY_MILLIS = 4_000;
 
   private ElectionStagger() {}
 
@@ -29,7 +24,7 @@ final class ElectionStagger {
   static long delayMillis(EngineContext ctx, MonitoredMaster master) {
     Comparator<String> order = order(master.name);
     long underLoad = Math.max(ctx.throttle.voteMillis(), BATCHES_IN_TURN * master.batchMillis());
-    long shortTurn = Math.max(SHORT_TURN_MILLIS, underLoad);
+    long shortTurn = Math.max(Timings.SHORT_TURN, underLoad);
     long turn = Math.max(turnMillis(ctx, master), underLoad);
     long turns =
         master.peerStates().stream()
@@ -37,7 +32,7 @@ final class ElectionStagger {
             .filter(peer -> order.compare(peer.peer.runId, ctx.myId) < 0)
             .mapToLong(peer -> isLikelyCandidate(ctx, master, peer) ? turn : shortTurn)
             .sum();
-    return Math.min(MAX_DELAY_MILLIS, turns);
+    return Math.min(Timings.LONGEST_STAGGER, turns);
   }
 
   /**
@@ -60,7 +55,7 @@ final class ElectionStagger {
   /** Doubles from the second split vote on. */
   private static long turnMillis(EngineContext ctx, MonitoredMaster master) {
     long saves = SAVES_IN_TURN * ctx.durability.saveMillis();
-    long turn = Math.max(TURN_MILLIS, Math.max(saves, ctx.throttle.voteMillis()));
+    long turn = Math.max(Timings.TURN, Math.max(saves, ctx.throttle.voteMillis()));
     return turn << Math.min(Math.max(0, master.candidacy.splits() - 1), 3);
   }
 

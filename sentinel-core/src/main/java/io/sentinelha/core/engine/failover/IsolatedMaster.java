@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
@@ -19,9 +20,6 @@ import java.util.List;
  */
 public final class IsolatedMaster {
 
-  private static final long INFO_PERIOD_MILLIS = 1_000;
-  private static final long INFO_VALID_MILLIS = 2_500;
-
   private IsolatedMaster() {}
 
   /** Polls the replicas of a master that refuses writes, and notes since when it is isolated. */
@@ -31,7 +29,7 @@ public final class IsolatedMaster {
     if (refusesWrites(master)) {
       master
           .replicas()
-          .forEach(r -> r.pollInfo(ctx, INFO_PERIOD_MILLIS, master.settings, deadline));
+          .forEach(r -> r.pollInfo(ctx, Timings.WATCH_POLL, master.settings, deadline));
       isIsolated =
           isResponsive(ctx, master.node())
               && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, master, r))
@@ -79,7 +77,7 @@ public final class IsolatedMaster {
   }
 
   private static boolean isResponsive(EngineContext ctx, DataNode node) {
-    return node.link.isOpen() && node.hasInfoSince(ctx.now, INFO_VALID_MILLIS);
+    return node.link.isOpen() && node.hasInfoSince(ctx.now, Timings.WATCHED_INFO_VALID);
   }
 
   /** The master lists a replica during its full sync, after which writes resume. */

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -24,12 +25,6 @@ import java.util.Optional;
  * candidate's own vote is saved before any peer is asked.
  */
 public final class LeaderElection {
-
-  /**
-   * How long to wait for a connected peer's vote. It doubles with each failed attempt, because
-   * peers save a vote before they give it and their disks may be slow.
-   */
-  private static final long VOTE_TIMEOUT_MILLIS = 1_000;
 
   private static final int MAX_DOUBLINGS = 4;
 
@@ -140,7 +135,7 @@ public final class LeaderElection {
   private static int expectedVotes(
       EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
     int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
-    long voteTimeout = ctx.throttle.stretchTimeout(VOTE_TIMEOUT_MILLIS << doublings);
+    long voteTimeout = ctx.throttle.stretchTimeout(Timings.VOTE_TIMEOUT << doublings);
     boolean isOverdue = deadline.due(ctx.now, electing.asking() + voteTimeout);
     // A switchover is not retried, and has a timeout of its own.
     boolean isSwitchover = electing.switchover().isPresent();

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
@@ -9,14 +10,15 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 /** Re-elects the current master: an election that confirms the same address in a newer epoch. */
 final class MasterReelection {
 
-  private static final long ELECTION_MILLIS = 5_000;
-
   private MasterReelection() {}
 
   static void start(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.AFFIRM_MASTER);
     Candidacy.start(
-        ctx, master, new FailoverReason.Reelection(ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
+        ctx,
+        master,
+        new FailoverReason.Reelection(
+            ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH));
   }
 
   /** The attempt ends with a new configuration that names the same master. */

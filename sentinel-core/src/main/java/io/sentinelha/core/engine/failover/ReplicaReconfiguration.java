@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
@@ -20,12 +21,6 @@ import java.util.Optional;
 
 /** The last stage of a failover: makes the other nodes replicas of the new master. */
 public final class ReplicaReconfiguration {
-
-  /** How long the peers get to learn of the new master before the former one drops its clients. */
-  private static final long PROPAGATION_MILLIS = 150;
-
-  /** A redis-sentinel does not confirm the new master, but needs no longer than this. */
-  private static final long REDIS_PROPAGATION_MILLIS = 40;
 
   private ReplicaReconfiguration() {}
 
@@ -98,7 +93,7 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage, NextDeadline deadline) {
     return master.drain() instanceof WriteDrain.Promoting
         && !master.peerStates().stream().allMatch(o -> knowsNewMaster(ctx, o, stage, deadline))
-        && !deadline.due(ctx.now, stage.since() + PROPAGATION_MILLIS);
+        && !deadline.due(ctx.now, stage.since() + Timings.PROPAGATION);
   }
 
   private static boolean knowsNewMaster(
@@ -106,7 +101,7 @@ public final class ReplicaReconfiguration {
     return peerState.isDown()
         || (peerState.peer.isSentinelHa
             ? !stage.epoch().isAfter(peerState.configEpoch)
-            : deadline.due(ctx.now, stage.since() + REDIS_PROPAGATION_MILLIS));
+            : deadline.due(ctx.now, stage.since() + Timings.REDIS_PROPAGATION));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -20,7 +21,6 @@ public final class ReplicatedWrites {
 
   private static final int SAMPLES_PER_DOWN_AFTER = 5;
   private static final long SHORTEST_PERIOD_MILLIS = 10;
-  private static final long LONGEST_PERIOD_MILLIS = 1_000;
   private static final int MAX_REPLICAS_SAMPLED = 10;
 
   private ReplicatedWrites() {}
@@ -32,7 +32,7 @@ public final class ReplicatedWrites {
       return;
     }
     long share = master.settings.downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
-    long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(LONGEST_PERIOD_MILLIS, share));
+    long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(Timings.WATCH_POLL, share));
     for (DataNode replica : connectedReplicas(master)) {
       replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings, deadline);
       if (receivesWrites(ctx, master, replica)) {

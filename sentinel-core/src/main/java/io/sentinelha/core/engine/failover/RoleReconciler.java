@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -22,14 +23,6 @@ public final class RoleReconciler {
   // Redis Sentinel's factors.
   private static final int HELLOS_BEFORE_CORRECTION = 4;
   private static final int INFOS_WHILE_SANE = 2;
-
-  /**
-   * By then every supervisor has seen a role change, since such a node is polled every second. A
-   * leader's hello would reflect a promotion, and the next supervisor may repeat a correction.
-   */
-  private static final long ROLE_SEEN_MILLIS = 1_500;
-
-  private static final long PAUSE_MILLIS = 3_000;
 
   private RoleReconciler() {}
 
@@ -61,7 +54,7 @@ public final class RoleReconciler {
         master.isObjectivelyDown() || master.hasMajority(o -> o.peer.isSentinelHa && !o.isDown());
     return !master.isIdle()
         || (mayBeAgreed
-            && ctx.now < master.node().health().downSince() + PAUSE_MILLIS / 2
+            && ctx.now < master.node().health().downSince() + Timings.STALE_MASTER_PAUSE / 2
             && FailoverInhibitors.of(ctx, master).isEmpty());
   }
 
@@ -112,7 +105,7 @@ public final class RoleReconciler {
         master.votes.epoch().isAfter(master.configEpoch)
             && !EngineTime.passed(ctx.now, master.votedAt, usualWait);
     boolean isDue =
-        isStable || (isBack && isConfirmedSince(master, node.role().since() + ROLE_SEEN_MILLIS));
+        isStable || (isBack && isConfirmedSince(master, node.role().since() + Timings.ROLE_SEEN));
     correct(ctx, master, node, isDue && !expectsSwitch, EventName.CONVERT_TO_SLAVE);
   }
 
@@ -131,7 +124,9 @@ public final class RoleReconciler {
     long fencedIn = node.info().fencedIn();
     boolean isLeftOver = fencedIn != 0 && fencedIn < master.configEpoch.value();
     long wait =
-        master.isLastLeaderDown() || isLeftOver ? Math.min(usualWait, ROLE_SEEN_MILLIS) : usualWait;
+        master.isLastLeaderDown() || isLeftOver
+            ? Math.min(usualWait, Timings.ROLE_SEEN)
+            : usualWait;
     return node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
   }
 
@@ -151,7 +146,7 @@ public final class RoleReconciler {
   private static boolean isMyTurn(EngineContext ctx, MonitoredMaster master, DataNode node) {
     long needed = Math.max(node.roleRetry.neededSince(ctx.now), node.info().lastLoadingAt());
     return !node.info().isLoading()
-        && ctx.now >= needed + master.peersAhead() * ROLE_SEEN_MILLIS
+        && ctx.now >= needed + master.peersAhead() * Timings.ROLE_SEEN
         && node.roleRetry.isDue(ctx.now);
   }
 
@@ -165,13 +160,17 @@ public final class RoleReconciler {
 
   /** Starts or renews the pause of a node whose writes would be discarded. */
   private static void pause(EngineContext ctx, MonitoredMaster master, DataNode node) {
-    if (EngineTime.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2)
+    if (EngineTime.passed(
+            ctx.now,
+            node.pausedUntil() - Timings.STALE_MASTER_PAUSE,
+            Timings.STALE_MASTER_PAUSE / 2)
         && node.link.canSend(1)) {
       boolean isFirst = node.pausedUntil() == EngineTime.NEVER;
-      node.pauseUntil(ctx.now + PAUSE_MILLIS);
+      node.pauseUntil(ctx.now + Timings.STALE_MASTER_PAUSE);
       // Clients are disconnected only once, and only when there is another master to find.
       boolean disconnectsClients = isFirst && master.peersAhead() == 0 && node != master.node();
-      master.send(node, new LinkRequest.PauseWrites(PAUSE_MILLIS, disconnectsClients));
+      master.send(
+          node, new LinkRequest.PauseWrites(Timings.STALE_MASTER_PAUSE, disconnectsClients));
       if (isFirst) {
         master.events.publish(EventName.FENCE, node);
       }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import java.util.Optional;
@@ -8,23 +9,17 @@ import java.util.Optional;
 /** Decides whether the leader should wait for better information before it selects a replica. */
 final class SelectionDelay {
 
-  /** How long to wait for an INFO from each replica that is newer than the election. */
-  private static final long FRESH_INFO_MILLIS = 100;
-
-  /** How long a busy replica may need to apply the dead master's last writes. */
-  private static final long DRAIN_MILLIS = 500;
-
   private SelectionDelay() {}
 
   /** Whether fresher INFO replies are expected soon. */
   static boolean awaitsFreshInfo(
       Selecting selecting, SelectionContext selection, NextDeadline deadline) {
     long now = selection.now();
-    boolean mayWait = !deadline.due(now, selecting.since() + FRESH_INFO_MILLIS);
+    boolean mayWait = !deadline.due(now, selecting.since() + Timings.DECISION_POLL);
     if (mayWait && isInfoMissing(selecting.began(), selection)) {
       return true;
     }
-    boolean mayDrain = !deadline.due(now, selecting.since() + DRAIN_MILLIS);
+    boolean mayDrain = !deadline.due(now, selecting.since() + Timings.STREAM_END);
     return mayDrain && selection.masterState().isGone() && isAnyReplicaDraining(selection);
   }
 

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -22,9 +23,6 @@ import java.util.Optional;
  * resumes writes on the old master.
  */
 public final class Switchover {
-
-  /** How long it may take when no operator gave a timeout. */
-  private static final long UNATTENDED_MILLIS = 5_000;
 
   private Switchover() {}
 
@@ -52,13 +50,18 @@ public final class Switchover {
     }
     master.node().hello.sendNow(); // Without a hello, the master asks the next supervisor.
     begin(
-        ctx, master, 0, Optional.empty(), UNATTENDED_MILLIS, " reason=\"the master is stopping\"");
+        ctx,
+        master,
+        0,
+        Optional.empty(),
+        Timings.UNATTENDED_SWITCH,
+        " reason=\"the master is stopping\"");
   }
 
   /** Starts the switchover of a {@link Failback}, which has already checked the target. */
   static void failBack(EngineContext ctx, MonitoredMaster master, DataNode to) {
     String details = " to " + master.events.words(to.address) + " reason=\"failback\"";
-    begin(ctx, master, 0, Optional.of(to.address), UNATTENDED_MILLIS, details);
+    begin(ctx, master, 0, Optional.of(to.address), Timings.UNATTENDED_SWITCH, details);
   }
 
   private static void begin(

@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
@@ -25,14 +26,6 @@ import java.util.stream.Stream;
  */
 public final class SwitchoverRecovery {
 
-  private static final long POLL_MILLIS = 100;
-
-  /** A working leader has demoted the old master by then. */
-  private static final long FINISH_MILLIS = 400;
-
-  /** A switchover without a result after this time was aborted. */
-  private static final long EXPIRY_MILLIS = 30_000;
-
   private SwitchoverRecovery() {}
 
   /** This supervisor voted for the failover of a master that it sees as up. */
@@ -50,12 +43,12 @@ public final class SwitchoverRecovery {
     boolean isOutdated =
         !master.votes.epoch().equals(vote.epoch())
             || master.configEpoch.isAfter(vote.epoch())
-            || ctx.now > master.votedAt + EXPIRY_MILLIS;
+            || ctx.now > master.votedAt + Timings.SWITCH_FORGOTTEN;
     if (isOutdated) {
       master.endSwitchoverVote();
       return;
     }
-    deadline.at(ctx.now + POLL_MILLIS);
+    deadline.at(ctx.now + Timings.DECISION_POLL);
     if (!master.isIdle() || master.isDown()) {
       return;
     }
@@ -82,7 +75,7 @@ public final class SwitchoverRecovery {
         .filter(link -> link.isSilent())
         .filter(
             link -> {
-              long timeout = WritePause.millis(master) / 2 + 2 * POLL_MILLIS * before;
+              long timeout = WritePause.millis(master) / 2 + 2 * Timings.DECISION_POLL * before;
               return Math.min(link.silence(ctx.now), ctx.now - master.votedAt) > timeout;
             })
         .isPresent();
@@ -90,7 +83,7 @@ public final class SwitchoverRecovery {
 
   private static void reelectMaster(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
-    if (!node.hasInfoSince(ctx.now, POLL_MILLIS)) {
+    if (!node.hasInfoSince(ctx.now, Timings.DECISION_POLL)) {
       node.scheduleInfo(); // The leader may have got further than it announced.
     } else if (node.role().reported() == Role.PRIMARY && ctx.mayLead()) {
       MasterReelection.start(ctx, master);
@@ -104,7 +97,7 @@ public final class SwitchoverRecovery {
       return;
     }
     DataNode former = found.get();
-    long due = master.movedAt + FINISH_MILLIS;
+    long due = master.movedAt + Timings.DEMOTED;
     if (ctx.now < due) {
       return;
     }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
@@ -13,8 +14,6 @@ import java.util.Optional;
 public final class CandidacySchedule {
 
   private static final long VIEW_CHANGE_MILLIS = 1_500;
-  private static final long RETRY_BASE_MILLIS = 500;
-  private static final long RETRY_MAX_MILLIS = 30_000;
   private static final long FAILOVER_TIMEOUTS_WITHOUT_REPLICA = 2;
 
   private long plannedAt = EngineTime.NEVER;
@@ -131,8 +130,8 @@ public final class CandidacySchedule {
 
   /** Backs off after a failed attempt. */
   public void failed(EngineContext ctx, long failoverTimeout) {
-    long longest = Math.min(failoverTimeout, RETRY_MAX_MILLIS);
-    long delay = Math.min(longest, RETRY_BASE_MILLIS << Math.min(failures, 10));
+    long longest = Math.min(failoverTimeout, Timings.LONGEST_RETRY);
+    long delay = Math.min(longest, Timings.FIRST_RETRY << Math.min(failures, 10));
     failures++;
     notBefore = ctx.now + delay + ctx.random.nextLong(delay / 2 + 1);
   }

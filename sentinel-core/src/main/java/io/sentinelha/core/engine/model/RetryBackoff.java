@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineTime;
 
 /**
@@ -9,8 +10,6 @@ import io.sentinelha.core.engine.context.EngineTime;
  */
 public final class RetryBackoff {
 
-  private static final long FIRST_DELAY_MILLIS = 2_000;
-  private static final long MAX_DELAY_MILLIS = 60_000;
   private static final int DOUBLINGS = 5;
 
   private long neededAt = EngineTime.NEVER;
@@ -18,8 +17,8 @@ public final class RetryBackoff {
   private int attempts;
 
   public boolean isDue(long now) {
-    long pause = FIRST_DELAY_MILLIS << Math.min(Math.max(0, attempts - 1), DOUBLINGS);
-    return EngineTime.passed(now, sentAt, Math.min(MAX_DELAY_MILLIS, pause));
+    long pause = Timings.FIRST_CORRECTION_RETRY << Math.min(Math.max(0, attempts - 1), DOUBLINGS);
+    return EngineTime.passed(now, sentAt, Math.min(Timings.LONGEST_CORRECTION_RETRY, pause));
   }
 
   /** Since when the correction has been needed; the first call starts the timer. */

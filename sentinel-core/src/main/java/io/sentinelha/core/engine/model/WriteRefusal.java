@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineTime;
 
 /**
@@ -20,9 +21,6 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
   private static final WriteRefusal UNGUARDED =
       new WriteRefusal(EngineTime.NEVER, EngineTime.NEVER, true);
 
-  /** Replicas reconnect and acknowledge once a second. Longer than an INFO reply is valid. */
-  private static final long SHORTEST_ISOLATION_MILLIS = 3_000;
-
   /** Applies the master's INFO reply. */
   public WriteRefusal updatedBy(LastInfo master) {
     if (master.goodReplicas() != 0) {
@@ -40,7 +38,7 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
   boolean isIsolationConfirmed(PrimarySettings settings, long infoAt) {
     return isolatedSince != EngineTime.NEVER
         && infoAt
-            >= isolatedSince + Math.max(SHORTEST_ISOLATION_MILLIS, settings.downAfterMillis());
+            >= isolatedSince + Math.max(Timings.SHORTEST_ISOLATION, settings.downAfterMillis());
   }
 
   /**
@@ -51,7 +49,7 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
   public long excusedMillis(PrimarySettings settings, long now) {
     Guard guard = settings.enforcedGuard();
     return isActive() && guard.isOn()
-        ? now - since + 1_000L * guard.maxLagSeconds() + SHORTEST_ISOLATION_MILLIS
+        ? now - since + 1_000L * guard.maxLagSeconds() + Timings.SHORTEST_ISOLATION
         : 0;
   }
 

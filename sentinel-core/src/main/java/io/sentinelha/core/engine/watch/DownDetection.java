@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -29,9 +30,6 @@ public final class DownDetection {
 
   private static final int INFOS_AS_REPLICA = 2;
   private static final int MAX_POLLED_EARLY = 100;
-
-  /** A confirmed master must report the replica role twice, and this long, before it is down. */
-  private static final long ROLE_CONFIRMED_MILLIS = 1_000;
 
   private DownDetection() {}
 
@@ -149,7 +147,7 @@ public final class DownDetection {
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     long wait =
         node.role().wasMaster() && !master.topology.hasOutsideMaster()
-            ? ROLE_CONFIRMED_MILLIS
+            ? Timings.WATCH_POLL
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
     return deadline.due(ctx.now, node.role().since() + wait)
         && node.info().receivedAt() > node.role().since();

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -18,15 +19,13 @@ import java.util.List;
  */
 public final class GuardEnforcer {
 
-  private static final long PERIOD_MILLIS = 1_000;
-
   private GuardEnforcer() {}
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
     for (DataNode node : master.settings.isLossless() ? master.nodes() : List.of(master.node())) {
       long readAt = node.guardPoll().readAt();
       long period =
-          node == master.node() ? PERIOD_MILLIS : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
+          node == master.node() ? Timings.WATCH_POLL : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
       if (applies(master, node)
           && !node.guardPoll().inFlight()
           && node.link.canSend(1)
@@ -55,7 +54,7 @@ public final class GuardEnforcer {
       return;
     }
     if (node.guardPoll().fixedAt() != EngineTime.NEVER
-        && ctx.now < node.guardPoll().fixedAt() + PERIOD_MILLIS) {
+        && ctx.now < node.guardPoll().fixedAt() + Timings.WATCH_POLL) {
       return; // The last correction had no effect; retry at most once per period.
     }
     master.send(node, new LinkRequest.SetGuard(wanted));

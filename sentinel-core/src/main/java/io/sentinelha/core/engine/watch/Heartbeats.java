@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -22,10 +23,6 @@ import java.util.Optional;
 
 /** Maintains the connections to nodes and peers, and sends the periodic PING, INFO and hellos. */
 public final class Heartbeats {
-
-  private static final long INFO_URGENT_MILLIS = 1_000;
-  private static final long INFO_RECONFIGURING_MILLIS = 100;
-  private static final long INFO_PROMOTING_MILLIS = 15;
 
   /** How long a newly announced master may still be unknown to some supervisors. */
   private static final long PROPAGATION_MILLIS = 1_000;
@@ -128,27 +125,27 @@ public final class Heartbeats {
   private long infoPeriod(MonitoredMaster master, DataNode node) {
     long usual = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     if (master.drain() instanceof WriteDrain.CatchingUp) {
-      return INFO_PROMOTING_MILLIS; // Writes are paused meanwhile.
+      return Timings.PROMOTION_POLL; // Writes are paused meanwhile.
     }
     if (master.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
-      return INFO_PROMOTING_MILLIS;
+      return Timings.PROMOTION_POLL;
     }
     if (node == master.node()) {
       boolean wasJustAnnounced =
           master.quietUntil != EngineTime.NEVER && ctx.now < master.quietUntil + PROPAGATION_MILLIS;
       if (wasJustAnnounced) {
         // A redis-sentinel may undo a switch that it has not seen.
-        return INFO_RECONFIGURING_MILLIS;
+        return Timings.DECISION_POLL;
       }
       boolean urgent =
           master.settings.enforcedGuard().isOn() || node.role().reported() == Role.REPLICA;
-      return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;
+      return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
     }
     if (node.task().reconfiguration().isUnderWay() || node.pausedUntil() > ctx.now) {
-      return INFO_RECONFIGURING_MILLIS;
+      return Timings.DECISION_POLL;
     }
     if (master.failover() instanceof Failover.Selecting) {
-      return Math.max(INFO_RECONFIGURING_MILLIS, master.replicas().size());
+      return Math.max(Timings.DECISION_POLL, master.replicas().size());
     }
     boolean urgent =
         master.isDown()
@@ -158,6 +155,6 @@ public final class Heartbeats {
             || LosslessMaintenance.isAwaited(master, node)
             || (node.info().receivedAt() != EngineTime.NEVER && !node.info().replicationUp())
             || node.role().reported() == Role.PRIMARY;
-    return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;
+    return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
   }
 }

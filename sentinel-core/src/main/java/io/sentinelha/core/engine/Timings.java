@@ -1,0 +1,85 @@
+package io.sentinelha.core.engine;
+
+/**
+ * The fixed times of a failover on stock servers, in milliseconds, and how they depend on each
+ * other. Operators set the rest, in {@link PrimarySettings} and {@link TunablePeriod}. No time here
+ * makes an election safe; epochs do.
+ */
+public final class Timings {
+
+  // How often a node or a peer is asked.
+
+  /** While clients wait for a promotion, or for a replica to catch up. */
+  public static final long PROMOTION_POLL = 15;
+
+  /** While a decision waits for the reply. */
+  public static final long DECISION_POLL = 100;
+
+  /** While a node is in an unusual state, and for a guarded master. */
+  public static final long WATCH_POLL = 1_000;
+
+  /** After this long without agreement, peers are asked at the usual period again. */
+  public static final long URGENCY = 10 * WATCH_POLL;
+
+  // What follows from watching a node.
+
+  /** A leader's hello reflects a promotion by then, and every supervisor has seen the new role. */
+  public static final long ROLE_SEEN = 3 * WATCH_POLL / 2;
+
+  /** One late reply does not make a watched node's INFO too old. */
+  public static final long WATCHED_INFO_VALID = 5 * WATCH_POLL / 2;
+
+  /** Longer than an INFO is valid, so that a dead replica does not count as cut off. */
+  public static final long SHORTEST_ISOLATION = WATCHED_INFO_VALID + WATCH_POLL / 2;
+
+  /** The pause of a master whose writes would be discarded. It is renewed when half has passed. */
+  public static final long STALE_MASTER_PAUSE = 2 * ROLE_SEEN;
+
+  // The election.
+
+  /** A peer's turn to be the candidate. It covers a first election, which still loads classes. */
+  public static final long TURN = 250;
+
+  /** The turn of a peer that will probably not become a candidate now. */
+  public static final long SHORT_TURN = 15;
+
+  /** All turns together. */
+  public static final long LONGEST_STAGGER = 16 * TURN;
+
+  /** The wait for a connected peer's vote. It doubles with each failure, for slow disks. */
+  public static final long VOTE_TIMEOUT = 4 * TURN;
+
+  /** The first delay after a failed attempt. It doubles up to {@link #LONGEST_RETRY}. */
+  public static final long FIRST_RETRY = 2 * TURN;
+
+  public static final long LONGEST_RETRY = 30_000;
+
+  // The choice and the switch.
+
+  /** How long a busy replica may need to apply a dead master's last writes. */
+  public static final long STREAM_END = 5 * DECISION_POLL;
+
+  /** How long the peers get to learn of the new master before the former one drops its clients. */
+  public static final long PROPAGATION = 150;
+
+  /** A redis-sentinel does not confirm the new master, but needs no longer than this. */
+  public static final long REDIS_PROPAGATION = 40;
+
+  /** A working leader has demoted the former master by then, so a voter may step in. */
+  public static final long DEMOTED = PROPAGATION + TURN;
+
+  /** The timeout of a switchover or re-election that no operator requested. */
+  public static final long UNATTENDED_SWITCH = 5_000;
+
+  /** A voter takes a switchover without a result for aborted after this time. */
+  public static final long SWITCH_FORGOTTEN = 6 * UNATTENDED_SWITCH;
+
+  // Corrections of a role.
+
+  /** The first delay before one is repeated, by when its effect has been seen. It doubles. */
+  public static final long FIRST_CORRECTION_RETRY = 2 * WATCH_POLL;
+
+  public static final long LONGEST_CORRECTION_RETRY = 60_000;
+
+  private Timings() {}
+}
