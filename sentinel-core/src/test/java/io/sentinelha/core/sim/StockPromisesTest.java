@@ -415,13 +415,30 @@ final class StockPromisesTest {
   }
 
   @Test
+  void aFormerMasterIsNotUnrelatedBecauseANewReplicaHasAttachedToIt() {
+    SimulatedDataServer former = start(1, SETTINGS);
+    former.isAppendOnly = true;
+    world.run(11_000);
+    former.kill();
+    awaitMaster(world.data(2), FAILOVER_MILLIS);
+    world.supervisors().forEach(s -> world.network.cut(s, former));
+    world.addGroup("template", 0);
+    world.dataOf("template").get(0).replicaOf(Optional.of(former.address));
+    former.restart();
+    world.run(3_000);
+    world.network.heal();
+
+    world.runUntil("it is a replica", former::isLinked, 20_000);
+  }
+
+  @Test
   void aReplicaThatForgotItsMasterIsNotUnrelatedBecauseOfItsOwnReplica() {
     start(1, SETTINGS);
     SimulatedDataServer replica = world.data(2);
+    replica.isAppendOnly = true;
+    world.run(11_000);
     world.addGroup("chained", 0);
     world.dataOf("chained").get(0).replicaOf(Optional.of(replica.address));
-    world.run(11_000);
-    replica.isAppendOnly = true;
     replica.kill();
     replica.forgetMaster();
     replica.restart();

@@ -14,7 +14,6 @@ import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -63,9 +62,6 @@ public final class DataNode {
 
   /** Whether it was ever the group's master, so that clients may still write to its address. */
   boolean hasBeenMaster;
-
-  /** The replicas that it had as a replica of the group, which return when it restarts. */
-  List<Endpoint> subReplicas = List.of();
 
   /** Whether it holds data of the group that the master has never received. */
   boolean holdsOnlyCopy;
@@ -437,7 +433,7 @@ public final class DataNode {
     awaitsRepointing = archive.flag(awaitsRepointing);
     affiliation = archive.value(Affiliation.class, affiliation);
     hasBeenMaster = archive.flag(hasBeenMaster);
-    subReplicas = archive.list(Endpoint.class, subReplicas);
+
     holdsOnlyCopy = archive.flag(holdsOnlyCopy);
     leftAlone = archive.optional(LeftAlone.class, leftAlone);
     link.checkpoint(archive);

@@ -183,9 +183,7 @@ public final class Topology {
       node.affiliation =
           node.affiliation.updatedBy(info, isRelated, isLinkedOutside(node), node.hasBeenMaster);
     }
-    if (node.affiliation == Affiliation.MEMBER && info.isLinked()) {
-      node.subReplicas = info.attached();
-    }
+
     if (info.replicationUp() && node.data().hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
     }
@@ -208,7 +206,7 @@ public final class Topology {
     boolean hasJustLoaded = before.isLoading() || !before.runId().equals(node.info().runId());
     return (node.affiliation == Affiliation.NEWCOMER
             && hasJustLoaded
-            && node.data().sharesIdWith(before.data()))
+            && node.data().mayBeReloadOf(before.data()))
         || (node.info().isReplica() && node.followsMaster())
         || node.data().sharesIdWith(master.data());
   }
@@ -219,7 +217,7 @@ public final class Topology {
         info.isReplica()
             ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
             : info.attached().stream();
-    return linked.anyMatch(at -> !has(at) && !node.subReplicas.contains(at));
+    return linked.anyMatch(at -> !has(at));
   }
 
   /** Before a group's first failover, no replica's address has been the master's. */
