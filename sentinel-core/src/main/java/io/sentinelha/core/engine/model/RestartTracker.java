@@ -122,15 +122,13 @@ public final class RestartTracker {
         && (hasMore(data, start.get()) || hasMore(data, master));
   }
 
-  /** Pings and hellos move the offset too, so even a complete snapshot is behind the replicas. */
+  /** Pings, hellos and messages move the offset too, so even a complete snapshot is behind. */
   private boolean mayLackOnlyHeartbeats(NodeData loaded, NodeData replica, WriteProgress writes) {
-    boolean wasIdle = last.wasSaved && writes.writtenBy() <= last.at;
     long snapshot = loaded.inheritedOffset();
-    boolean hasJustSaved =
-        loaded.hasForked()
-            && snapshot >= last.data.offset()
-            && replica.offset() - snapshot <= last.heartbeatBytes;
-    return (wasIdle || hasJustSaved)
+    boolean hasSavedSince = loaded.hasForked() && snapshot >= last.data.offset();
+    boolean wasIdle = (last.wasSaved || hasSavedSince) && writes.writtenBy() <= last.at;
+    boolean isClose = hasSavedSince && replica.offset() - snapshot <= last.heartbeatBytes;
+    return (wasIdle || isClose)
         && loaded.keys().orElse(0) + loaded.stats().dropped() >= replica.keys().orElse(0);
   }
 

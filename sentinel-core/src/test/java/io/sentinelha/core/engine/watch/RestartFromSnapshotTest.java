@@ -59,8 +59,14 @@ final class RestartFromSnapshotTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5150, 50, false", "5150, 51, true", "9000, 50, true"})
-  void aSnapshotSinceTheLastInfoMayLackOnlyHeartbeats(long offset, int keys, boolean isDown) {
+  @CsvSource({
+    "5150, 100, 50, false",
+    "5150, 100, 51, true",
+    "9000, 100, 50, true",
+    "9000, 7, 50, false"
+  })
+  void aSnapshotSinceTheLastInfoMayLackOnlyHeartbeats(
+      long offset, int changes, int keys, boolean isDown) {
     subject.connect(EngineFixture.MASTER);
     masterReports(
         "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:7");
@@ -70,7 +76,7 @@ final class RestartFromSnapshotTest {
 
     masterReports(
         "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:5000\r\nsecond_repl_offset:5001");
-    replicaReports("down", offset, 100, keys);
+    replicaReports("down", offset, changes, keys);
 
     assertThat(subject.master().node().isDown()).isEqualTo(isDown);
   }
