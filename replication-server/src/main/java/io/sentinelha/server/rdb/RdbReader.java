@@ -7,9 +7,15 @@ import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Parses a complete RDB file and passes its content to an {@link RdbVisitor}. */
 public final class RdbReader {
+
+  private static final Logger log = LoggerFactory.getLogger(RdbReader.class);
+  private static final String MODULE_CHARACTERS =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
   private final RdbInput in;
   private final RdbValueReader values;
@@ -96,7 +102,10 @@ public final class RdbReader {
 
   /** Skips a module's auxiliary data: typed values, terminated by type 0. */
   private void skipModule() throws IOException {
-    in.length();
+    log.warn(
+        "The data of the module {}, such as index definitions, is not loaded and will not be"
+            + " saved, because this server has no modules. Keep the file if you need that data",
+        moduleName(in.length()));
     in.length();
     in.length();
     for (long kind = in.length(); kind != 0; kind = in.length()) {
@@ -108,6 +117,15 @@ public final class RdbReader {
         default -> throw in.corrupt("unknown opcode in module data: " + kind);
       }
     }
+  }
+
+  /** A module's ID has nine characters of six bits, and then ten bits for its version. */
+  private static String moduleName(long id) {
+    StringBuilder name = new StringBuilder();
+    for (int shift = Long.SIZE - 6; shift >= 10; shift -= 6) {
+      name.append(MODULE_CHARACTERS.charAt((int) (id >>> shift) & 63));
+    }
+    return name.toString();
   }
 
   private void checkSum() throws IOException {
