@@ -5,6 +5,7 @@ import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.Supervision;
 import io.sentinelha.resp.server.ListenException;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
@@ -68,6 +69,12 @@ final class ServerCommand implements Callable<Integer> {
           Version.text(),
           ProcessHandle.current().pid(),
           server.port());
+      MemoryShares shares = MemoryShares.OF_PROCESS;
+      log.info(
+          "Memory: at most {} MB of data, in a heap of {} MB and {} MB of direct memory",
+          shares.dataset() >> 20,
+          shares.heap() >> 20,
+          shares.direct() >> 20);
       pidFile.path().ifPresent(path -> log.debug("The process id is in {}", path));
 
       SystemdNotifier systemd = SystemdNotifier.of(supervision(config));

@@ -7,6 +7,7 @@ import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Dispatcher;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.ServerIdentity;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.ServerClock;
 import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.server.keyspace.AccessClock;
@@ -101,7 +102,7 @@ public final class DataEngine extends CommandServer {
     super(clock, random, scheduler, stats);
     this.stats = stats;
     this.encodingLimits = new EncodingLimits(random);
-    PagePool pages = new PagePool();
+    PagePool pages = new PagePool(MemoryShares.OF_PROCESS.directPages());
     this.databases = new Databases(pages, encodingLimits, random);
     clients().onClose(this::releaseClient);
     DataCommandRegistry registry = new DataCommandRegistry(this, registry());
@@ -272,7 +273,7 @@ public final class DataEngine extends CommandServer {
 
   /** The estimated size of all data, in bytes. */
   public long usedMemory() {
-    return memory.used();
+    return memory.used() + memory.notCountedForEviction();
   }
 
   /** The number of changes not yet saved to the RDB file. */

@@ -7,6 +7,7 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.OutputGate;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.keyspace.DataSession;
@@ -23,10 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoryBudget {
 
-  private static final long MAX_BYTES = Runtime.getRuntime().maxMemory();
-
-  /** Unsent replies share direct memory with small values. The rest is for reads and files. */
-  private static final long DIRECT_BYTES = MAX_BYTES - MAX_BYTES / 16 - (4 << 20);
+  private static final MemoryShares SHARES = MemoryShares.OF_PROCESS;
 
   /** An argument's framing, and its share of the objects that a command makes of it. */
   private static final long ARGUMENT_BYTES = 40;
@@ -213,7 +211,7 @@ final class MemoryBudget {
     outputCredit -= bytes;
     if (outputCredit < 0) {
       long used = engine.memory().pages().allocatedBytes() + engine.clients().outputBytes();
-      outputCredit = Math.min(DIRECT_BYTES - used - bytes, MAX_BYTES / 64);
+      outputCredit = Math.min(SHARES.pagesAndOutput() - used - bytes, SHARES.direct() / 64);
     }
     return outputCredit >= 0;
   }

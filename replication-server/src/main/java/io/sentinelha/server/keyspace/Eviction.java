@@ -11,6 +11,7 @@ import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.observe.LatencyMonitor;
@@ -19,12 +20,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Enforces {@code maxmemory} and the JVM's memory limit. Before a command runs, it evicts sampled
  * keys for a bounded time; any remaining work continues between commands.
  */
 public final class Eviction {
+
+  private static final Logger log = LoggerFactory.getLogger(Eviction.class);
 
   private static final CommandError OOM =
       CommandError.of("OOM command not allowed when used memory > 'maxmemory'.");
@@ -38,6 +43,9 @@ public final class Eviction {
   /** Keys evicted between two checks of the time budget. */
   private static final int KEYS_PER_TIME_CHECK = 16;
 
+  /** In a small heap, the JVM's own objects are a large part of what the data leaves. */
+  private static final long MIN_MARGIN = 8 << 20;
+
   private final CommandServer server;
   private final CommandExecution executor;
   private final Databases databases;
@@ -45,11 +53,7 @@ public final class Eviction {
   private final BlockedClients blocking;
   private final LatencyMonitor latency;
 
-  /**
-   * The dataset's share of -Xmx, which also limits direct memory. The garbage collector, snapshots
-   * and replies need the rest.
-   */
-  private final long heapBytes = Runtime.getRuntime().maxMemory() / 4 * 3;
+  private final long heapBytes = MemoryShares.OF_PROCESS.dataset();
 
   /** The OOM error for the running command; null if memory is sufficient. */
   private @Nullable CommandError oomError;
@@ -118,6 +122,13 @@ public final class Eviction {
     maxmemory.onChange(
         () -> {
           guard.set(true);
+          if (isLimitLowered()) {
+            log.warn(
+                "maxmemory is {} MB, but at most {} MB of data fit, so that limit applies."
+                    + " Give the server more memory, or lower maxmemory",
+                maxmemory.value() >> 20,
+                heapBytes >> 20);
+          }
           scheduleEviction();
         });
   }
@@ -128,9 +139,16 @@ public final class Eviction {
     pool.clear();
   }
 
-  /** In bytes; 0 for no limit. */
+  /** The maxmemory in effect, in bytes; 0 for none. */
   public long limit() {
-    return maxmemory.value();
+    // Eviction lags behind the writes, so it must begin before they are refused.
+    long margin = policy == EvictionPolicy.NOEVICTION ? 0 : Math.max(heapBytes / 16, MIN_MARGIN);
+    return Math.min(maxmemory.value(), heapBytes - margin);
+  }
+
+  /** Whether maxmemory is set higher than the data set can grow. */
+  public boolean isLimitLowered() {
+    return maxmemory.value() > heapBytes;
   }
 
   public AccessClock accessClock() {
@@ -213,7 +231,7 @@ public final class Eviction {
   }
 
   private boolean isOverLimit() {
-    long limit = maxmemory.value();
+    long limit = limit();
     return limit > 0 && memory.used() > limit;
   }
 

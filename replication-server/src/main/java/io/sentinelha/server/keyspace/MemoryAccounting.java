@@ -2,6 +2,7 @@ package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.server.store.arena.PagePool;
+import java.util.function.LongSupplier;
 
 /** Estimates the memory used by the dataset and by clients, and releases spare pages. */
 public final class MemoryAccounting {
@@ -15,6 +16,7 @@ public final class MemoryAccounting {
 
   private long clientBytes;
   private long peak;
+  private LongSupplier replicationBytes = () -> 0;
 
   public MemoryAccounting(CommandServer server, Databases databases, PagePool pages) {
     this.server = server;
@@ -34,6 +36,15 @@ public final class MemoryAccounting {
       used += db.bytes() + db.keys().memory();
     }
     return used;
+  }
+
+  public void replicationBytes(LongSupplier bytes) {
+    replicationBytes = bytes;
+  }
+
+  /** The replication stream. Evicting keys for its sake would only make it longer. */
+  public long notCountedForEviction() {
+    return replicationBytes.getAsLong();
   }
 
   /** Bytes of keys and values without the tables. */

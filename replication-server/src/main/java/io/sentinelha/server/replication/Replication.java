@@ -80,6 +80,7 @@ public final class Replication implements CommandFamily {
     CoordinatedFailover failover = upstream.failover();
     this.upstream = upstream;
     settings.backlogSize.onChange(stream::trim);
+    engine.memory().replicationBytes(stream::length);
     registry
         .table(Replication.class, "replication.txt")
         .on("failover", failover::failover)

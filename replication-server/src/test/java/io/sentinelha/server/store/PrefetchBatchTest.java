@@ -16,7 +16,7 @@ final class PrefetchBatchTest {
   private final Keyspace keys =
       new Keyspace(
           SipHash.seeded(new SplittableRandom(1)),
-          new PagePool(),
+          new PagePool(Long.MAX_VALUE),
           new EncodingLimits(new SplittableRandom(1)));
 
   @Test

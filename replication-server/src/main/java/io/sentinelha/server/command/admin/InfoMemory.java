@@ -1,5 +1,6 @@
 package io.sentinelha.server.command.admin;
 
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
@@ -65,6 +66,7 @@ final class InfoMemory implements InfoFieldProvider {
     line.accept("mem_cluster_links", 0);
     line.accept("mem_allocator", "jvm");
     line.accept("java_heap_max", heap.maxMemory());
+    line.accept("java_dataset_max", MemoryShares.OF_PROCESS.dataset());
     line.constants(
         """
         active_defrag_running:0

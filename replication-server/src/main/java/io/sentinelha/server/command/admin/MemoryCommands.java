@@ -92,12 +92,11 @@ final class MemoryCommands {
           "Peak memory usage was much higher than current usage. The JVM returns memory to the"
               + " operating system only after garbage collection.");
     }
-    long maxHeap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getMax();
-    if (engine.eviction().limit() > maxHeap / 10 * 9) {
+    if (engine.eviction().isLimitLowered()) {
       found.add(
-          "maxmemory is near or above the maximum Java heap size ("
-              + InfoSections.human(maxHeap)
-              + "): the heap would fill up first. Raise -Xmx or lower maxmemory.");
+          "maxmemory is above the largest data set that fits, so a limit of "
+              + InfoSections.human(engine.eviction().limit())
+              + " applies. Raise -Xmx or lower maxmemory.");
     }
     if (engine.memory().clients() > used / 2) {
       found.add("Client buffers use most of the memory. Run CLIENT LIST to find the largest.");

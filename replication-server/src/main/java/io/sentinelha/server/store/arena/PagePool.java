@@ -9,19 +9,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pool of off-heap pages for all arenas of a server. Returned pages are reused or released
- * gradually. Thread-safe, because a background thread fills arenas during a full sync.
+ * The pool of pages for all arenas of a server. They are off-heap up to a limit, and on the heap
+ * beyond it, so that small and large values draw on one allowance. Returned pages are reused or
+ * released gradually. Thread-safe, because a background thread fills arenas during a full sync.
  */
 public final class PagePool {
-  /** Slightly under 512 KiB, to leave space for malloc's header. */
+  /** Slightly under 512 KiB, to leave space for malloc's or the array's header. */
   static final int BYTES = (512 << 10) - 64;
 
   private static final Consumer<ByteBuffer> FREE = freeing();
 
   private final ArrayDeque<ByteBuffer> spare = new ArrayDeque<>();
+  private final long directLimit;
   private long allocatedBytes;
 
-  /** Bytes taken from the system, spare pages included. */
+  public PagePool(long directLimit) {
+    this.directLimit = directLimit;
+  }
+
+  /** Bytes of off-heap pages, spare pages included. */
   public synchronized long allocatedBytes() {
     return allocatedBytes;
   }
@@ -29,7 +35,9 @@ public final class PagePool {
   /** The page may hold old data. Throws {@link OutOfMemoryError} at the direct memory limit. */
   ByteBuffer take(int bytes) {
     ByteBuffer page = bytes == BYTES ? nextSpare() : null;
-    if (page == null) {
+    if (page == null && allocatedBytes() + bytes > directLimit) {
+      page = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    } else if (page == null) {
       page = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
       count(bytes);
     }
@@ -38,6 +46,9 @@ public final class PagePool {
 
   /** The caller must drop its reference: reading a freed page crashes the JVM. */
   synchronized void release(ByteBuffer page) {
+    if (!page.isDirect()) {
+      return;
+    }
     if (page.capacity() == BYTES) {
       spare.push(page);
     } else {

@@ -1,0 +1,36 @@
+package io.sentinelha.resp.server.loop;
+
+import io.netty.util.internal.PlatformDependent;
+
+/**
+ * How a server divides the JVM's two limits, in bytes. The launcher chooses those so that they and
+ * the JVM's own overhead fit in the container or the machine.
+ */
+public record MemoryShares(long heap, long direct) {
+
+  public static final MemoryShares OF_PROCESS =
+      new MemoryShares(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+
+  /** As much as one replica may lag by default. */
+  private static final long AMPLE_OUTPUT_BYTES = 256 << 20;
+
+  /** The largest data set. The garbage collector, snapshots and requests need the rest. */
+  public long dataset() {
+    return heap / 4 * 3;
+  }
+
+  /** The direct memory for small values. Further ones are stored on the heap. */
+  public long directPages() {
+    return Math.max(0, direct - Math.min(heap / 4, Math.max(direct / 2, AMPLE_OUTPUT_BYTES)));
+  }
+
+  /** The direct memory for those pages and unsent output. The rest is for reads and files. */
+  public long pagesAndOutput() {
+    return direct - direct / 16 - (4 << 20);
+  }
+
+  /** Large requests that may be received at the same time. */
+  public long input() {
+    return heap / 8;
+  }
+}
