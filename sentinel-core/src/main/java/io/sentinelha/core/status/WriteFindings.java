@@ -176,16 +176,23 @@ final class WriteFindings {
   }
 
   private Optional<Finding> outOfMemory() {
-    long limit = number("maxmemory");
-    if (limit == 0) {
-      return Optional.empty();
-    }
+    long maxmemory = number("maxmemory");
+    long fitting = number("java_dataset_max"); // Only a bundled server has this limit.
+    long limit = maxmemory > 0 ? maxmemory : fitting;
     long used = number("used_memory") - number("mem_not_counted_for_evict");
     String policy = field("maxmemory_policy").orElse("noeviction");
-    if (used + CLIENT_BUFFER_BYTES < limit || canEvict(policy)) {
+    if (limit == 0 || used + CLIENT_BUFFER_BYTES < limit || (maxmemory > 0 && canEvict(policy))) {
       return Optional.empty();
     }
     long megabytes = ((Math.max(used, limit) / 4 * 5) >> 20) + 2;
+    if (limit == fitting) {
+      return Optional.of(
+          Finding.critical(
+              "out-of-memory",
+              "the master refuses writes: its data has filled its memory (%s of %s bytes)"
+                  .formatted(used, limit),
+              "delete keys, or restart the replicas with more memory and then switch over"));
+    }
     return Optional.of(
         Finding.critical(
                 "out-of-memory",

@@ -15,6 +15,7 @@ final class WriteFindingsTest {
   @ParameterizedTest
   @CsvSource({
     "loading:1, loading",
+    "java_dataset_max:9000000 used_memory:9000000 maxmemory_policy:allkeys-lru, out-of-memory",
     "aof_last_write_status:err, save-failed",
     "min_slaves_good_slaves:0, writes-refused",
     "maxclients:10 connected_clients:8 connected_slaves:2, max-clients",
@@ -35,6 +36,7 @@ final class WriteFindingsTest {
         FULL + "maxmemory_policy:volatile-lru db0:keys=5,expires=0 db1:keys=5,expires=5",
         FULL + "mem_not_counted_for_evict:1000000",
         "maxmemory:many used_memory:9000000",
+        "java_dataset_max:9000000 used_memory:8000000",
         "rdb_last_bgsave_status:err",
         "min_slaves_good_slaves:1"
       })
