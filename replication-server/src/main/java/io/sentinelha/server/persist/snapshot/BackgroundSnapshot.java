@@ -4,6 +4,8 @@ import io.sentinelha.server.engine.DataEngine;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +34,9 @@ final class BackgroundSnapshot {
   private final List<SnapshotDatabase> databases;
   private final Collector[] collectors;
   private final AtomicInteger pending = new AtomicInteger();
+
+  /** Not referenced by the helper's tasks, so that they can be dropped while it is stuck. */
+  private final Queue<Object[]> batches = new ConcurrentLinkedQueue<>();
 
   private final AtomicLong written = new AtomicLong();
   private int scanIndex;
@@ -91,9 +96,13 @@ final class BackgroundSnapshot {
       batch = new Object[BATCH];
       size = 0;
       pending.incrementAndGet();
+      batches.add(full);
       helper.execute(
           () -> {
-            encode(() -> items(database, full));
+            Object[] next = batches.poll();
+            if (next != null) {
+              encode(() -> items(database, next));
+            }
             pending.decrementAndGet();
           });
     }
@@ -124,7 +133,7 @@ final class BackgroundSnapshot {
     for (Object item : items) {
       encoder.item(item);
     }
-    KeyDelay.sleep(delayMicros * items.length, () -> cancelled);
+    KeyDelay.sleep(delayMicros * items.length, () -> cancelled || failure != null);
     written.addAndGet(items.length);
   }
 
@@ -174,7 +183,7 @@ final class BackgroundSnapshot {
   /** A cancelled snapshot must not replace a file that was written since. */
   private void finish() throws IOException {
     synchronized (completionLock) {
-      if (!cancelled) {
+      if (!cancelled && failure == null) {
         out.finish();
       }
     }
@@ -188,7 +197,19 @@ final class BackgroundSnapshot {
     release();
   }
 
+  /** Fails the snapshot if items wait to be written, which frees their old values. */
+  void abandon(IOException cause) {
+    synchronized (completionLock) {
+      if (batches.isEmpty() || failure != null) {
+        return;
+      }
+      failure = cause;
+    }
+    release();
+  }
+
   private void release() {
+    batches.clear();
     databases.forEach(cut -> cut.keys().endSnapshot());
     scanIndex = databases.size();
     helper.execute(

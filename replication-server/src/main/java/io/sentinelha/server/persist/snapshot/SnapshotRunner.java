@@ -1,5 +1,6 @@
 package io.sentinelha.server.persist.snapshot;
 
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.rdb.RdbOutput;
 import java.io.IOException;
@@ -62,6 +63,13 @@ public final class SnapshotRunner {
     BackgroundSnapshot running = active;
     if (running == null) {
       return;
+    }
+    // A master refuses writes instead, but a replica must apply them.
+    if (engine.isReplica() && HeapHeadroom.OF_PROCESS.isExhausted()) {
+      running.abandon(
+          new IOException(
+              "the values that were overwritten during the snapshot do not fit in memory;"
+                  + " give this replica more memory or a faster disk"));
     }
     if (!running.step(SLICE_NANOS)) {
       schedule();

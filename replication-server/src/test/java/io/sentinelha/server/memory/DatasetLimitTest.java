@@ -1,0 +1,66 @@
+package io.sentinelha.server.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.Slow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What gives way when the data reaches the limit of the heap. */
+@Slow
+final class DatasetLimitTest {
+
+  private static final int MEGABYTES = 64;
+  private static final String VALUE = "x".repeat(20_000);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  @TempDir Path directory;
+
+  private static void write(SummaryClient client, int megabytes) throws IOException {
+    for (int i = 0; i < 50 * megabytes; i++) {
+      assertThat(client.call(List.of("SET", "key" + i, VALUE))).isEqualTo("+OK");
+    }
+  }
+
+  @Test
+  void aMaxmemoryThatCannotFitIsLoweredSoThatKeysAreEvicted() throws IOException {
+    String[] cache = {"--maxmemory", "1gb", "--maxmemory-policy", "allkeys-lru"};
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory, cache);
+        SummaryClient client = new SummaryClient(server.port())) {
+      write(client, MEGABYTES);
+
+      assertThat(Long.parseLong(client.info("maxmemory")))
+          .isLessThan(Long.parseLong(client.info("java_dataset_max")));
+      assertThat(client.call("CONFIG GET maxmemory")).contains("1073741824");
+    }
+  }
+
+  @Test
+  void aReplicaAbandonsASnapshotWhoseOldValuesDoNotFit() throws IOException {
+    try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
+        ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
+        SummaryClient master = new SummaryClient(masterProcess.port());
+        SummaryClient replica = new SummaryClient(replicaProcess.port())) {
+      write(master, 36);
+      replica.call("REPLICAOF 127.0.0.1 " + masterProcess.port());
+      await().atMost(TIMEOUT).until(() -> replica.info("master_link_status").equals("up"));
+
+      replica.call("CONFIG SET rdb-key-save-delay 1000000");
+      assertThat(replica.call("BGSAVE")).startsWith("+Background");
+
+      for (int i = 0; i < 50 * 36; i++) {
+        assertThat(master.call(List.of("SET", "key" + i, "y" + VALUE))).isEqualTo("+OK");
+        assertThat(master.call("WAIT 1 0")).isEqualTo(":1");
+      }
+
+      await().atMost(TIMEOUT).until(() -> replica.info("rdb_last_bgsave_status").equals("err"));
+      assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
+    }
+  }
+}
