@@ -15,8 +15,9 @@ public final class Args {
 
   private static final int INITIAL_CAPACITY = 8;
   private static final int MAX_RETAINED_CAPACITY = 256;
+  private static final byte[] NONE = new byte[0];
 
-  private byte[] buffer = new byte[0];
+  private byte[] buffer = NONE;
 
   /** Start and length, alternating. */
   private int[] offsets = new int[2 * INITIAL_CAPACITY];
@@ -206,6 +207,10 @@ public final class Args {
     buffer = array;
     rawStart = from;
     rawEnd = to;
+  }
+
+  void unbind() {
+    buffer = NONE;
   }
 
   /** Converts offsets that are relative to the start of the request into buffer offsets. */

@@ -42,6 +42,11 @@ public final class RequestReader {
     return args;
   }
 
+  /** Lets go of the last request's array, which an idle connection would otherwise keep alive. */
+  public void releaseBuffer() {
+    args.unbind();
+  }
+
   /** A lower bound for the size of the incomplete request, or 0 if none is known. */
   public int expectedBytes() {
     return bulk == UNKNOWN ? 0 : position + bulk + 2;

@@ -80,6 +80,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   private boolean overLimit;
 
   private final QueryBuffer queryBuffer = new QueryBuffer();
+  private final InputReservation reservation = new InputReservation();
   private long softSinceMillis;
 
   ClientConnection(NetServer server, Channel channel) {
@@ -112,6 +113,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     dropPending();
     queryBuffer.clear(buffers());
+    reservation.release();
   }
 
   @Override
@@ -163,6 +165,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       }
       server.server().clients().mayHaveGrown(from);
       runBuffered(from);
+      server.input().enforce();
       return;
     }
     int end = before + length;
@@ -170,18 +173,80 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     queryBuffer.moveTo(shared, buffers());
     in.readBytes(shared, before, length);
     int rest = run(from, shared, 0, end);
+    boolean mayGrow = reservation.update(rest > 0, end - rest);
     if (rest < end) {
-      queryBuffer.copyFrom(
-          shared,
-          rest,
-          end,
-          Math.min(reader.expectedBytes(), NetServer.READ_BUFFER_BYTES),
-          buffers());
+      int capacity = mayGrow ? Math.min(reader.expectedBytes(), NetServer.READ_BUFFER_BYTES) : 0;
+      queryBuffer.copyFrom(shared, rest, end, capacity, buffers());
+      server.input().enforce();
     }
+  }
+
+  /** This connection's part in the {@link InputBudget}. */
+  private final class InputReservation implements InputBudget.Holder {
+
+    private boolean isKnown;
+    private boolean isWaiting;
+
+    /**
+     * Reserves what the buffer holds and its next request needs; returns whether it may read on.
+     * After each request that has run, a client queues again, behind the others.
+     */
+    boolean update(boolean hasRunRequests, int buffered) {
+      if (hasRunRequests || buffered == 0) {
+        release();
+      }
+      int needed = buffered == 0 ? 0 : Math.max(buffered, reader.expectedBytes());
+      if (needed > READ_BYTES) {
+        isKnown = true;
+        isWaiting = !server.input().reserve(this, needed);
+        if (isWaiting) {
+          channel.config().setAutoRead(false);
+        }
+      }
+      return !isWaiting;
+    }
+
+    void release() {
+      if (isKnown) {
+        isKnown = false;
+        server.input().release(this);
+      }
+    }
+
+    @Override
+    public long heldBytes() {
+      return isInTask ? 0 : queryBuffer.length(); // A script may be running from that buffer.
+    }
+
+    @Override
+    public void resumeReading() {
+      isWaiting = false;
+      readIfAllowed();
+    }
+
+    @Override
+    public void evict() {
+      if (client != null) {
+        rejectForMemory(client);
+      }
+    }
+  }
+
+  private void readIfAllowed() {
+    if (client != null && !client.isClosing()) {
+      channel
+          .config()
+          .setAutoRead(!reservation.isWaiting && (!congested || server.settings().readsAhead));
+    }
+  }
+
+  boolean awaitsMemory() {
+    return reservation.isWaiting;
   }
 
   private void rejectForMemory(ServerClient from) {
     queryBuffer.clear(buffers());
+    reservation.release();
     if (from.isClosing()) {
       return;
     }
@@ -197,8 +262,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   }
 
   private void runBuffered(ServerClient from) {
-    int ranTo = run(from, queryBuffer.bytes(), queryBuffer.from(), queryBuffer.to());
+    int start = queryBuffer.from();
+    int ranTo = run(from, queryBuffer.bytes(), start, queryBuffer.to());
     queryBuffer.consumeTo(ranTo, buffers());
+    reservation.update(ranTo > start, queryBuffer.length());
   }
 
   private BufferPool buffers() {
@@ -244,6 +311,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       from.closeAfterReply();
       at = end;
     }
+    reader.releaseBuffer();
     if (from.reply().pending() > 0) {
       scheduleFlush();
     }
@@ -301,7 +369,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     if (congested && channel.isWritable()) {
       congested = false;
-      channel.config().setAutoRead(true);
+      channel.config().setAutoRead(!reservation.isWaiting);
       resume();
     }
   }
@@ -321,6 +389,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void write(byte[] bytes, int from, int length) {
+    server.output().beforeOutput(length);
     if (!channel.isOpen() || overLimit) {
       return; // A single reply may exceed the limit; do not buffer the rest.
     }
@@ -332,8 +401,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       pending.add(allocator.directBuffer(length).writeBytes(bytes, from, length));
     } catch (OutOfMemoryError noDirectMemory) {
       // Messages cannot be refused as replies can, and the command that sends one must finish.
-      log.warn("closing client {}: its unread output does not fit in memory; raise -Xmx", remote());
-      closeOverLimit();
+      closeForMemory();
       return;
     }
     pendingBytes += length;
@@ -476,6 +544,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
           "closing client {}: {} unread bytes exceed client-output-buffer-limit", remote(), bytes);
       closeOverLimit();
     }
+  }
+
+  void closeForMemory() {
+    log.warn(
+        "closing client {}: its unread output does not fit in memory; give the server more",
+        remote());
+    closeOverLimit();
+  }
+
+  boolean isReplica() {
+    return client != null && client.replicaFeed() != null;
+  }
+
+  /** The output in direct memory; 0 once the connection is being closed for its size. */
+  long queuedOutputBytes() {
+    ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
+    return overLimit ? 0 : pendingBytes + (queued == null ? 0 : queued.totalPendingWriteBytes());
   }
 
   private void closeOverLimit() {

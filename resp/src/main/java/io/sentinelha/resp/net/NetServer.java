@@ -14,6 +14,8 @@ import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.TaskScheduler;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -41,6 +43,9 @@ public final class NetServer {
 
   private static final int CRON_MILLIS = 100;
 
+  /** More than a connection reads in one iteration. */
+  private static final long MIN_FREE_HEAP = 1 << 20;
+
   private final IoEventLoopGroup group;
   private final EventLoop loop;
   private final CommandServer server;
@@ -52,6 +57,11 @@ public final class NetServer {
   private final ArrayDeque<ClientConnection> toFlush = new ArrayDeque<>();
   private final ArrayDeque<ClientConnection> resumed = new ArrayDeque<>();
   private final RequestPrefetcher prefetcher;
+  private final InputBudget input =
+      new InputBudget(
+          MemoryShares.OF_PROCESS.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP));
+  private final OutputBudget output =
+      new OutputBudget(MemoryShares.OF_PROCESS, connections.values());
   private byte[] readBuffer = new byte[READ_BUFFER_BYTES];
   private boolean endOfIterationScheduled;
   private final BusyScriptPump busyScriptPump = new BusyScriptPump();
@@ -194,6 +204,14 @@ public final class NetServer {
     return settings;
   }
 
+  InputBudget input() {
+    return input;
+  }
+
+  OutputBudget output() {
+    return output;
+  }
+
   RequestPrefetcher prefetcher() {
     return prefetcher;
   }
@@ -304,6 +322,9 @@ public final class NetServer {
   private void cron() {
     try {
       server.cron();
+      if (!server.pause().isActive()) { // Paused requests cannot run, so reading more is useless.
+        input.checkProgress();
+      }
       long idle = 1000 * settings.timeout.value();
       for (ClientConnection connection : List.copyOf(connections.values())) {
         connection.checkLimit();
@@ -320,6 +341,7 @@ public final class NetServer {
     if (server.now() - client.lastMillis() > idle
         && !client.isBlocked()
         && !client.isPaused()
+        && !connection.awaitsMemory()
         && client.subscriptions() == 0
         && !client.isMonitor()
         && client.attachment(LinkRole.class) == null) {

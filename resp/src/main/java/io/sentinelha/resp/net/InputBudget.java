@@ -1,0 +1,121 @@
+package io.sentinelha.resp.net;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Bounds the sum of the clients' large query buffers. A client reserves its request before the
+ * server reads it. One that does not fit waits, in order of arrival, and its request stays in the
+ * socket. Only if the heap is full nevertheless is the client that holds most disconnected.
+ */
+final class InputBudget {
+
+  /** A connection that buffers input. */
+  interface Holder {
+    /** The bytes that a disconnection would free now. */
+    long heldBytes();
+
+    void resumeReading();
+
+    void evict();
+  }
+
+  /** Clients that stall in the middle of a request delay the others for this many checks. */
+  static final int CHECKS_UNTIL_STALLED = 10;
+
+  private final long limit;
+  private final BooleanSupplier isHeapFull;
+  private final Map<Holder, Long> reserved = new LinkedHashMap<>();
+  private final Map<Holder, Long> waiting = new LinkedHashMap<>();
+
+  /** They keep their buffers, but no longer count against the limit. */
+  private final Set<Holder> stalled = new HashSet<>();
+
+  private long total;
+  private int checksWithoutProgress;
+
+  InputBudget(long limit, BooleanSupplier isHeapFull) {
+    this.limit = limit;
+    this.isHeapFull = isHeapFull;
+  }
+
+  /**
+   * Reserves this many bytes in all for a client. A request that has begun may always grow, or none
+   * might finish.
+   *
+   * @return false if the client must stop reading until {@link Holder#resumeReading}
+   */
+  boolean reserve(Holder holder, long bytes) {
+    if (stalled.contains(holder)) {
+      return true;
+    }
+    if (reserved.containsKey(holder) || (waiting.isEmpty() && fits(bytes))) {
+      grant(holder, bytes);
+      return true;
+    }
+    waiting.put(holder, bytes);
+    return false;
+  }
+
+  private boolean fits(long bytes) {
+    return reserved.isEmpty() || total + bytes <= limit;
+  }
+
+  private void grant(Holder holder, long bytes) {
+    Long before = reserved.put(holder, bytes);
+    total += bytes - (before == null ? 0 : before);
+  }
+
+  /** Call after a buffer has grown. Any holder may be evicted, including that one. */
+  void enforce() {
+    boolean isOverLimit = total > limit || !waiting.isEmpty() || !stalled.isEmpty();
+    if (isOverLimit && isHeapFull.getAsBoolean()) {
+      Stream.of(reserved.keySet(), waiting.keySet(), stalled)
+          .flatMap(Set::stream)
+          .filter(holder -> holder.heldBytes() > 0)
+          .max(Comparator.comparingLong(Holder::heldBytes))
+          .ifPresent(Holder::evict);
+    }
+  }
+
+  /** The client's request has run, or the client is gone. */
+  void release(Holder holder) {
+    Long bytes = reserved.remove(holder);
+    total -= bytes == null ? 0 : bytes;
+    stalled.remove(holder);
+    if (waiting.remove(holder) != null) {
+      holder.resumeReading();
+    }
+    admitWaiting();
+  }
+
+  /** Call periodically, while requests can run. */
+  void checkProgress() {
+    checksWithoutProgress = waiting.isEmpty() ? 0 : checksWithoutProgress + 1;
+    if (checksWithoutProgress >= CHECKS_UNTIL_STALLED) {
+      stalled.addAll(reserved.keySet());
+      reserved.clear();
+      total = 0;
+      admitWaiting();
+    }
+  }
+
+  private void admitWaiting() {
+    while (!waiting.isEmpty()) {
+      Map.Entry<Holder, Long> first = waiting.entrySet().iterator().next();
+      Holder next = first.getKey();
+      if (!fits(first.getValue())) {
+        return;
+      }
+      grant(next, first.getValue());
+      waiting.remove(next);
+      checksWithoutProgress = 0;
+      next.resumeReading();
+    }
+  }
+}
