@@ -31,6 +31,7 @@ final class LiveOverviewTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // A forecast without peers uses no history, observer or probe.
   void aPingInFlightDoesNotAgeWithTheView() {
     TimedView old = viewWithPingsInFlight();
     AtomicLong clock = new AtomicLong(old.at() + 1_000);
