@@ -63,6 +63,7 @@ final class MasterService {
   private int busyGroups;
   private long switches;
   private long heldSince;
+  private long heldInEpoch;
   private long heldMillis;
   private boolean closed;
 
@@ -178,6 +179,7 @@ final class MasterService {
   private void publish(Routes next, long now) {
     if (next.master.held() && !routes.master.held()) {
       heldSince = now;
+      heldInEpoch = routes.epoch;
     } else if (routes.master.held() && !next.master.held()) {
       heldMillis += now - heldSince;
       log.info("Held the clients of {} for {} ms", section.name, now - heldSince);
@@ -197,7 +199,9 @@ final class MasterService {
 
   /** The supervisor's hold if the proxy is ready for its next step; otherwise 0. */
   long quietUnder(HostPort supervisor) {
-    boolean quiet = routes.master.held() && busyGroups == 0 && !routes.master.open().isEmpty();
+    // A proxy that cannot reach the former master must not prevent the switch away from it.
+    boolean isInPlace = routes.epoch == heldInEpoch || !routes.master.open().isEmpty();
+    boolean quiet = routes.master.held() && busyGroups == 0 && isInPlace;
     return quiet ? router.holdOf(supervisor) : 0;
   }
 

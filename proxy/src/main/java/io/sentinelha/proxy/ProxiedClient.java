@@ -61,6 +61,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   /** A client with less output is not to blame when memory is exhausted. */
   private static final int SMALL_OUTPUT_BYTES = 256 << 10;
 
+  /** A client that reads nothing for so long must not keep a switchover from happening. */
+  private static final long STUCK_MILLIS = 1_000;
+
   private static final long UNTIMED = Long.MIN_VALUE;
 
   /** What the session has asked for, on the server's side. */
@@ -97,6 +100,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   /** What has been written to the client but has not reached its socket. */
   private long outputBytes;
+
+  /** Since when the server is not read because the client takes no replies. */
+  private long stuckSince = UNTIMED;
 
   private long timedSince = UNTIMED;
   private int idleSeconds;
@@ -174,6 +180,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   /** Brings the session in line with the current route of its port. */
   void follow() {
     SessionRoute route = group.route(replicaPort);
+    stuckSince = UNTIMED;
     if (route.held()) {
       session.hold();
     }
@@ -188,12 +195,21 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   }
 
   boolean isQuiet() {
-    return !group.route(replicaPort).held() || session.isQuiet();
+    return !group.route(replicaPort).held() || session.isQuiet() || isStuck();
+  }
+
+  private boolean isStuck() {
+    return stuckSince != UNTIMED && nowMillis() - stuckSince >= STUCK_MILLIS;
   }
 
   void tick() {
     session.onTick();
     measureOutput();
+    if (hasRoomForReplies(budget.isScarce())) {
+      stuckSince = UNTIMED;
+    } else if (stuckSince == UNTIMED) {
+      stuckSince = nowMillis();
+    }
     settle();
   }
 
@@ -648,6 +664,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
         onAttemptEnded();
       }
       if (isCurrent()) {
+        stuckSince = UNTIMED;
         session.onServerData((ByteBuf) message);
         settle();
       } else {

@@ -135,20 +135,21 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     if (registers) {
       List<String> report = new ArrayList<>(List.of("SENTINEL", "PROXY", "REPORT", name));
       report.addAll(service.reportFor(address, connection.localHost()));
-      call(report, this::onReport);
+      long askedAt = resources.nowMillis();
+      call(report, reply -> onReport(reply, askedAt));
     } else {
       askWithoutRegistering();
     }
   }
 
-  private void onReport(RespValue reply) {
+  private void onReport(RespValue reply, long askedAt) {
     if (reply instanceof RespValue.ErrorReply) {
       warnIfRefused(reply);
       askWithoutRegistering();
       // An unknown subcommand stays unknown; any other refusal is tried again.
       registers = !text(reply).matches("(?is)ERR unknown .*");
     } else {
-      deliver(() -> SupervisorReplies.report(reply));
+      deliver(() -> SupervisorReplies.report(reply).agedBy(resources.nowMillis() - askedAt));
     }
   }
 

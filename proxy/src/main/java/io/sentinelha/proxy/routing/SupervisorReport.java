@@ -10,4 +10,10 @@ import java.util.Map;
  * @param replicas the zone of each replica, empty where it is unknown
  */
 public record SupervisorReport(
-    HostPort master, long epoch, long holdId, long holdMillis, Map<HostPort, String> replicas) {}
+    HostPort master, long epoch, long holdId, long holdMillis, Map<HostPort, String> replicas) {
+
+  /** A lease counts from the request, or a proxy that was frozen would obey an ended hold. */
+  public SupervisorReport agedBy(long millis) {
+    return new SupervisorReport(master, epoch, holdId, holdMillis - millis, replicas);
+  }
+}

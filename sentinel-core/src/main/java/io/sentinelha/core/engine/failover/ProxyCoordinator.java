@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.ProxyHold;
 import io.sentinelha.core.engine.model.ProxyHold.Stage;
@@ -18,12 +19,18 @@ import java.util.stream.Stream;
  * Keeps the list of a master's proxies, and has them hold their clients during a planned switch.
  *
  * <p>Proxies drain before the master is paused, because a paused command cannot be retried safely:
- * a PUBLISH or a script may succeed on the demoted master without reaching the new one. No stored
- * write depends on any of this, so each wait is short and a late proxy is simply left behind.
+ * a PUBLISH or a script may succeed on the demoted master without reaching the new one. The leader
+ * therefore waits for every proxy that still reports, and goes on without those that are silent.
  */
 public final class ProxyCoordinator {
-  /** The longest wait for the proxies, once before the pause and once after the promotion. */
-  private static final long WAIT_MILLIS = 1_000;
+  /** The longest drain, well below the time for which a proxy holds its clients by default. */
+  private static final long DRAIN_MILLIS = 5_000;
+
+  /** The longest wait after the promotion. By then the lease of a frozen proxy has ended. */
+  private static final long MOVE_MILLIS = ProxyState.LEASE_MILLIS + 1_000;
+
+  /** A proxy that knows of a hold reports ten times in this period. */
+  private static final long SILENCE_MILLIS = 1_000;
 
   /** Proxies report every second. */
   private static final long EXPIRY_MILLIS = 3_000;
@@ -88,20 +95,61 @@ public final class ProxyCoordinator {
     }
     for (Registration proxy : List.copyOf(master.proxies.values())) {
       if (deadline.due(ctx.now, proxy.reportedAt() + EXPIRY_MILLIS)) {
+        if (awaited(master).contains(proxy)) {
+          announce(master, EventName.PROXY_TIMEOUT, proxy.status());
+        }
         left(ctx, master, proxy.status().id());
       }
     }
-    ProxyHold hold = master.proxyHold.orElse(null);
-    if (hold != null && hold.stage() == Stage.DRAINING) {
-      // A switchover with a short timeout keeps most of it for the switch itself.
-      long millis = master.failover().planned().map(s -> s.millis() / 3).orElse(WAIT_MILLIS);
-      List<Status> pending =
-          statuses(master).filter(proxy -> !hold.drained().contains(proxy.id())).toList();
-      long until = hold.since() + Math.min(WAIT_MILLIS, millis);
-      if (isWaitOver(ctx, master, pending, until, deadline)) {
-        master.proxyHold = Optional.of(hold.to(Stage.SWITCHING, ctx.now));
-      }
+    master
+        .proxyHold
+        .filter(hold -> hold.stage() == Stage.DRAINING)
+        .ifPresent(hold -> drain(ctx, master, hold, deadline));
+  }
+
+  private static void drain(
+      EngineContext ctx, MonitoredMaster master, ProxyHold hold, NextDeadline deadline) {
+    // A switchover with a short timeout keeps half of it for the switch itself.
+    long millis = master.failover().planned().map(s -> s.millis() / 2).orElse(DRAIN_MILLIS);
+    long until = hold.since() + Math.min(DRAIN_MILLIS, millis);
+    List<Registration> pending = awaited(master);
+    if (!pending.isEmpty() && !master.isDown() && !deadline.due(ctx.now, until)) {
+      return;
     }
+    long silentBefore = Math.max(hold.since(), ctx.now - SILENCE_MILLIS);
+    Optional<Registration> live =
+        pending.stream().filter(proxy -> proxy.reportedAt() > silentBefore).findFirst();
+    if (live.isPresent() && isOptional(master)) {
+      String why = "the proxy " + live.get().status().address() + " did not drain in time";
+      FailoverAbort.abort(ctx, master, EventName.ABORT_MASTER_TIMEOUT, why);
+    } else {
+      passOver(master, pending);
+      master.proxyHold = Optional.of(hold.to(Stage.SWITCHING, ctx.now));
+    }
+  }
+
+  /** Whether the switch can be tried again: an operator's or a failback, but not a handover. */
+  private static boolean isOptional(MonitoredMaster master) {
+    return master.failover() instanceof Failover.Selecting selecting
+        && selecting.switchover().filter(s -> s.requestId() != 0 || s.to().isPresent()).isPresent();
+  }
+
+  /** The proxies for which the hold's current stage waits. */
+  private static List<Registration> awaited(MonitoredMaster master) {
+    long epoch = master.configEpoch.value();
+    return master.proxyHold.stream()
+        .flatMap(
+            hold -> master.proxies.values().stream().filter(p -> awaits(hold, p.status(), epoch)))
+        .toList();
+  }
+
+  private static boolean awaits(ProxyHold hold, Status proxy, long epoch) {
+    boolean drained = hold.drained().contains(proxy.id());
+    return switch (hold.stage()) {
+      case DRAINING -> !drained;
+      case SWITCHING -> false;
+      case MOVING -> drained && (proxy.holdId() != hold.id() || proxy.epoch() < epoch);
+    };
   }
 
   /** Moves or releases the proxies, once the switch has succeeded or failed. */
@@ -127,27 +175,15 @@ public final class ProxyCoordinator {
       master.viewChanged();
       master.events.publish(EventName.PROXY_MOVE, " epoch " + epoch);
     }
-    List<Status> pending =
-        statuses(master)
-            .filter(proxy -> hold.drained().contains(proxy.id()))
-            .filter(proxy -> proxy.holdId() != hold.id() || proxy.epoch() < epoch)
-            .toList();
-    if (isWaitOver(ctx, master, pending, hold.since() + WAIT_MILLIS, deadline)) {
+    List<Registration> pending = awaited(master);
+    if (pending.isEmpty() || deadline.due(ctx.now, hold.since() + MOVE_MILLIS)) {
+      passOver(master, pending);
       release(ctx, master, hold);
     }
   }
 
-  private static boolean isWaitOver(
-      EngineContext ctx,
-      MonitoredMaster master,
-      List<Status> pending,
-      long until,
-      NextDeadline deadline) {
-    if (!pending.isEmpty() && !deadline.due(ctx.now, until)) {
-      return false;
-    }
-    pending.forEach(proxy -> announce(master, EventName.PROXY_TIMEOUT, proxy));
-    return true;
+  private static void passOver(MonitoredMaster master, List<Registration> proxies) {
+    proxies.forEach(proxy -> announce(master, EventName.PROXY_TIMEOUT, proxy.status()));
   }
 
   private static void release(EngineContext ctx, MonitoredMaster master, ProxyHold hold) {
@@ -162,10 +198,6 @@ public final class ProxyCoordinator {
         List.copyOf(master.proxies.values()),
         master.isAddressSaved() ? master.configEpoch.value() : 0,
         master.proxyHold.map(ProxyHold::id).orElse(0L));
-  }
-
-  private static Stream<Status> statuses(MonitoredMaster master) {
-    return master.proxies.values().stream().map(Registration::status);
   }
 
   private static void announce(MonitoredMaster master, EventName event, Status proxy) {
