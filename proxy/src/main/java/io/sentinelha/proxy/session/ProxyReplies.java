@@ -3,6 +3,8 @@ package io.sentinelha.proxy.session;
 /** The replies that the proxy gives in a server's place, in wire format. */
 final class ProxyReplies {
   static final String OK = "+OK\r\n";
+  static final String FAILED_EXEC =
+      "-EXECABORT Transaction discarded because of previous errors.\r\n";
   static final String QUEUED = "+QUEUED\r\n";
   static final String INVALIDATE_ALL = ">2\r\n$10\r\ninvalidate\r\n_\r\n";
 

@@ -133,7 +133,10 @@ final class ReplyMatcher {
       return true;
     }
     if (kind == CommandKind.DISCARD && session.exclusive != null) { // It was sent in place of EXEC.
-      replacement = ProxyReplies.abortedExec(session.state.isResp3());
+      replacement =
+          session.transaction.hasFailed()
+              ? ProxyReplies.FAILED_EXEC
+              : ProxyReplies.abortedExec(session.state.isResp3());
     }
     tracker.learn(kind, executed, server);
     boolean skipsNext = kind == CommandKind.SKIP_REPLY && !isError;

@@ -33,6 +33,10 @@ final class TransactionState {
     return open || watching;
   }
 
+  boolean hasFailed() {
+    return failed;
+  }
+
   long bodyStart() {
     return bodyStart;
   }
