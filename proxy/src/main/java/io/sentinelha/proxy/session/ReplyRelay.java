@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sentinelha.resp.ProtocolException;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a server's replies to the client, and lets the session look at the beginning of each one
@@ -33,6 +35,22 @@ final class ReplyRelay {
   private long scalarStart;
   private long scalarEnd;
 
+  /** Set while the results of a transaction are passed one by one. */
+  private @Nullable Results results;
+
+  private static final class Results {
+    final int count;
+    final BitSet scans;
+    final String serverId;
+    int passed;
+
+    Results(int count, BitSet scans, String serverId) {
+      this.count = count;
+      this.scans = scans;
+      this.serverId = serverId;
+    }
+  }
+
   ReplyRelay(SessionEffects effects, BufferBudget budget) {
     this.budget = budget;
     this.window = new StreamWindow(budget);
@@ -46,6 +64,16 @@ final class ReplyRelay {
 
   /** Whether a reply is ready to be inspected. It stays the current one until {@link #pass}. */
   boolean next() throws ProtocolException {
+    while (nextValue()) {
+      if (results == null) {
+        return true;
+      }
+      passResult(results);
+    }
+    return false;
+  }
+
+  private boolean nextValue() throws ProtocolException {
     if (streaming) {
       complete = scanner.scan();
       pass(forwarding);
@@ -71,11 +99,41 @@ final class ReplyRelay {
     complete = false;
   }
 
-  /** Replaces the first element of the current reply to a SCAN. Call {@link #pass} next. */
-  void replaceCursor(String cursor) {
-    if (type() == '*' && findFirstScalar() && !cursor.equals(firstText())) {
-      inject("*2\r\n$" + cursor.length() + "\r\n" + cursor);
-      written = scalarEnd;
+  /** Forwards the current reply to a SCAN, with the server's name in its cursor. */
+  void passScan(String serverId) {
+    if (type() == '*' && findFirstScalar()) {
+      String cursor = ScanCursors.forClient(firstText(), serverId);
+      if (!cursor.equals(firstText())) {
+        inject("*2\r\n$" + cursor.length() + "\r\n" + cursor);
+        written = scalarEnd;
+      }
+    }
+    pass(true);
+  }
+
+  /** Forwards the current reply to an EXEC, whose results at these positions are from a SCAN. */
+  void passResults(BitSet scans, String serverId) {
+    long lineFeed = window.lineFeed(passed);
+    int count = type() == '*' ? Integer.parseInt(window.text(passed + 1, lineFeed - 1)) : 0;
+    if (count <= 0) {
+      pass(true);
+      return;
+    }
+    results = new Results(count, scans, serverId);
+    passed = lineFeed + 1;
+    scanner.seek(passed);
+    complete = false;
+  }
+
+  private void passResult(Results all) {
+    // Redis before 7.2 can put a push between the results.
+    if (type() != '>' && all.scans.get(all.passed++)) {
+      passScan(all.serverId);
+    } else {
+      pass(true);
+    }
+    if (all.passed == all.count) {
+      results = null;
     }
   }
 
@@ -109,13 +167,14 @@ final class ReplyRelay {
     written = passed;
     complete = false;
     streaming = false;
+    results = null;
     scanner.seek(passed);
     window.discardBefore(passed);
   }
 
   /** Whether the client has received part of a reply, so that nothing else may be sent to it. */
   boolean isMidReply() {
-    return streaming && forwarding;
+    return (streaming && forwarding) || results != null;
   }
 
   /** The stream offset of the current reply. */

@@ -1,8 +1,10 @@
 package io.sentinelha.proxy.session;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * MULTI and WATCH, as far as the client has seen replies. The queued commands stay in the {@link
@@ -24,6 +26,11 @@ final class TransactionState {
   private final List<List<String>> settings = new ArrayList<>(0);
 
   private long settingsBytes;
+
+  private int queued;
+
+  /** The positions of the scans among the queued commands; null if there is none. */
+  private @Nullable BitSet scans;
 
   boolean isOpen() {
     return open;
@@ -63,6 +70,10 @@ final class TransactionState {
     failed = true;
   }
 
+  @Nullable BitSet queuedScans() {
+    return scans;
+  }
+
   void queueSetting(List<String> args) {
     settings.add(args);
     settingsBytes += SessionState.size(args);
@@ -86,10 +97,15 @@ final class TransactionState {
       open = false;
       settings.clear();
       settingsBytes = 0;
+      queued = 0;
+      scans = null;
       unwatch();
     } else if (open) {
       bodyReplies++;
       failed |= isError && kind.isQueued();
+      if (!isError && kind.isQueued()) {
+        onQueued(kind);
+      }
     } else if (kind == CommandKind.MULTI) {
       open = !isError;
       permitted = !isError;
@@ -101,6 +117,14 @@ final class TransactionState {
     } else if (kind == CommandKind.UNWATCH && !isError) {
       unwatch();
     }
+  }
+
+  private void onQueued(CommandKind kind) {
+    if (kind == CommandKind.SCAN) {
+      scans = scans == null ? new BitSet() : scans;
+      scans.set(queued);
+    }
+    queued++;
   }
 
   private void unwatch() {

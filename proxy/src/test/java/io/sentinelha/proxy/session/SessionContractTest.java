@@ -305,6 +305,16 @@ final class SessionContractTest {
     }
 
     @Test
+    void cursorsInTheResultsOfATransactionNameTheirServer() {
+      String scan = proxy.call("SCAN 0");
+      proxy.chunk = 1;
+      proxy.call("MULTI", "INCR a", "SCAN 0", "INCR a", "SCAN 0");
+
+      assertThat(proxy.call("EXEC", "INCR a"))
+          .isEqualTo("*4\r\n:1\r\n" + scan + ":2\r\n" + scan + ":3\r\n");
+    }
+
+    @Test
     void transactionWithACursorIsNotReplayedOnAnotherServer() {
       proxy.call("MULTI", "SCAN " + ScanCursors.forClient("14", "a"));
       proxy.switchOver();
