@@ -1,5 +1,7 @@
 package io.sentinelha.it.clients;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -7,8 +9,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
-import io.sentinelha.it.proxy.TimelySwitchover;
-import io.sentinelha.it.proxy.TimelySwitchover.ClientsDisturbedException;
+import io.sentinelha.it.proxy.Switchovers;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,14 +61,9 @@ final class ProxiedLibrariesTest {
             CheckedCommand.run(
                 directory, "ip", "netns", "exec", machine.namespace(), "sh", "-ec", drop));
     for (int i = 0; i < SWITCHOVERS; i++) {
-      TimelySwitchover.verify(
-          switchover -> {
-            awaitMaster(supervisor);
-            measure("switchover", () -> switchover.perform(supervisor, 1));
-            if (writers.stream().anyMatch(writer -> writer.errors() > 0)) {
-              throw new ClientsDisturbedException(writers.toString());
-            }
-          });
+      awaitMaster(supervisor);
+      measure("switchover", () -> Switchovers.perform(supervisor, 1));
+      assertThat(writers).allMatch(writer -> writer.errors() == 0, "has seen no error");
     }
     measure("kill -9", awaitMaster(supervisor)::kill);
   }

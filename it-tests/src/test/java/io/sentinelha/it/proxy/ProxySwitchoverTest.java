@@ -44,7 +44,7 @@ final class ProxySwitchoverTest {
         RunningProxy other = RunningProxy.start(group);
         ServerProcess proxy = launch(group, directory, port, metricsPort)) {
       RunningProxy.awaitRegistered(group, 2);
-      TimelySwitchover.verify(switchover -> switchUnderLoad(group, switchover, port, other.port()));
+      switchUnderLoad(group, port, other.port());
       crash(group, port);
 
       try (var page =
@@ -74,15 +74,13 @@ final class ProxySwitchoverTest {
     return ServerProcess.start(command, directory, "proxy", port);
   }
 
-  private static void switchUnderLoad(
-      ProcessGroup group, TimelySwitchover switchover, int onePort, int otherPort)
+  private static void switchUnderLoad(ProcessGroup group, int onePort, int otherPort)
       throws Exception {
-    group.heal(); // An earlier attempt may have ended in the middle of a switchover.
     List<Long> stalls = new ArrayList<>();
     try (ProxyWorkload workload = new ProxyWorkload(onePort, otherPort)) {
       for (int i = 0; i < SWITCHOVERS; i++) {
         workload.awaitProgressMillis();
-        switchover.perform(group.supervisors().get(i % ProcessGroup.NODES), 2);
+        Switchovers.perform(group.supervisors().get(i % ProcessGroup.NODES), 2);
         stalls.add(workload.awaitProgressMillis());
         group.heal();
       }

@@ -49,40 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The proxy with real sockets, in front of a group in this JVM. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ProxyTest {
-  private static final List<String> COMMANDS =
-      List.of(
-          "SET k v",
-          "GET k",
-          "INCR k",
-          "DEL k",
-          "APPEND k v",
-          "RPUSH k v v",
-          "LRANGE k 0 -1",
-          "HSET k v v",
-          "HGETALL k",
-          "ZADD k 1.5 v",
-          "ZRANGE k 0 -1 WITHSCORES",
-          "MGET k k",
-          "BLPOP k 0.01",
-          "BLPOP k x",
-          "XREAD BLOCK 1 STREAMS k $",
-          "HSCAN k 0",
-          "MULTI",
-          "EXEC",
-          "EXEC",
-          "DISCARD",
-          "WATCH k",
-          "UNWATCH",
-          "SELECT 1",
-          "SELECT 99",
-          "CLIENT SETNAME v",
-          "CLIENT GETNAME",
-          "EVAL return{1,{2}} 0",
-          "NOSUCH v",
-          "GET",
-          "PING",
-          "RESET");
-
   private final JvmGroup group;
 
   ProxyTest() throws IOException {
@@ -95,17 +61,12 @@ final class ProxyTest {
   }
 
   private static List<RespValue> play(RespClient client, int seed) throws IOException {
-    Random random = new Random(seed);
     call(client, "RESET");
     call(client, "FLUSHALL");
     call(client, "HELLO", Integer.toString(2 + seed % 2));
     int count = 200;
-    for (int i = 0; i < count; i++) {
-      String[] words = COMMANDS.get(random.nextInt(COMMANDS.size())).split(" ");
-      for (int w = 1; w < words.length; w++) {
-        words[w] += words[w].matches("[kv]") ? Integer.toString(random.nextInt(4)) : "";
-      }
-      client.send(words);
+    for (String command : RandomCommands.draw(new Random(seed), count, any -> true)) {
+      client.send(command.split(" "));
     }
     List<RespValue> replies = new ArrayList<>();
     while (replies.size() < count) {

@@ -5,7 +5,6 @@ import static io.sentinelha.resp.client.RespClient.elements;
 import static io.sentinelha.resp.client.RespClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.it.proxy.TimelySwitchover.ClientsDisturbedException;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -107,7 +106,6 @@ final class ProxyWorkload implements AutoCloseable {
     return receive(client);
   }
 
-  /** An error reply is an IOException, so that a failed assertion always means wrong data. */
   private static RespValue receive(RespClient client) throws IOException {
     RespValue reply = client.receive(TIMEOUT_MILLIS);
     if (reply instanceof RespValue.ErrorReply error) {
@@ -148,16 +146,12 @@ final class ProxyWorkload implements AutoCloseable {
   }
 
   /** Waits until every client has made progress, and returns the longest round since last time. */
-  long awaitProgressMillis() throws ClientsDisturbedException {
+  long awaitProgressMillis() {
     for (AtomicLong done : rounds) {
       long target = done.get() + 3;
       RunningProxy.until(() -> done.get() >= target || !failures.isEmpty());
     }
-    List<Throwable> seen = List.copyOf(failures);
-    assertThat(seen).as("wrong data").allMatch(IOException.class::isInstance);
-    if (!seen.isEmpty()) {
-      throw new ClientsDisturbedException(seen.toString());
-    }
+    assertThat(failures).isEmpty();
     return longestNanos.getAndSet(0) / 1_000_000;
   }
 
