@@ -1,5 +1,7 @@
 package io.sentinelha.proxy.session;
 
+import static io.sentinelha.proxy.session.SessionContext.NEVER;
+
 /**
  * Limits a session's requests in flight to what its server answers in about a tenth of a second. A
  * planned switch waits for those, while the rest of a pipeline can wait in the proxy.
@@ -11,6 +13,7 @@ final class PipelineWindow {
   private static final int LARGEST = 1024;
   private static final long FAST_MILLIS = 100;
   private static final long SLOW_MILLIS = 250;
+  private static final long PAUSE_MILLIS = 1_000;
 
   private int size = INITIAL;
 
@@ -19,8 +22,16 @@ final class PipelineWindow {
 
   private long timedSince;
 
+  /** Since when nothing has been in flight; only kept while the window is enlarged. */
+  private long idleSince = NEVER;
+
   /** Whether one more request may be sent. */
   boolean hasRoom(RequestLog requests, SessionEffects clock) {
+    if (idleSince != NEVER) {
+      // After a pause, the next pipeline may consist of slower commands.
+      size = clock.nowMillis() - idleSince < PAUSE_MILLIS ? size : INITIAL;
+      idleSince = NEVER;
+    }
     if (timedUntil != 0 && requests.answered() >= timedUntil) {
       long millis = clock.nowMillis() - timedSince;
       if (millis < FAST_MILLIS) {
@@ -40,9 +51,10 @@ final class PipelineWindow {
     return false;
   }
 
-  /** The next pipeline may consist of slower commands. */
-  void onIdle() {
-    size = Math.min(size, INITIAL);
+  void onIdle(SessionEffects clock) {
+    if (size > INITIAL && idleSince == NEVER) {
+      idleSince = clock.nowMillis();
+    }
     timedUntil = 0;
   }
 }

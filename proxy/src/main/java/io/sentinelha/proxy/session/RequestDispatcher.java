@@ -47,7 +47,7 @@ final class RequestDispatcher {
     }
     if (!session.isEnded()) {
       if (requests.answered() == requests.end()) {
-        window.onIdle();
+        window.onIdle(session.effects);
       }
       requests.flush();
       long needed =
@@ -120,9 +120,7 @@ final class RequestDispatcher {
       server.phase = Phase.LEAVING;
       return true;
     }
-    // A client that writes a whole pipeline before it reads would otherwise fill the proxy.
-    boolean hasRoom = !session.clientReads || window.hasRoom(requests, session.effects);
-    if (!server.writable || !hasRoom || !requests.reserveSlot()) {
+    if (!server.writable || !hasRoom()) {
       return false;
     }
     if (kind == CommandKind.SCAN) {
@@ -130,9 +128,27 @@ final class RequestDispatcher {
     }
     if (!isExclusive(kind)) {
       requests.send(kind);
+      sendOrdinaryRequests();
       return true;
     }
     return session.isIdle() && sendExclusive(kind, server);
+  }
+
+  /** A fast path for pipelines: sending a request changes nothing else that a step checks. */
+  private void sendOrdinaryRequests() {
+    CommandKind kind = requests.next();
+    while ((kind == CommandKind.READ || kind == CommandKind.WRITE)
+        && requests.sent() < stopAt
+        && hasRoom()) {
+      requests.send(kind);
+      kind = requests.next();
+    }
+  }
+
+  private boolean hasRoom() {
+    // A client that writes a whole pipeline before it reads would otherwise fill the proxy.
+    return (!session.clientReads || window.hasRoom(requests, session.effects))
+        && requests.reserveSlot();
   }
 
   private void connect() {

@@ -341,6 +341,27 @@ final class SessionContractTest {
     }
 
     @Test
+    void pipelinesInQuickSuccessionAreSentWholeUntilAPause() {
+      String[] pipeline = Collections.nCopies(1_000, "INCR a").toArray(String[]::new);
+      proxy.call(pipeline);
+      assertThat(executedBeforeAHold(pipeline)).isEqualTo(1_000);
+      proxy.now += 1_000;
+
+      assertThat(executedBeforeAHold(pipeline)).isEqualTo(PipelineWindow.INITIAL);
+    }
+
+    private int executedBeforeAHold(String[] pipeline) {
+      proxy.executed.clear();
+      proxy.send(pipeline);
+      session.hold();
+      proxy.run();
+      int count = proxy.executed.size();
+      session.release();
+      proxy.run();
+      return count;
+    }
+
+    @Test
     void fewerSlowCommandsAreInFlight() {
       sendPipeline(4_000);
       proxy.now += 5_000;
