@@ -8,6 +8,7 @@ import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ final class MasterSection {
   }
 
   private LongSetting millis(String directive, long value, long min) {
-    return settings.add(LongSetting.of(directive, value, min, DAY_MILLIS));
+    return settings.add(LongSetting.time(directive, value, min, DAY_MILLIS, TimeUnit.MILLISECONDS));
   }
 
   private static String checkedMode(String mode) {

@@ -1,5 +1,7 @@
 package io.sentinelha.proxy;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.netty.util.internal.PlatformDependent;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
@@ -27,8 +29,9 @@ public final class ProxyConfig {
       settings.add(TextSetting.phrase("moving-host", "", ProxyConfig::checkedHost));
   final LongSetting maxClients = settings.add(LongSetting.of("maxclients", 10_000, 1, 10_000_000));
   final LongSetting tcpKeepAlive =
-      settings.add(LongSetting.of("tcp-keepalive", 300, 0, Integer.MAX_VALUE));
-  final LongSetting idleTimeout = settings.add(LongSetting.of("timeout", 0, 0, Integer.MAX_VALUE));
+      settings.add(LongSetting.time("tcp-keepalive", 300, 0, Integer.MAX_VALUE, SECONDS));
+  final LongSetting idleTimeout =
+      settings.add(LongSetting.time("timeout", 0, 0, Integer.MAX_VALUE, SECONDS));
   final LongSetting ioThreads =
       settings.add(LongSetting.of("io-threads", defaultThreads(), 1, 128));
   final LongSetting queryBufferLimit =
@@ -42,7 +45,8 @@ public final class ProxyConfig {
               Long.MAX_VALUE));
   final LongSetting scriptCacheSize =
       settings.add(LongSetting.memory("script-cache-size", 8 << 20, 0, 1 << 30));
-  final LongSetting shutdownTimeout = settings.add(LongSetting.of("shutdown-timeout", 10, 0, 3600));
+  final LongSetting shutdownTimeout =
+      settings.add(LongSetting.time("shutdown-timeout", 10, 0, 3600, SECONDS));
   private final LongSetting metricsPort = settings.add(LongSetting.of("metrics-port", 0, 0, 65535));
   private final TextSetting metricsBind = settings.add(TextSetting.of("metrics-bind", "127.0.0.1"));
   final TextSetting tokenFile = settings.add(TextSetting.of("metrics-token-file", ""));

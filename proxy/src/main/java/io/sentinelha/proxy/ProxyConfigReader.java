@@ -151,8 +151,7 @@ final class ProxyConfigReader {
 
   private void apply(Settings settings, Line line) {
     try {
-      settings.load(
-          line.name, line.values.stream().map(v -> TimeUnits.toNumber(line.name, v)).toList());
+      settings.load(line.name, line.values);
     } catch (Settings.RefusedException e) {
       problems.add(
           line.place + ": " + describe(line, settings.find(line.name) != null, e.reason()));

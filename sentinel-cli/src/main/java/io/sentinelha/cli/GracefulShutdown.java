@@ -1,7 +1,5 @@
 package io.sentinelha.cli;
 
-import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -39,23 +37,9 @@ final class GracefulShutdown {
    */
   void registerSignalHandlers(Runnable onTerm, Runnable onInterrupt) {
     register(onTerm, Long.MAX_VALUE);
-    try { // Reflection avoids a compiler warning that cannot be suppressed.
-      Class<?> signal = Class.forName("sun.misc.Signal");
-      Class<?> handler = Class.forName("sun.misc.SignalHandler");
-      for (String name : List.of("TERM", "INT")) {
-        Runnable shutdown = name.equals("INT") ? onInterrupt : onTerm;
-        Object proxy =
-            Proxy.newProxyInstance(
-                handler.getClassLoader(),
-                new Class<?>[] {handler},
-                (self, method, arguments) -> {
-                  shutdown.run();
-                  return null;
-                });
-        signal
-            .getMethod("handle", signal, handler)
-            .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
-      }
+    try {
+      SignalHandlers.install("TERM", onTerm);
+      SignalHandlers.install("INT", onInterrupt);
     } catch (ReflectiveOperationException e) {
       LoggerFactory.getLogger("sentinel")
           .debug("cannot install signal handlers, using a shutdown hook: {}", e.toString());

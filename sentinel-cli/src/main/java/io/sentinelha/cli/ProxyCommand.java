@@ -81,7 +81,11 @@ final class ProxyCommand implements Callable<Integer> {
     LoggingSetup.configure(
         new ServerSettings.Logging(level, config.logFile(), false, "proxy", "local0"), Path.of(""));
     BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
-    ProxyReloadSignal.register(() -> signals.add(Signal.RELOAD));
+    try {
+      SignalHandlers.install("HUP", () -> signals.add(Signal.RELOAD));
+    } catch (ReflectiveOperationException e) {
+      log.warn("SIGHUP will not reload the configuration: {}", e.toString());
+    }
     Optional<HttpEndpoint> http = Optional.empty();
     try (ProxyServer proxy = ProxyServer.start(config)) {
       http = openHttp(config, proxy, true);

@@ -1,31 +1,43 @@
 package io.sentinelha.resp.config;
 
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
-/** An integer setting with a range, optionally accepting memory units. */
+/** An integer setting with a range, optionally accepting memory or time units. */
 public final class LongSetting extends Setting {
 
   private final long min;
   private final long max;
   private final boolean memory;
+
+  /** The milliseconds in one unit of a time; 0 for any other setting. */
+  private final long unitMillis;
+
   private long value;
 
-  private LongSetting(String name, long value, long min, long max, boolean memory) {
+  private LongSetting(
+      String name, long value, long min, long max, boolean memory, long unitMillis) {
     super(name);
     this.value = value;
     this.min = min;
     this.max = max;
     this.memory = memory;
+    this.unitMillis = unitMillis;
   }
 
   /** An integer from {@code min} to {@code max}, inclusive. */
   public static LongSetting of(String name, long value, long min, long max) {
-    return new LongSetting(name, value, min, max, false);
+    return new LongSetting(name, value, min, max, false, 0);
   }
 
   /** A size in bytes: {@code 1k} is 1000, {@code 1kb} is 1024, and so on. */
   public static LongSetting memory(String name, long value, long min, long max) {
-    return new LongSetting(name, value, min, max, true);
+    return new LongSetting(name, value, min, max, true, 0);
+  }
+
+  /** A time in the given unit, or a duration such as {@code 1m30s}, which is rounded up. */
+  public static LongSetting time(String name, long value, long min, long max, TimeUnit unit) {
+    return new LongSetting(name, value, min, max, false, unit.toMillis(1));
   }
 
   public long value() {
@@ -41,7 +53,7 @@ public final class LongSetting extends Setting {
   protected void parse(String text) {
     long parsed;
     try {
-      parsed = memory ? bytes(text) : Long.parseLong(text);
+      parsed = memory ? bytes(text) : unitMillis > 0 ? timeUnits(text) : Long.parseLong(text);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
           memory
@@ -57,6 +69,12 @@ public final class LongSetting extends Setting {
           "argument must be between " + min + " and " + max + " inclusive");
     }
     value = parsed;
+  }
+
+  private long timeUnits(String text) {
+    return DurationParser.read(text)
+        .map(time -> (time.toMillis() + unitMillis - 1) / unitMillis)
+        .orElseGet(() -> Long.parseLong(text));
   }
 
   /** Parses a memory size with an optional unit. */

@@ -1,6 +1,6 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.cluster.DurationParser;
+import io.sentinelha.resp.config.DurationParser;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Locale;

@@ -4,6 +4,7 @@ import io.sentinelha.core.config.cluster.ClusterKey.ClusterValueParser;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.resp.config.DurationParser;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.net.URI;
 import java.net.URISyntaxException;

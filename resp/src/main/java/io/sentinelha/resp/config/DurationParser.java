@@ -1,4 +1,4 @@
-package io.sentinelha.core.config.cluster;
+package io.sentinelha.resp.config;
 
 import java.time.Duration;
 import java.util.Locale;
