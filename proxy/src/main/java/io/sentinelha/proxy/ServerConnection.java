@@ -1,0 +1,245 @@
+package io.sentinelha.proxy;
+
+import static java.util.Objects.requireNonNull;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.sentinelha.proxy.routing.Backend;
+import io.sentinelha.proxy.routing.SessionRoute;
+import io.sentinelha.proxy.routing.SessionRoute.Use;
+import io.sentinelha.proxy.session.LinkLoss;
+import io.sentinelha.proxy.session.ProxySession;
+import io.sentinelha.proxy.session.ServerInfo;
+import io.sentinelha.proxy.session.ServerInfo.Trait;
+import java.util.EnumSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One server connection of a client. Its events are ignored once the session has given it up. */
+@SuppressWarnings("FutureReturnValueIgnored") // Every failure ends in channelInactive.
+final class ServerConnection extends ChannelInboundHandlerAdapter implements Upstream.State {
+  private enum Stage {
+    CONNECTING,
+    OPEN,
+    /** The probe is asking the server why it has closed the connection. */
+    CLOSED
+  }
+
+  final Backend backend;
+  private final ProxiedClient client;
+  private final SessionGroup group;
+  private final ProxySession session;
+  private final Upstream upstream;
+  private final boolean replicaPort;
+  private final @Nullable ReplicationBarrier barrier;
+  private final boolean toMaster;
+  private final boolean scanOnly;
+  private final long openedAt;
+  private @Nullable Channel channel;
+  private Stage stage = Stage.CONNECTING;
+  private boolean unflushed;
+  private boolean writable = true;
+
+  ServerConnection(
+      ProxiedClient client,
+      Backend backend,
+      boolean toMaster,
+      boolean scanOnly,
+      @Nullable ReplicationBarrier barrier) {
+    this.client = client;
+    this.group = client.group;
+    this.session = client.session;
+    this.upstream = client.upstream;
+    this.replicaPort = client.replicaPort;
+    this.backend = backend;
+    this.toMaster = toMaster;
+    this.scanOnly = scanOnly;
+    this.barrier = barrier;
+    this.openedAt = client.nowMillis();
+  }
+
+  void open() {
+    if (replicaPort) {
+      group.balancer.onOpened(backend);
+    }
+    ChannelFuture attempt = group.resources.connect(group.loop, backend.socket(), this);
+    channel = attempt.channel();
+    attempt.addListener(done -> group.loop.execute(() -> deliver(this::onAttemptEnded)));
+  }
+
+  void close(boolean flushFirst) {
+    if (replicaPort) {
+      group.balancer.onClosed(backend);
+    }
+    if (channel != null) {
+      if (flushFirst) {
+        channel.flush();
+      }
+      channel.close();
+    }
+  }
+
+  void follow(SessionRoute route) {
+    Use use = route.backends().get(backend);
+    boolean lacksBarrier = barrier != null && barrier.isClosed() && !route.held();
+    if (stage == Stage.CONNECTING) {
+      boolean isEarly = use == Use.SUBSCRIBERS_ONLY && session.isSubscribed();
+      if ((use != (scanOnly ? Use.SPARE : Use.OPEN) && !isEarly) || lacksBarrier) {
+        upstream.retry();
+      }
+    } else if (use == null) {
+      session.onServerLost(LinkLoss.GIVEN_UP);
+    } else if (use == Use.STALLED) {
+      if (group.hasServer(replicaPort)) {
+        session.flee();
+      }
+    } else if (use == Use.LEAVE
+        || (use == Use.SPARE && !scanOnly)
+        || toMaster != route.toMaster()) {
+      session.leave();
+    } else if (lacksBarrier && stage == Stage.OPEN) {
+      session.onServerLost(LinkLoss.CRASH);
+    }
+  }
+
+  private void onAttemptEnded() {
+    if (stage != Stage.CONNECTING) {
+      return;
+    }
+    if (channel == null || !channel.isActive()) {
+      upstream.retry();
+    } else {
+      stage = Stage.OPEN;
+      session.onConnected(new ServerInfo(backend.id(), traits()));
+    }
+  }
+
+  private Set<Trait> traits() {
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    if (barrier != null) {
+      traits.add(Trait.CONFIRMS_WRITES);
+    }
+    if (group.resources.config.tlsReplication.value()) {
+      traits.add(Trait.SAW_CERTIFICATE);
+    }
+    if (!toMaster && group.isReadOnly(backend)) {
+      traits.add(Trait.READ_ONLY);
+    }
+    if (scanOnly) {
+      traits.add(Trait.SCAN_ONLY);
+    }
+    return traits;
+  }
+
+  private void onClosed() {
+    if (stage == Stage.CONNECTING) {
+      upstream.retry();
+      return;
+    }
+    stage = Stage.CLOSED;
+    if (session.onServerClosed()) {
+      var inquiry =
+          new CloseInquiries.Inquiry(
+              backend,
+              openedAt,
+              loss -> group.loop.execute(() -> deliver(() -> session.onServerLost(loss))));
+      group.toControl(() -> group.service.inquire(inquiry));
+    }
+  }
+
+  private boolean isCurrent() {
+    return equals(upstream.connection());
+  }
+
+  private void deliver(Runnable event) {
+    if (isCurrent()) {
+      event.run();
+      client.settle();
+    }
+  }
+
+  boolean isOpen() {
+    return stage == Stage.OPEN;
+  }
+
+  /** The address that the server sees. */
+  String localAddress() {
+    return channel == null ? "" : ClientEntry.text(channel.localAddress());
+  }
+
+  void setReading(boolean wanted) {
+    if (channel != null) {
+      ProxiedClient.setAutoRead(channel, wanted);
+    }
+  }
+
+  void write(ByteBuf data) {
+    Channel open = requireNonNull(channel);
+    open.write(data, open.voidPromise());
+    unflushed = true;
+  }
+
+  void unblock(long serverClientId) {
+    group.toControl(
+        () ->
+            group.service.unblock(
+                backend,
+                serverClientId,
+                accepted ->
+                    group.loop.execute(() -> deliver(() -> session.onUnblockAnswered(accepted)))));
+  }
+
+  void confirmWrites() {
+    if (barrier != null) {
+      barrier.confirm(confirmed -> deliver(() -> session.onConfirmed(confirmed)));
+      client.flushLater();
+    }
+  }
+
+  void flush() {
+    if (channel != null && unflushed) {
+      unflushed = false;
+      channel.flush();
+    }
+    if (channel != null && stage == Stage.OPEN && isCurrent() && writable != channel.isWritable()) {
+      writable = !writable;
+      session.onServerWritable(writable);
+    }
+    if (barrier != null) {
+      barrier.flush();
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (isCurrent()) {
+      onAttemptEnded();
+    }
+    if (isCurrent()) {
+      client.output.onProgress();
+      session.onServerData((ByteBuf) message);
+      client.settle();
+    } else {
+      ((ByteBuf) message).release();
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+    client.flushLater();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    deliver(this::onClosed);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    client.logFailure("server", cause);
+    group.loop.execute(() -> ctx.close());
+  }
+}
