@@ -17,6 +17,7 @@ final class RequestScanner {
 
   private static final int MAX_INLINE_BYTES = 64 << 10;
   private static final int MAX_DIGITS = 10;
+  private static final int LINE_END = '\r' << 8 | '\n';
   private static final int MAX_KEYWORDS = 12;
   private static final int MAX_KEYWORD_BYTES = 32;
 
@@ -108,7 +109,7 @@ final class RequestScanner {
       announcedBytes = end + 2 - start;
       return false;
     }
-    if (window.at(end) != '\r' || window.at(end + 1) != '\n') {
+    if (window.shortAt(end) != LINE_END) {
       throw invalid("invalid CRLF in request");
     }
     if (nameAt < 0) {
@@ -121,6 +122,24 @@ final class RequestScanner {
 
   /** Parses a canonical decimal number and its line end, and sets {@link #afterLine}. */
   private long number(long from, String problem) throws ProtocolException {
+    // Reading the buffer is most of a request's cost, and most numbers have one or two digits.
+    if (from + 4 <= window.end()) {
+      int word = window.intAt(from);
+      int first = (word >>> 24) - '0';
+      int second = (word >>> 16 & 0xff) - '0';
+      if (first >= 0 && first <= 9 && (word >>> 8 & 0xffff) == LINE_END) {
+        afterLine = from + 3;
+        return first;
+      }
+      if (first >= 1 && first <= 9 && second >= 0 && second <= 9 && (word & 0xffff) == LINE_END) {
+        afterLine = from + 4;
+        return 10L * first + second;
+      }
+    }
+    return anyNumber(from, problem);
+  }
+
+  private long anyNumber(long from, String problem) throws ProtocolException {
     long end = window.end();
     boolean negative = from < end && window.at(from) == '-';
     long first = negative ? from + 1 : from;

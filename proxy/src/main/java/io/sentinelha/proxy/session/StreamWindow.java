@@ -91,6 +91,16 @@ final class StreamWindow {
     return buffer.getByte(index(offset));
   }
 
+  /** Two bytes, the first one in the high bits. */
+  short shortAt(long offset) {
+    return buffer.getShort(index(offset));
+  }
+
+  /** Four bytes, the first one in the high bits. */
+  int intAt(long offset) {
+    return buffer.getInt(index(offset));
+  }
+
   /** The offset of the next line feed; -1 if none has arrived. */
   long lineFeed(long from) {
     for (long at = from; at < end; at++) {
