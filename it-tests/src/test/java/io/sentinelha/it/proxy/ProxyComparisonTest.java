@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProxyComparisonTest {
   private static final int FIRST_SEED = Integer.getInteger("proxy.seed", 1);
   private static final int SEEDS = Integer.getInteger("proxy.seeds", 1);
+  private static final String LAUNCHER = System.getProperty("proxy.launcher", Product.launcher());
 
   /** Only an episode replaces the master, however slow the machine is. */
   private static final int DOWN_AFTER_MILLIS = 60_000;
@@ -34,9 +35,8 @@ final class ProxyComparisonTest {
       throws Exception {
     // Redis ends a blocking command at its next tick.
     var servers = ProcessGroup.alike(List.of("redis-server", "{conf}", "--hz", "200"));
-    var supervisor = List.of(List.of(Product.launcher(), "{conf}"));
+    var supervisor = List.of(List.of(LAUNCHER, "{conf}"));
     var setup = new ProcessGroup.Setup(supervisor, servers, DOWN_AFTER_MILLIS, 10_000, List.of());
-    List<String> program = List.of(System.getProperty("proxy.launcher", Product.launcher()));
     List<String> differences = new ArrayList<>();
     try (RealServer reference =
             RealServer.start(Files.createDirectory(directory.resolve("direct")), "--hz", "200");
@@ -45,7 +45,8 @@ final class ProxyComparisonTest {
       leader.call("SENTINEL", "SET", LocalGroup.NAME, "quorum", "1");
       // With one thread, a reply to any client shows that all clients have been released.
       int port =
-          group.startProxyProcess(program, "--io-threads", "1", "--hold-timeout", "60000").port;
+          group.startProxyProcess(List.of(LAUNCHER), "--io-threads", "1", "--hold-timeout", "60000")
+              .port;
       for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
         var direct = Conversation.play(new Route.Direct(reference.port()), seed);
         var proxied = Conversation.play(new Route.Proxied(group, port), seed);
