@@ -43,7 +43,10 @@ enum Episode {
         c.exchange(clients.get(i), List.of(first, "MULTI"));
         c.exchange(clients.get(i), RandomCommands.draw(c.random, 8, t -> t.contains(" ")));
       }
+      ScriptedClient selecting = c.connectInAnyProtocol();
+      c.exchange(selecting, List.of("MULTI", "SELECT 1", "SELECT 99", "EXEC"));
       c.maybeSwitch();
+      c.exchange(selecting, List.of("INCR selected"));
       for (ScriptedClient client : clients) {
         c.exchange(client, List.of("INCR counter", "EXEC"));
       }

@@ -104,6 +104,9 @@ final class ScriptedClient implements AutoCloseable {
     if (value instanceof RespValue.Bulk bulk) {
       return shorten(bulk.text());
     }
+    if (value instanceof RespValue.ErrorReply error && error.code().equals("EXECABORT")) {
+      return error.code(); // As documented, a switch can change the stated reason.
+    }
     return value instanceof RespValue.Array array
         ? array.items().stream()
             .map(ScriptedClient::describe)

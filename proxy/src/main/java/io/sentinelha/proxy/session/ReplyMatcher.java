@@ -3,7 +3,6 @@ package io.sentinelha.proxy.session;
 import io.sentinelha.proxy.session.ServerLink.Phase;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.ProtocolException;
-import java.util.BitSet;
 
 /** Matches each reply of the server to its request, and decides what the client gets. */
 final class ReplyMatcher {
@@ -142,11 +141,11 @@ final class ReplyMatcher {
     tracker.learn(kind, executed, server);
     boolean skipsNext = kind == CommandKind.SKIP_REPLY && !isError;
     boolean forwards = replacement == null && !skipsNext && !session.isReplySkipped();
-    BitSet scans = kind == CommandKind.EXEC ? session.transaction.queuedScans() : null;
     if (forwards && executed && kind == CommandKind.SCAN) {
       replies.passScan(server.info.id());
-    } else if (forwards && scans != null) {
-      replies.passResults(scans, server.info.id());
+    } else if (kind == CommandKind.EXEC && session.transaction.hasScansOrSettings()) {
+      replies.passResults(
+          forwards, session.transaction.queuedScans(), server.info.id(), tracker.resultListener());
     } else {
       replies.pass(forwards);
     }

@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.sentinelha.resp.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,18 +39,10 @@ final class ReplyRelay {
   /** Set while the results of a transaction are passed one by one. */
   private @Nullable Results results;
 
-  private static final class Results {
-    final int count;
-    final BitSet scans;
-    final String serverId;
-    int passed;
+  private int resultsPassed;
 
-    Results(int count, BitSet scans, String serverId) {
-      this.count = count;
-      this.scans = scans;
-      this.serverId = serverId;
-    }
-  }
+  private record Results(
+      int count, boolean forward, BitSet scans, String serverId, IntConsumer onSuccess) {}
 
   ReplyRelay(SessionEffects effects, BufferBudget budget) {
     this.budget = budget;
@@ -111,29 +104,41 @@ final class ReplyRelay {
     pass(true);
   }
 
-  /** Forwards the current reply to an EXEC, whose results at these positions are from a SCAN. */
-  void passResults(BitSet scans, String serverId) {
+  /**
+   * Like {@link #pass}, for the reply to an EXEC.
+   *
+   * @param scans the positions of the results that have a cursor
+   * @param onSuccess gets the position of each result that is no error
+   */
+  void passResults(boolean forward, BitSet scans, String serverId, IntConsumer onSuccess) {
     long lineFeed = window.lineFeed(passed);
     int count = type() == '*' ? Integer.parseInt(window.text(passed + 1, lineFeed - 1)) : 0;
-    if (count <= 0) {
-      pass(true);
-      return;
+    if (count > 0) {
+      results = new Results(count, forward, scans, serverId, onSuccess);
+      resultsPassed = 0;
+      scanner.seek(lineFeed + 1);
+      complete = true; // The header is passed like a whole reply.
     }
-    results = new Results(count, scans, serverId);
-    passed = lineFeed + 1;
-    scanner.seek(passed);
-    complete = false;
+    pass(forward);
   }
 
   private void passResult(Results all) {
-    // Redis before 7.2 can put a push between the results.
-    if (type() != '>' && all.scans.get(all.passed++)) {
+    if (type() == '>') { // Redis before 7.2 can put a push between the results.
+      pass(true);
+      return;
+    }
+    int position = resultsPassed++;
+    boolean succeeded = !isError();
+    if (all.forward && all.scans.get(position)) {
       passScan(all.serverId);
     } else {
-      pass(true);
+      pass(all.forward);
     }
-    if (all.passed == all.count) {
+    if (resultsPassed == all.count) {
       results = null;
+    }
+    if (succeeded) {
+      all.onSuccess.accept(position);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.sentinelha.proxy.session;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
 
 /** Learns from replies what a switch must carry over: settings, scripts and writes. */
 final class StateTracker {
@@ -28,20 +30,24 @@ final class StateTracker {
           scripts.record(session.requests.oldestArguments(3));
         }
       }
-      case EXEC -> {
-        if (executed && !replies.isNull()) {
-          session
-              .transaction
-              .queuedSettings()
-              .forEach(args -> session.state.apply(CommandKind.SETTING, args));
-        }
-      }
       default -> {
         if (session.exclusive != null && kind.changesSession() && !replies.isError()) {
           changeSession(kind, session.exclusive.arguments(), executed, server);
         }
       }
     }
+  }
+
+  /** Takes the position of each result of the current EXEC that is no error. */
+  IntConsumer resultListener() {
+    Map<Integer, List<String>> settings = Map.copyOf(session.transaction.queuedSettings());
+    return position -> {
+      List<String> args = settings.get(position);
+      if (args != null) {
+        session.state.apply(CommandKind.SETTING, args);
+        session.reserveStateAfter(CommandKind.SETTING);
+      }
+    };
   }
 
   /** A script that failed is cached too, but a client without permission must not add any. */

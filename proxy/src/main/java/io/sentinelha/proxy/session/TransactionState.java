@@ -1,9 +1,10 @@
 package io.sentinelha.proxy.session;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,8 @@ final class TransactionState {
   private boolean watchLost;
   private boolean permitted;
 
-  /** Queued commands such as SELECT, which take effect with EXEC. */
-  private final List<List<String>> settings = new ArrayList<>(0);
+  /** Queued commands such as SELECT, which take effect with EXEC, by their position. */
+  private final Map<Integer, List<String>> settings = new HashMap<>();
 
   private long settingsBytes;
 
@@ -70,12 +71,17 @@ final class TransactionState {
     failed = true;
   }
 
-  @Nullable BitSet queuedScans() {
-    return scans;
+  /** Whether the proxy must look at the single results of EXEC. */
+  boolean hasScansOrSettings() {
+    return scans != null || !settings.isEmpty();
+  }
+
+  BitSet queuedScans() {
+    return scans == null ? new BitSet() : scans;
   }
 
   void queueSetting(List<String> args) {
-    settings.add(args);
+    settings.put(queued, args);
     settingsBytes += SessionState.size(args);
   }
 
@@ -83,7 +89,7 @@ final class TransactionState {
     return settingsBytes;
   }
 
-  List<List<String>> queuedSettings() {
+  Map<Integer, List<String>> queuedSettings() {
     return settings;
   }
 
