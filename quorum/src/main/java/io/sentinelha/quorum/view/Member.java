@@ -9,11 +9,6 @@ package io.sentinelha.quorum.view;
  */
 public record Member(String id, String address) {
 
-  /** Whether this server runs at the other's address, which means that the other is gone. */
-  public boolean replaces(Member other) {
-    return address.equals(other.address) && !id.equals(other.id);
-  }
-
   @Override
   public String toString() {
     return id + "@" + address;

@@ -1,5 +1,6 @@
 package io.sentinelha.quorum.view;
 
+import io.sentinelha.quorum.view.RankHistory.Entry;
 import java.util.Optional;
 
 /**
@@ -9,9 +10,9 @@ import java.util.Optional;
  * @param id see {@link Member#id}
  * @param promised the server neither leads nor replicates in an earlier term
  * @param view the latest that it has led or replicated in
- * @param rank as of the last change of this state; see {@link #rankAt}
- * @param history the replication ID under which the rank grows with the offset; empty if the data
- *     have left it
+ * @param reached the rank that the data had at the last change of this state. Files that prove less
+ *     have lost something
+ * @param ranks the only source of the rank that the server reports
  * @param witness whether the server certainly has all the data that it has ever acknowledged
  * @param leading whether it is the master of {@code view}, and may confirm writes
  */
@@ -19,18 +20,31 @@ public record ServerState(
     String id,
     Term promised,
     Optional<View> view,
-    Rank rank,
-    String history,
+    Rank reached,
+    RankHistory ranks,
     boolean witness,
     boolean leading) {
 
   /** A server that has never taken part, or has lost its disk. */
   public static ServerState initial(String id) {
-    return new ServerState(id, Term.NONE, Optional.empty(), Rank.NONE, "", false, false);
+    return new ServerState(
+        id, Term.NONE, Optional.empty(), Rank.NONE, RankHistory.EMPTY, false, false);
   }
 
   public Rank rankAt(Position data) {
-    return history.equals(data.history()) ? rank.at(data.offset()) : rank;
+    return ranks.rankAt(data);
+  }
+
+  public boolean isManaged() {
+    return !promised.equals(Term.NONE);
+  }
+
+  /**
+   * Whether only the master of a term may confirm writes here. A member that lost its disk looks
+   * like a server that was never managed, so its configuration has to tell them apart.
+   */
+  public boolean needsTerm(boolean isConfigured) {
+    return isConfigured || isManaged();
   }
 
   /**
@@ -39,7 +53,7 @@ public record ServerState(
    */
   public Optional<ServerState> promise(Term term) {
     if (term.epoch() > promised.epoch()) {
-      return Optional.of(new ServerState(id, term, view, rank, history, witness, false));
+      return Optional.of(new ServerState(id, term, view, reached, ranks, witness, false));
     }
     return term.equals(promised) ? Optional.of(this) : Optional.empty();
   }
@@ -62,7 +76,7 @@ public record ServerState(
   public Optional<ServerState> lead(View next, boolean hasChosenData, Position data) {
     boolean isWaiting = next.term().equals(promised) && isWaitingIn(promised.epoch());
     return isWaiting && next.hasMember(id) && hasChosenData
-        ? Optional.of(enter(next, data, true))
+        ? Optional.of(enter(next, data.offset(), data, true))
         : Optional.empty();
   }
 
@@ -75,48 +89,59 @@ public record ServerState(
   /**
    * The master's stream announces its view. The server has all the data that the master had when
    * their link began, which makes it a witness. Its acknowledgements count from here on.
+   *
+   * @param linkedAt the master's offset when their link began. A file from there on, such as that
+   *     of the full sync, belongs to this term
    */
-  public ServerState follow(View masters, Position data) {
-    return enter(masters, data, false);
+  public ServerState follow(View masters, long linkedAt, Position data) {
+    return enter(masters, linkedAt, data, false);
   }
 
-  private ServerState enter(View next, Position data, boolean asMaster) {
-    Rank start = new Rank(next.era(), next.term(), data.offset());
+  private ServerState enter(View next, long since, Position data, boolean asMaster) {
+    Rank start = new Rank(next.era(), next.term(), since);
+    RankHistory grown = ranks.with(new Entry(new Position(data.history(), since), start, true));
     return new ServerState(
-        id, next.term(), Optional.of(next), start, data.history(), true, asMaster);
+        id, next.term(), Optional.of(next), start.at(data.offset()), grown, true, asMaster);
   }
 
   /** The master changes its own view, by {@link View#propose} or {@link View#commit}. */
   public ServerState amend(View next) {
-    return new ServerState(id, promised, Optional.of(next), rank, history, witness, leading);
+    return new ServerState(id, promised, Optional.of(next), reached, ranks, witness, leading);
   }
 
   /** The master becomes a replica. It needs a new term to lead again. */
   public ServerState stepDown() {
-    return new ServerState(id, promised, view, rank, history, witness, false);
-  }
-
-  /** The data are about to continue under another replication ID, so the rank stops growing. */
-  public ServerState leaveHistory(Position data) {
-    return new ServerState(id, promised, view, rankAt(data), "", witness, false);
+    return new ServerState(id, promised, view, reached, ranks, witness, false);
   }
 
   /**
-   * The process has restarted, and leads no more.
+   * The data are about to get another position, by a new replication ID or a full sync. They take
+   * their rank along, but it grows again only in a term.
+   */
+  public ServerState continueAt(Position from, Position to) {
+    Rank rank = rankAt(from);
+    Rank highest = rank.compareTo(reached) > 0 ? rank : reached;
+    RankHistory continued = ranks.with(new Entry(to, rank, leading));
+    return new ServerState(id, promised, view, highest, continued, witness, leading);
+  }
+
+  /**
+   * The process has restarted, and leads no more. It has the rank that its files prove.
    *
    * @param loaded where the data from its files end
-   * @param intact whether these files have kept everything that the server acknowledged
+   * @param intact whether files of their kind keep everything that the server acknowledged
    */
   public ServerState restart(Position loaded, boolean intact) {
-    boolean keepsRank =
-        history.isEmpty() ? intact : loaded.covers(new Position(history, rank.offset()));
-    return keepsRank
-        ? new ServerState(id, promised, view, rank, history, witness && intact, false)
-        : new ServerState(id, promised, view, Rank.NONE, "", false, false);
+    boolean isComplete = intact && isWitnessAt(loaded);
+    return new ServerState(id, promised, view, reached, ranks.retaining(loaded), isComplete, false);
+  }
+
+  private boolean isWitnessAt(Position data) {
+    return witness && rankAt(data).compareTo(reached) >= 0;
   }
 
   /** What the server reports to supervisors. */
   public Report report(Position data) {
-    return new Report(id, promised, view, rankAt(data), data, witness, leading);
+    return new Report(id, promised, view, rankAt(data), data, isWitnessAt(data), leading);
   }
 }

@@ -65,8 +65,7 @@ public record View(long era, Term term, long version, List<ReplicaSet> sets) {
         sets.stream()
             .allMatch(
                 set ->
-                    set.count(hasStored) >= set.writeQuorum()
-                        || set.isAccountedFor(hasStored, next.members()));
+                    set.agreesTo(next, hasStored) || set.isAccountedFor(hasStored, next.members()));
     return sets.size() > 1 && agreed && next.count(hasStored) >= next.writeQuorum()
         ? new View(era, term, version + 1, List.of(next))
         : this;

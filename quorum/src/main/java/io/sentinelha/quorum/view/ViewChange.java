@@ -1,5 +1,6 @@
 package io.sentinelha.quorum.view;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class ViewChange {
    * @param reports by the server's address; those that promise another term are ignored
    * @param initial the replica set of a group in which no server has stored a view yet
    * @param known the members of the views that the leader had read before it asked for the first
-   *     promise of this term. If another server promises at the address of one of these, the member
+   *     promise of this term. If a new server promises at the address of one of these, the member
    *     is gone. For any other member, that promise may be a delayed one of its predecessor
    */
   public ViewChange(Term term, Map<String, Report> reports, ReplicaSet initial, Set<Member> known) {
@@ -66,7 +67,7 @@ public final class ViewChange {
     return latest.sets().stream()
         .filter(
             set -> witnessesIn(set) < set.promiseQuorum() || promisesIn(set) < set.writeQuorum())
-        .filter(set -> !set.members().stream().allMatch(m -> hasPromised(m.id()) || isGone(m)))
+        .filter(set -> !isAccountedFor(set))
         .findFirst();
   }
 
@@ -79,8 +80,14 @@ public final class ViewChange {
     return set.count(this::hasPromised);
   }
 
-  private boolean isGone(Member member) {
-    return known.contains(member) && promisers.stream().anyMatch(other -> other.replaces(member));
+  private boolean isAccountedFor(ReplicaSet set) {
+    List<Member> evidence = new ArrayList<>(promisers);
+    for (Member member : set.members()) {
+      if (!known.contains(member)) {
+        evidence.removeIf(promiser -> promiser.address().equals(member.address()));
+      }
+    }
+    return set.isAccountedFor(this::hasPromised, evidence);
   }
 
   private boolean hasPromised(String id) {

@@ -30,6 +30,6 @@ final class Fixtures {
 
   /** A server that stored this view at offset 10. */
   static ServerState member(Member server, View view) {
-    return ServerState.initial(server.id()).follow(view, at(10));
+    return ServerState.initial(server.id()).follow(view, 10, at(10));
   }
 }

@@ -20,6 +20,7 @@ final class ServerStateTest {
   private final View second = view(SECOND, set(1, A, B, C));
   private final ServerState replica = member(B, first);
   private final ServerState waiting = replica.promise(SECOND).orElseThrow();
+  private final ServerState promoted = replica.continueAt(at(15), new Position("next", 15));
   private final ServerState master = waiting.lead(second, true, at(10)).orElseThrow();
 
   @Test
@@ -66,7 +67,7 @@ final class ServerStateTest {
   @Test
   void theRankGrowsWithTheOffsetUntilTheDataLeaveTheHistory() {
     assertThat(replica.rankAt(at(15))).isEqualTo(new Rank(7, FIRST, 15));
-    assertThat(replica.leaveHistory(at(15)).rankAt(at(20))).isEqualTo(new Rank(7, FIRST, 15));
+    assertThat(promoted.rankAt(new Position("next", 20))).isEqualTo(new Rank(7, FIRST, 15));
   }
 
   @Test
@@ -77,7 +78,7 @@ final class ServerStateTest {
     assertThat(rebooted.witness()).isFalse();
     assertThat(rebooted.restart(at(12), true).witness()).isFalse();
     assertThat(rebooted.rankAt(at(12))).isEqualTo(new Rank(7, FIRST, 12));
-    assertThat(rebooted.follow(first, at(20)).witness()).isTrue();
+    assertThat(rebooted.follow(first, 20, at(20)).witness()).isTrue();
   }
 
   @Test
@@ -86,6 +87,42 @@ final class ServerStateTest {
 
     assertThat(restarted.promised()).isEqualTo(SECOND);
     assertThat(restarted.rankAt(at(9))).isEqualTo(Rank.NONE);
-    assertThat(replica.leaveHistory(at(15)).restart(at(15), false).rank()).isEqualTo(Rank.NONE);
+  }
+
+  @Test
+  void anOldFileHasItsOwnRankAndMakesNoWitness() {
+    Position led = new Position("next", 15);
+    ServerState leader =
+        promoted.promise(SECOND).orElseThrow().lead(second, true, led).orElseThrow();
+
+    assertThat(leader.restart(led, true).witness()).isTrue();
+    assertThat(leader.restart(at(12), true).witness()).isFalse();
+    assertThat(leader.restart(at(12), true).rankAt(at(12))).isEqualTo(new Rank(7, FIRST, 12));
+  }
+
+  @Test
+  void theFileOfAFullSyncBelongsToTheTermOfItsLink() {
+    ServerState joined = ServerState.initial("d").follow(first, 30, at(40));
+
+    assertThat(joined.restart(at(30), false).rankAt(at(30))).isEqualTo(new Rank(7, FIRST, 30));
+  }
+
+  @Test
+  void aFullSyncFromAnEarlierSnapshotLowersTheRank() {
+    Report report = replica.continueAt(at(20), at(15)).report(at(15));
+
+    assertThat(report.rank()).isEqualTo(new Rank(7, FIRST, 15));
+    assertThat(report.witness()).isFalse();
+  }
+
+  @Test
+  void repeatedRestartsFromOneSnapshotKeepItsRank() {
+    ServerState state = replica;
+    for (int i = 0; i < 2 * RankHistory.MAX_ENTRIES; i++) {
+      state = state.restart(at(12), false).continueAt(at(12), new Position("run" + i, 12));
+    }
+
+    assertThat(state.rankAt(at(12))).isEqualTo(new Rank(7, FIRST, 12));
+    assertThat(state.ranks().entries()).hasSize(RankHistory.MAX_ENTRIES);
   }
 }

@@ -139,4 +139,35 @@ final class ViewChangeTest {
     assertThat(change(promise(member(C, three), 10)).forced().nextView())
         .isEqualTo(view(SECOND, set(1, C)));
   }
+
+  /** B is silent, and C runs at its address. */
+  @Test
+  void aFellowMemberAtAnAddressDoesNotShowThatItsOwnerIsGone() {
+    Report c = promise(member(C, three), 10);
+
+    assertThat(hasQuorum(Map.of(A.address(), emptyPromise("a2"), B.address(), c))).isFalse();
+  }
+
+  @Test
+  void allServersAreAQuorumAtWhicheverOfTheirAddressesTheyRun() {
+    Report b = promise(member(B, three).restart(at(10), false), 10);
+    Report c = promise(member(C, three), 10);
+
+    assertThat(hasQuorum(Map.of(A.address(), b, B.address(), c, C.address(), emptyPromise("a2"))))
+        .isTrue();
+  }
+
+  @Test
+  void oneNewServerAtTwoAddressesReplacesOnlyOneMember() {
+    Report empty = emptyPromise("a2");
+    Report c = promise(member(C, three), 10);
+
+    assertThat(hasQuorum(Map.of(A.address(), empty, B.address(), empty, C.address(), c))).isFalse();
+  }
+
+  private boolean hasQuorum(Map<String, Report> byAddress) {
+    return new ViewChange(SECOND, byAddress, three.newestSet(), Set.of(A, B, C))
+        .setWithoutQuorum()
+        .isEmpty();
+  }
 }

@@ -71,4 +71,20 @@ final class ViewTest {
     assertThat(three.isAfter(three)).isFalse();
     assertThat(view(SECOND, set(1, A, B)).isAfter(amended)).isTrue();
   }
+
+  @Test
+  void aMemberThatMovesToTheAddressOfAnotherDoesNotReplaceIt() {
+    Member moved = new Member("b", C.address());
+
+    assertThat(three.newestSet().with(moved))
+        .isEqualTo(set(1, A, new Member("c", B.address()), moved));
+  }
+
+  @Test
+  void loweringKNeedsOnlyTheMembersThatEveryViewChangeWouldMeet() {
+    View joint = view(FIRST, set(2, A, B, C)).propose(set(1, A, B, C));
+
+    assertThat(joint.commit(Set.of("a")::contains)).isEqualTo(joint);
+    assertThat(joint.commit(Set.of("a", "b")::contains).sets()).containsExactly(set(1, A, B, C));
+  }
 }

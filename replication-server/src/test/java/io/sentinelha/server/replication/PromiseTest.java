@@ -50,6 +50,30 @@ final class PromiseTest extends ManagedGroupFixture {
     assertUnconfirmed(a, "SET k w");
   }
 
+  @Test
+  void aWriteThatChangesNothingIsConfirmedLikeAnyOther() throws Exception {
+    assertThat(a.line("DEL session")).isEqualTo(":0\r\n");
+    until(() -> isCaughtUp(b, a) && isCaughtUp(c, a));
+    group.elect(b, c);
+    assertThat(b.line("SET session live")).isEqualTo(OK);
+
+    assertThat(report(a).leading()).isTrue();
+    assertUnconfirmed(a, "DEL session");
+    assertUnconfirmed(a, "SETNX k w");
+  }
+
+  @Test
+  void syncReadsSurvivesARestartUntilItIsTurnedOff() throws Exception {
+    a.line("CONFIG SET sync-reads yes");
+
+    a = group.restart(a, DURABLE);
+    assertUnconfirmed(a, "GET k");
+
+    a.line("CONFIG SET sync-reads no");
+    a = group.restart(a, DURABLE);
+    assertThat(a.line("GET k")).isEqualTo("$1\r\nv\r\n");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {DURABLE, "--appendonly yes"})
   @Slow

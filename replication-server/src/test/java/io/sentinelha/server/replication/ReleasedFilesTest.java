@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of earlier releases. Those of 0814b44 have every type in its small and its large form. */
@@ -99,6 +100,27 @@ final class ReleasedFilesTest {
       assertThat(server.info("replication_view")).startsWith("4204973311/1.1713260365.0;1,");
       assertThat(server.info("replication_rank")).startsWith("4204973311/1.1713260365.");
       assertThat(server.info("replication_witness")).isEqualTo("1");
+    }
+  }
+
+  /** Release 1.0.0 stored no history between a change of the replication ID and the next term. */
+  @ParameterizedTest
+  @CsvSource({"782, 1, 4204973311/1.1713260365.782", "99999, 0, 0/0.0.0"})
+  void aRankWithoutHistoryCountsIfTheDataReachIt(long offset, int witness, String rank)
+      throws Exception {
+    try (ManagedGroup group = new ManagedGroup(folder)) {
+      int port = FreePorts.next();
+      copy("1.0.0/released", group.directory(port));
+      Path file = group.directory(port).resolve("replication.view");
+      Files.writeString(
+          file, Files.readString(file).replaceAll("782\\s+history \\w+", offset + "\nhistory -"));
+
+      ReplicationTestNode server =
+          group.restart(group.start(port, ManagedGroup.DURABLE), ManagedGroup.DURABLE);
+
+      assertThat(server.info("replication_rank")).isEqualTo(rank);
+      assertThat(server.number("replication_witness")).isEqualTo(witness);
+      assertThat(file).content().startsWith("format 2").doesNotContain("history -");
     }
   }
 

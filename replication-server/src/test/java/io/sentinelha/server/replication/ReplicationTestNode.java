@@ -57,6 +57,11 @@ public final class ReplicationTestNode implements AutoCloseable {
                 "--repl-diskless-sync-delay",
                 "0"));
     all.addAll(List.of(directives));
+    return bundled(port, all);
+  }
+
+  /** Starts a bundled server with this command line, which must name the port. */
+  static ReplicationTestNode bundled(int port, List<String> all) throws Exception {
     return new ReplicationTestNode(
         DataServer.start(ServerConfig.of(all), status -> {})::close, port);
   }

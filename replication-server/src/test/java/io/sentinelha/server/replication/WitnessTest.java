@@ -1,6 +1,7 @@
 package io.sentinelha.server.replication;
 
 import static io.sentinelha.server.replication.ManagedGroup.DURABLE;
+import static io.sentinelha.server.replication.ManagedGroup.OK;
 import static io.sentinelha.server.replication.ManagedGroup.assertConfirms;
 import static io.sentinelha.server.replication.ManagedGroup.assertUnconfirmed;
 import static io.sentinelha.server.replication.ManagedGroup.position;
@@ -101,6 +102,45 @@ final class WitnessTest extends ManagedGroupFixture {
   }
 
   @Test
+  void aServerThatLedDuringARewriteHasTheRankOfItsOldFileAfterARestart() throws Exception {
+    Report old = stopWaiting();
+    a.line("CONFIG SET repl-backlog-size 16kb");
+    for (int i = 0; i < 10; i++) {
+      assertThat(a.line("SET late " + "x".repeat(30_000))).isEqualTo(OK);
+    }
+    b = group.start(b.port(), replicaOf(a) + " --rdb-key-save-delay 600000000");
+    group.elect(a, c);
+    b.caughtUpWith(a);
+    assertThat(b.info("aof_rewrite_in_progress")).isEqualTo("1");
+    group.lead(group.promise(a, b), b);
+    group.promise(a, b);
+    group.reconfigure(b, "127.0.0.1 " + a.port());
+    group.reconfigure(b, "NO ONE");
+
+    b = group.restart(b, replicaOf(a));
+
+    assertThat(b.line("EXISTS late")).isEqualTo(":0\r\n");
+    assertThat(report(b).rank()).isEqualTo(old.rank());
+    assertThat(report(b).witness()).isFalse();
+    assertThat(group.promise(b, c).setWithoutQuorum()).isPresent();
+  }
+
+  @Test
+  void aDumpFromAnEarlierTermKeepsTheRankOfThatTerm() throws Exception {
+    b.line("SAVE");
+    Rank saved = report(b).rank();
+    group.elect(c, a, b);
+    assertConfirms(c);
+
+    for (int restarts = 0; restarts < 2; restarts++) {
+      b = group.restart(b, "--sync-replicas 1");
+
+      assertThat(report(b).rank()).isEqualTo(saved);
+      assertThat(report(b).witness()).isFalse();
+    }
+  }
+
+  @Test
   void aDumpKeepsTheRankButMakesNoWitness() throws Exception {
     b.line("SAVE");
     Report before = stopWaiting();
@@ -179,7 +219,13 @@ final class WitnessTest extends ManagedGroupFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"format 1, format 2", "(?s)witness.*, ''", "promised .*, promised x"})
+  @CsvSource({
+    "format 2, format 3",
+    "(?s)witness.*, ''",
+    "end\\s+$, ''",
+    "grows, x",
+    "promised .*, promised x"
+  })
   void aDamagedFileStopsTheStart(String regex, String replacement) throws Exception {
     group.stop(b);
     editViewFile(regex, replacement);

@@ -300,12 +300,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     hasLoaded = data.keys() > 0;
     expired = 0;
     if (isAppendOnly) {
-      data = data.withoutHistory(world.newId());
-    } else if (isMaster()) {
-      participant.leaveHistory();
-      if (with != StartupData.EMPTY) {
-        data.fork(world.newId()); // The snapshot's replication ID becomes the previous one.
-      }
+      participant.changeHistory(() -> data = data.withoutHistory(world.newId()));
+    } else if (isMaster() && with != StartupData.EMPTY) {
+      // The snapshot's replication ID becomes the previous one.
+      participant.changeHistory(() -> data.fork(world.newId()));
     }
     replication.begin();
 
@@ -322,8 +320,7 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   void replace(Dataset by) {
     Dataset before = data;
-    participant.leaveHistory();
-    data = by;
+    participant.changeHistory(() -> data = by);
     hasLoaded = by.keys() > 0;
     isFlushed = false;
     replaced(before, SimulationObserver.Discard.RESYNC);
@@ -593,8 +590,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     participant.stepDown();
     if (promoted) {
       world.journal.note(this, "becomes a primary");
-      participant.leaveHistory();
-      data.fork(world.newId());
+      participant.changeHistory(() -> data.fork(world.newId()));
       replication.endFollowing();
       promotions++;
       for (SimulationObserver observer : world.observers()) {

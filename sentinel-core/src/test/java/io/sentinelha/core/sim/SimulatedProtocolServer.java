@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.RankHistory;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ServerState;
@@ -37,7 +38,7 @@ final class SimulatedProtocolServer {
   }
 
   boolean isManaged() {
-    return !state.promised().equals(Term.NONE);
+    return state.isManaged();
   }
 
   /** The view that this server leads now. */
@@ -62,8 +63,8 @@ final class SimulatedProtocolServer {
       return state;
     }
     Rank first = new Rank(1, new Term(0, 1), me.data().offset());
-    return new ServerState(
-        state.id(), Term.NONE, Optional.empty(), first, me.data().stream(), true, false);
+    RankHistory ranks = RankHistory.EMPTY.with(new RankHistory.Entry(position(), first, true));
+    return new ServerState(state.id(), Term.NONE, Optional.empty(), first, ranks, true, false);
   }
 
   Optional<String> promise(Term term) {
@@ -129,11 +130,14 @@ final class SimulatedProtocolServer {
   }
 
   void follow(View view) {
-    state = state.follow(view, position());
+    state = state.follow(view, position().offset(), position());
   }
 
-  void leaveHistory() {
-    state = state.leaveHistory(position());
+  /** Runs a step that replaces the data or gives them another replication ID. */
+  void changeHistory(Runnable step) {
+    Position before = position();
+    step.run();
+    state = state.continueAt(before, position());
   }
 
   void stepDown() {

@@ -264,9 +264,8 @@ final class SimulatedReplication {
 
   private void adoptStreamOf(Dataset source) {
     if (!source.stream().equals(me.data().stream())) {
-      me.participant.leaveHistory();
+      me.participant.changeHistory(() -> me.data().adoptStreamOf(source));
     }
-    me.data().adoptStreamOf(source);
   }
 
   /** Closes all links after a new promise or term. Pending replies stay, as this master may win. */

@@ -3,9 +3,11 @@ package io.sentinelha.quorum.view.check;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Term;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One state of the model, and the step that led to it. */
@@ -17,7 +19,7 @@ final class GroupState {
   /** By write: the earliest term in which a master confirmed it. */
   Map<Character, Term> confirmed = Map.of();
 
-  /** Every server that has existed. */
+  /** Every server that has existed, at each address that it had or that a view gave it. */
   Set<Member> existing = Set.of();
 
   /** How often each limited action has occurred; see {@link Action#unit}. */
@@ -62,6 +64,12 @@ final class GroupState {
     copy.histories = histories;
     copy.used = used + (next.compareTo(Action.LOSE_DISK) <= 0 ? next.unit() : 0);
     return copy;
+  }
+
+  void remember(Collection<Member> members) {
+    if (!existing.containsAll(members)) {
+      existing = Set.copyOf(Stream.concat(existing.stream(), members.stream()).toList());
+    }
   }
 
   String newHistory() {

@@ -6,6 +6,10 @@ import static io.sentinelha.quorum.view.check.Action.INTERRUPTED_SYNC;
 import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
 import static io.sentinelha.quorum.view.check.Action.PROPOSE;
 import static io.sentinelha.quorum.view.check.Action.REBOOT;
+import static io.sentinelha.quorum.view.check.Action.RESTART_ALL;
+import static io.sentinelha.quorum.view.check.Action.SAVE;
+import static io.sentinelha.quorum.view.check.Action.SLOW_REWRITE;
+import static io.sentinelha.quorum.view.check.Action.SWAP;
 import static io.sentinelha.quorum.view.check.Action.WRITE;
 import static io.sentinelha.quorum.view.check.Bounds.group;
 
@@ -28,6 +32,10 @@ public final class LargeBounds {
             competing.fromEmptyServers().leaders(1, 2).allow(FETCH, LOSE_DISK),
             competing.leaders(2).allow(PROPOSE, LOSE_DISK, REBOOT),
             competing.leaders(2).allow(WRITE, CRASH, LOSE_DISK, PROPOSE),
+            competing.allow(SAVE, SAVE, RESTART_ALL),
+            competing.leaders(2).allow(SWAP, SWAP, LOSE_DISK),
+            competing.leaders(2).allow(SWAP, PROPOSE, LOSE_DISK),
+            competing.leaders(2).allow(SLOW_REWRITE, CRASH, PROPOSE),
             group(4, 1).leaders(2, 3).allow(WRITE),
             group(4, 2).leaders(2).allow(WRITE, REBOOT, LOSE_DISK),
             group(3, 2).leaders(2).allow(WRITE, FETCH, REBOOT, LOSE_DISK),

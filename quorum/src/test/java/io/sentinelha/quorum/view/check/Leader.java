@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Leader {
 
   /** The LEAD command. It goes to an address, so another server may receive it. */
-  record Lead(int server, View view, Position position) {}
+  record Lead(int server, String id, View view, Position position) {}
 
   /** The position that a fetch from this address must cover. */
   record Source(int server, Position position) {}
@@ -66,6 +67,10 @@ final class Leader {
     return new Leader(term, new Inputs(Map.copyOf(all), known), sent, startLog);
   }
 
+  Leader withoutReports() {
+    return new Leader(term, Inputs.NONE, sent, startLog);
+  }
+
   Commands commands(ReplicaSet initial, Map<List<Object>, Commands> cache) {
     if (commands == null) {
       commands = cache.computeIfAbsent(List.of(term, inputs), unused -> decide(initial));
@@ -99,15 +104,15 @@ final class Leader {
     if (change.setWithoutQuorum().isPresent()) {
       return;
     }
-    change
-        .source()
-        .ifPresent(
-            best -> all.sources().add(new Source(Server.indexOf(best.id()), best.position())));
-    for (Report report : chosen.values()) {
-      if (change.isUpToDate(report)) {
-        all.leads()
-            .add(new Lead(Server.indexOf(report.id()), change.nextView(), report.position()));
-      }
-    }
+    chosen.forEach(
+        (address, report) -> {
+          int server = Server.indexOf(address);
+          if (change.source().equals(Optional.of(report))) {
+            all.sources().add(new Source(server, report.position()));
+          }
+          if (change.isUpToDate(report)) {
+            all.leads().add(new Lead(server, report.id(), change.nextView(), report.position()));
+          }
+        });
   }
 }

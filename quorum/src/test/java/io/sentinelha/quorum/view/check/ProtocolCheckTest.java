@@ -7,6 +7,10 @@ import static io.sentinelha.quorum.view.check.Action.INTERRUPTED_SYNC;
 import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
 import static io.sentinelha.quorum.view.check.Action.PROPOSE;
 import static io.sentinelha.quorum.view.check.Action.REBOOT;
+import static io.sentinelha.quorum.view.check.Action.RESTART_ALL;
+import static io.sentinelha.quorum.view.check.Action.SAVE;
+import static io.sentinelha.quorum.view.check.Action.SLOW_REWRITE;
+import static io.sentinelha.quorum.view.check.Action.SWAP;
 import static io.sentinelha.quorum.view.check.Action.WRITE;
 import static io.sentinelha.quorum.view.check.Bounds.group;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +47,17 @@ final class ProtocolCheckTest {
         arguments(single.withSpare().allow(PROPOSE), 42_000),
         arguments(group(4, 1).leaders(2).allow(WRITE, LOSE_DISK), 3_700),
         arguments(group(2, 1).leaders(2, 3).allow(WRITE, PROPOSE, LOSE_DISK), 30_000),
-        arguments(group(3, 2).leaders(2).allow(WRITE, REBOOT, LOSE_DISK), 10_000));
+        arguments(group(3, 2).leaders(2).allow(WRITE, REBOOT, LOSE_DISK), 10_000),
+        arguments(group(3, 2).leaders(2).allow(WRITE, PROPOSE, LOSE_DISK), 30_000),
+        arguments(competing.allow(SLOW_REWRITE, CRASH), 190_000),
+        arguments(single.allow(SLOW_REWRITE, CRASH, FETCH), 80_000),
+        arguments(competing.allow(SAVE, RESTART_ALL), 50_000),
+        arguments(single.allow(WRITE, SAVE, SAVE, RESTART_ALL), 30_000),
+        arguments(single.allow(SWAP, LOSE_DISK), 17_000),
+        arguments(single.allow(SWAP, REBOOT), 17_000),
+        arguments(group(2, 1).leaders(2).allow(WRITE, SWAP, PROPOSE, LOSE_DISK), 11_000),
+        arguments(single.leaders(2, 3, 4), 80_000),
+        arguments(group(2, 1).leaders(2, 3, 4).allow(WRITE, CRASH), 20_000));
   }
 
   @ParameterizedTest

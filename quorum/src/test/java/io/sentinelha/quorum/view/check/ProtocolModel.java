@@ -10,11 +10,12 @@ import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewChange;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,6 +28,9 @@ import java.util.function.Consumer;
  * does not depend on when a write was confirmed. Replication links have no state: a promise closes
  * them, so whatever a delayed stream delivers could have been delivered at once. A leader decides
  * when its command arrives, from reports of any age.
+ *
+ * <p>A write also stands for a held read, or for a write that changes nothing: each appends a PING
+ * to the stream, and is answered when that is confirmed.
  */
 final class ProtocolModel {
 
@@ -50,7 +54,7 @@ final class ProtocolModel {
             .toArray(Leader[]::new);
     GroupState state = new GroupState(new Server[bounds.servers()], leaders);
     for (int i = 0; i < bounds.servers(); i++) {
-      state.servers[i] = emptyServer(state, Server.address(i) + "0");
+      state.servers[i] = emptyServer(state, i, 0);
     }
     if (bounds.established()) {
       Server master = state.servers[0];
@@ -61,14 +65,16 @@ final class ProtocolModel {
         follow(state, state.servers[i], master);
       }
     }
+    if (allows(state, Action.RESTART_ALL)) {
+      Arrays.stream(state.servers).forEach(server -> server.snapshot = server.data);
+    }
     return state;
   }
 
-  private static Server emptyServer(GroupState state, String id) {
-    Server server = new Server(ServerState.initial(id), new Server.Data(state.newHistory(), ""));
-    Set<Member> existing = new HashSet<>(state.existing);
-    existing.add(server.member());
-    state.existing = Set.copyOf(existing);
+  private static Server emptyServer(GroupState state, int place, int number) {
+    ServerState initial = ServerState.initial(Server.address(place) + number);
+    Server server = new Server(place, initial, new Server.Data(state.newHistory(), ""));
+    state.remember(List.of(server.member()));
     return server;
   }
 
@@ -81,6 +87,8 @@ final class ProtocolModel {
         startFetch(from, i, from.leaders[leader], checked);
       }
       finishFetch(from, i, checked);
+      files(from, i, checked);
+      swaps(from, i, checked);
       write(from, i, checked);
       faults(from, i, checked);
       if (from.servers[i].state.leading()) {
@@ -92,6 +100,7 @@ final class ProtocolModel {
         }
       }
     }
+    restartAll(from, checked);
   }
 
   private boolean allows(GroupState state, Action action) {
@@ -129,7 +138,9 @@ final class ProtocolModel {
             ? Set.of(leader.sent)
             : leader.commands(initialSet, commandCache).leads();
     for (Leader.Lead command : commands) {
-      if (command.server() != i) {
+      String id = from.servers[i].state.id();
+      // The run ID in LEAD stops a fellow member. A new server is left to the rules.
+      if (command.server() != i || (!id.equals(command.id()) && command.view().hasMember(id))) {
         continue;
       }
       GroupState next = from.step(Action.LEAD, i, i);
@@ -166,7 +177,6 @@ final class ProtocolModel {
       if (source.server() != i && data.position().covers(source.position())) {
         GroupState next = from.step(Action.FETCH, i, source.server());
         next.servers[i].becomeReplica();
-        next.servers[i].leaveHistory();
         next.servers[i].fetching = data;
         out.accept(next);
       }
@@ -185,7 +195,7 @@ final class ProtocolModel {
   private static void load(Server server, Server.Data data, boolean fullSync) {
     server.becomeReplica();
     if (fullSync || !server.data.history().equals(data.history())) {
-      server.leaveHistory();
+      server.continueWith(data);
     }
     server.data = data;
     server.fetching = null;
@@ -210,10 +220,18 @@ final class ProtocolModel {
     int length = replica.data.log().length();
     boolean isPrefix = master.data.log().startsWith(replica.data.log());
 
-    GroupState synced = from.step(Action.FOLLOW, r, m);
-    follow(synced, synced.servers[r], synced.servers[m]);
-    out.accept(synced);
-
+    if (replica.staleFile == null) { // A replica acknowledges only what its file has.
+      GroupState synced = from.step(Action.FOLLOW, r, m);
+      follow(synced, synced.servers[r], synced.servers[m]);
+      out.accept(synced);
+    }
+    if (allows(from, Action.SLOW_REWRITE)) {
+      GroupState next = from.step(Action.SLOW_REWRITE, r, m);
+      next.servers[r].staleFile = replica.file();
+      next.servers[r].awaitsAnnouncement = true;
+      load(next.servers[r], master.data, true);
+      out.accept(next);
+    }
     if (length < master.data.log().length()
         && !replica.awaitsAnnouncement
         && master.acknowledged.containsKey(replica.state.id())
@@ -242,7 +260,9 @@ final class ProtocolModel {
 
   private static void follow(GroupState state, Server replica, Server master) {
     load(replica, master.data, !master.data.log().startsWith(replica.data.log()));
-    replica.state = replica.state.follow(master.view(), replica.data.position());
+    // The earliest offset at which their link can have begun.
+    long linkedAt = master.state.reached().offset();
+    replica.state = replica.state.follow(master.view(), linkedAt, replica.data.position());
     replica.rebooted = false;
     replica.awaitsAnnouncement = false;
     acknowledge(state, replica, master);
@@ -257,19 +277,25 @@ final class ProtocolModel {
 
   private static void confirm(GroupState state, Server master) {
     String log = master.data.log();
-    if (!master.state.leading() || log.isEmpty()) {
-      return;
+    if (!master.state.needsTerm(true)) { // Any new replica could acknowledge.
+      confirm(state, log, Term.NONE);
+    } else if (master.state.leading() && master.staleFile == null) {
+      long offset =
+          master
+              .view()
+              .confirmedOffset(
+                  id ->
+                      id.equals(master.state.id())
+                          ? log.length()
+                          : master.acknowledged.getOrDefault(id, -1));
+      confirm(state, log.substring(0, (int) Math.max(0, offset)), master.view().term());
     }
-    View view = master.view();
-    long offset =
-        view.confirmedOffset(
-            id ->
-                id.equals(master.state.id())
-                    ? log.length()
-                    : master.acknowledged.getOrDefault(id, -1));
+  }
+
+  private static void confirm(GroupState state, String writes, Term term) {
     Map<Character, Term> confirmed = new HashMap<>(state.confirmed);
-    for (int i = 0; i < offset; i++) {
-      confirmed.merge(log.charAt(i), view.term(), (old, now) -> old.isAfter(now) ? now : old);
+    for (int i = 0; i < writes.length(); i++) {
+      confirmed.merge(writes.charAt(i), term, (old, now) -> old.isAfter(now) ? now : old);
     }
     state.confirmed = Map.copyOf(confirmed);
   }
@@ -277,13 +303,13 @@ final class ProtocolModel {
   private void changeReplicaSet(GroupState from, int m, Consumer<GroupState> out) {
     Server master = from.servers[m];
     View view = master.view();
-    View committed = view.sets().size() > 1 ? commit(master) : view;
+    View committed = view.sets().size() > 1 && master.staleFile == null ? commit(master) : view;
     if (!committed.equals(view)) {
       GroupState next = from.step(Action.COMMIT, m, m);
       amend(next, next.servers[m], committed);
       for (int i = 0; i < next.servers.length; i++) {
         Server server = next.servers[i];
-        if (server.replaced && committed.newestSet().members().contains(server.member())) {
+        if (server.replaced && committed.hasMember(server.state.id())) {
           next.servers[i] = server.copy();
           next.servers[i].replaced = false;
         }
@@ -327,6 +353,7 @@ final class ProtocolModel {
 
   private static void amend(GroupState state, Server master, View view) {
     master.state = master.state.amend(view);
+    state.remember(view.newestSet().members());
     master.acknowledged = Map.of();
     confirm(state, master);
   }
@@ -343,7 +370,7 @@ final class ProtocolModel {
       out.accept(next);
     }
     if (allows(from, Action.CRASH)) {
-      out.accept(restart(from.step(Action.CRASH, i, i), i, server.data, true));
+      out.accept(restart(from.step(Action.CRASH, i, i), i, server.file(), true));
     }
     int lossesElsewhere = 0;
     for (int other = 0; other < from.servers.length; other++) {
@@ -353,23 +380,78 @@ final class ProtocolModel {
       return;
     }
     if (allows(from, Action.REBOOT)) {
-      for (int kept = 0; kept <= server.data.log().length(); kept++) {
-        out.accept(restart(from.step(Action.REBOOT, i, i), i, server.data.prefix(kept), false));
+      for (int kept = 0; kept <= server.file().log().length(); kept++) {
+        out.accept(restart(from.step(Action.REBOOT, i, i), i, server.file().prefix(kept), false));
       }
       GroupState next = from.step(Action.REBOOT, i, i);
       out.accept(restart(next, i, new Server.Data(next.newHistory(), ""), false));
     }
     if (allows(from, Action.LOSE_DISK)) {
       GroupState next = from.step(Action.LOSE_DISK, i, i);
-      next.servers[i] = emptyServer(next, Server.address(i) + Action.LOSE_DISK.countIn(next.used));
+      next.servers[i] = emptyServer(next, i, Action.LOSE_DISK.countIn(next.used));
       next.servers[i].replaced = true;
       out.accept(next);
     }
   }
 
+  private void files(GroupState from, int i, Consumer<GroupState> out) {
+    if (from.servers[i].staleFile != null) {
+      GroupState next = from.step(Action.FINISH_REWRITE, i, i);
+      next.servers[i].staleFile = null;
+      confirm(next, next.servers[i]);
+      out.accept(next);
+    }
+    if (allows(from, Action.SAVE) && allows(from, Action.RESTART_ALL)) {
+      GroupState next = from.step(Action.SAVE, i, i);
+      next.servers[i].snapshot = next.servers[i].data;
+      out.accept(next);
+    }
+  }
+
+  private void swaps(GroupState from, int i, Consumer<GroupState> out) {
+    for (int other = 0; other < i && allows(from, Action.SWAP); other++) {
+      GroupState next = from.step(Action.SWAP, i, other);
+      Collections.swap(Arrays.asList(next.servers), i, other);
+      for (int place : List.of(i, other)) {
+        next.servers[place].place = place;
+        next.remember(List.of(next.servers[place].member()));
+        restart(next, place, next.servers[place].file(), true);
+      }
+      out.accept(next);
+    }
+  }
+
+  /**
+   * More than k losses. A confirmed write must survive if a snapshot has it. Every report so far is
+   * void, because LEAD names the process.
+   */
+  private void restartAll(GroupState from, Consumer<GroupState> out) {
+    if (!allows(from, Action.RESTART_ALL)) {
+      return;
+    }
+    GroupState next = from.step(Action.RESTART_ALL, 0, 0);
+    Map<Character, Term> saved = new HashMap<>();
+    for (int i = 0; i < next.servers.length; i++) {
+      Server.Data snapshot = Objects.requireNonNull(from.servers[i].snapshot);
+      next.servers[i] = from.servers[i].copy();
+      next.servers[i].snapshot = null;
+      restart(next, i, snapshot, false);
+      from.confirmed.forEach(
+          (write, term) -> {
+            if (snapshot.log().indexOf(write) >= 0) {
+              saved.put(write, term);
+            }
+          });
+    }
+    next.confirmed = Map.copyOf(saved);
+    Arrays.setAll(next.leaders, l -> from.leaders[l].withoutReports());
+    out.accept(next);
+  }
+
   private static GroupState restart(GroupState state, int i, Server.Data loaded, boolean intact) {
     Server server = state.servers[i];
     server.data = loaded;
+    server.staleFile = null;
     server.state = server.state.restart(loaded.position(), intact);
     server.fetching = null;
     server.rebooted |= !intact;
@@ -384,8 +466,7 @@ final class ProtocolModel {
     for (int l = 0; l < state.leaders.length; l++) {
       Leader leader = state.leaders[l];
       if (!leader.inputs.reports().isEmpty() && !needsReports(state, leader)) {
-        state.leaders[l] =
-            new Leader(leader.term, Leader.Inputs.NONE, leader.sent, leader.startLog);
+        state.leaders[l] = leader.withoutReports();
       }
       if (leader.sent != null) {
         state.confirmed.forEach(
@@ -412,12 +493,19 @@ final class ProtocolModel {
     Term term = new Term(99, 1);
     for (Server server : state.servers) {
       server.state = server.state.promise(term).orElseThrow();
+      server.staleFile = null;
     }
     ViewChange change = viewChange(state, term);
     if (change.setWithoutQuorum().isPresent()) {
       return Optional.of("G4: no quorum although all servers have promised");
     }
-    Server.Data best = state.servers[Server.indexOf(change.source().orElseThrow().id())].data;
+    String source = change.source().orElseThrow().id();
+    Server.Data best =
+        Arrays.stream(state.servers)
+            .filter(server -> server.state.id().equals(source))
+            .findFirst()
+            .orElseThrow()
+            .data;
     for (Server server : state.servers) {
       if (!change.isUpToDate(server.state.report(server.data.position()))) {
         load(server, best, true);

@@ -4,6 +4,10 @@ import static io.sentinelha.quorum.view.check.Action.CRASH;
 import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
 import static io.sentinelha.quorum.view.check.Action.PROPOSE;
 import static io.sentinelha.quorum.view.check.Action.REBOOT;
+import static io.sentinelha.quorum.view.check.Action.RESTART_ALL;
+import static io.sentinelha.quorum.view.check.Action.SAVE;
+import static io.sentinelha.quorum.view.check.Action.SLOW_REWRITE;
+import static io.sentinelha.quorum.view.check.Action.SWAP;
 import static io.sentinelha.quorum.view.check.Action.WRITE;
 import static io.sentinelha.quorum.view.check.Bounds.group;
 
@@ -14,15 +18,15 @@ enum ProtocolMutation {
   WRITE_QUORUM_ONE_TOO_SMALL("ReplicaSet", "return syncReplicas + 1;", "return syncReplicas;"),
   PROMISE_NOT_ON_DISK(
       "ServerState",
-      "promised, view, rank, history, witness && intact",
-      "view.map(View::term).orElse(Term.NONE), view, rank, history, witness && intact"),
+      "promised, view, reached, ranks.retaining",
+      "view.map(View::term).orElse(Term.NONE), view, reached, ranks.retaining"),
   LOWER_EPOCH_PROMISED(
       "ServerState", "term.epoch() > promised.epoch()", "term.epoch() != promised.epoch()"),
   LOWER_EPOCH_REPLICATED("ServerState", "!promised.isAfter(masters.term())", "true"),
   MASTER_EXEMPT_FROM_PROMISE(
       "ServerState",
-      "(id, term, view, rank, history, witness, false)",
-      "(id, term, view, rank, history, witness, leading)"),
+      "(id, term, view, reached, ranks, witness, false)",
+      "(id, term, view, reached, ranks, witness, leading)"),
   EMPTY_SERVER_COUNTED(
       "ViewChange",
       "witnessesIn(set) < set.promiseQuorum() || promisesIn(set) < set.writeQuorum()",
@@ -40,7 +44,18 @@ enum ProtocolMutation {
       public boolean isAfter("""),
   NON_MEMBER_LEADS("ServerState", "&& next.hasMember(id)", ""),
   FEWER_THAN_K_PLUS_ONE_PROMISES("ViewChange", "|| promisesIn(set) < set.writeQuorum()", ""),
-  PREDECESSOR_TAKEN_FOR_SUCCESSOR("ViewChange", "known.contains(member) &&", "");
+  PREDECESSOR_TAKEN_FOR_SUCCESSOR("ViewChange", "!known.contains(member)", "false"),
+  OLD_FILE_KEEPS_NEW_RANK(
+      "ServerState",
+      "ranks.retaining(loaded), isComplete",
+      "intact ? ranks.with(new Entry(loaded, reached, false)) : ranks, witness && intact"),
+  OLD_FILE_LOSES_ITS_RANK(
+      "ServerState",
+      "ranks.retaining(loaded)",
+      "rankAt(loaded).compareTo(reached) < 0 ? RankHistory.EMPTY : ranks"),
+  FELLOW_MEMBER_TAKEN_FOR_SUCCESSOR(
+      "ReplicaSet", "fellow.isEmpty()", "!found.equals(Optional.of(missing.id()))"),
+  EMPTY_MASTER_CONFIRMS_WITHOUT_TERM("ServerState", "isConfigured || isManaged()", "isManaged()");
 
   final String type;
   final String original;
@@ -61,7 +76,11 @@ enum ProtocolMutation {
       case LOWER_EPOCH_PROMISED -> three.leaders(2, 3);
       case TERM_IGNORED_IN_RANK -> three.leaders(2, 3).allow(WRITE);
       case NONCE_IGNORED -> three.leaders(2, 2);
-      case EMPTY_SERVER_COUNTED, NON_MEMBER_LEADS -> three.allow(LOSE_DISK);
+      case EMPTY_SERVER_COUNTED, NON_MEMBER_LEADS, EMPTY_MASTER_CONFIRMS_WITHOUT_TERM ->
+          three.allow(LOSE_DISK);
+      case OLD_FILE_KEEPS_NEW_RANK -> three.leaders(2, 3).allow(SLOW_REWRITE, CRASH);
+      case OLD_FILE_LOSES_ITS_RANK -> three.leaders(2, 3).allow(SAVE, RESTART_ALL);
+      case FELLOW_MEMBER_TAKEN_FOR_SUCCESSOR -> three.allow(SWAP, LOSE_DISK);
       case WITNESS_FLAG_IGNORED -> three.allow(REBOOT);
       case SET_CHANGED_WITHOUT_AGREEMENT, SET_COMMITTED_WITHOUT_OLD_SET ->
           three.withSpare().allow(PROPOSE);

@@ -24,12 +24,21 @@ final class Server {
 
   private static final List<String> ADDRESSES = List.of("A", "B", "C", "D");
 
+  /** Also its index in {@link GroupState#servers}. */
+  int place;
+
   ServerState state;
   Data data;
   boolean masterRole = true;
 
   /** A copy of another server's data that is in transit. */
   @Nullable Data fetching;
+
+  /** What a restart would load while the rewrite after a full sync is pending. */
+  @Nullable Data staleFile;
+
+  /** What {@link Action#RESTART_ALL} loads; null if the bounds do not allow that. */
+  @Nullable Data snapshot;
 
   /** While leading: by member id, the offset acknowledged in the current version of the view. */
   Map<String, Integer> acknowledged = Map.of();
@@ -43,7 +52,8 @@ final class Server {
   /** Lost its disk, and no master has committed a replica set with its new id since. */
   boolean replaced;
 
-  Server(ServerState state, Data data) {
+  Server(int place, ServerState state, Data data) {
+    this.place = place;
     this.state = state;
     this.data = data;
   }
@@ -52,13 +62,15 @@ final class Server {
     return ADDRESSES.get(index);
   }
 
-  /** The index of the server with this address or id. An id is an address and a digit. */
+  /** The index of the server with this address. An id is its first address and a digit. */
   static int indexOf(String addressOrId) {
     return addressOrId.charAt(0) - 'A';
   }
 
   Server copy() {
-    Server copy = new Server(state, data);
+    Server copy = new Server(place, state, data);
+    copy.staleFile = staleFile;
+    copy.snapshot = snapshot;
     copy.masterRole = masterRole;
     copy.fetching = fetching;
     copy.acknowledged = acknowledged;
@@ -69,7 +81,7 @@ final class Server {
   }
 
   Member member() {
-    return new Member(state.id(), address(indexOf(state.id())));
+    return new Member(state.id(), address(place));
   }
 
   View view() {
@@ -80,13 +92,19 @@ final class Server {
     return rebooted || replaced;
   }
 
-  void leaveHistory() {
-    state = state.leaveHistory(data.position());
+  /** The data that a restart with intact files loads. */
+  Data file() {
+    return staleFile == null ? data : staleFile;
+  }
+
+  /** Takes other data, or another replication ID. */
+  void continueWith(Data next) {
+    state = state.continueAt(data.position(), next.position());
+    data = next;
   }
 
   void becomeMaster(String newHistory) {
-    leaveHistory();
-    data = new Data(newHistory, data.log());
+    continueWith(new Data(newHistory, data.log()));
     masterRole = true;
   }
 
@@ -107,7 +125,7 @@ final class Server {
         data.history(),
         data.log(),
         state.rankAt(data.position()),
-        state.witness() ? " witness" : "",
+        state.report(data.position()).witness() ? " witness" : "",
         state.view().map(View::toString).orElse("none"));
   }
 }

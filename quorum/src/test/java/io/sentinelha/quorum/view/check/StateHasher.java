@@ -3,6 +3,7 @@ package io.sentinelha.quorum.view.check;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.RankHistory;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ServerState;
@@ -10,6 +11,7 @@ import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ final class StateHasher {
       histories.clear();
       hash = 1;
       add(state.used);
+      addMembers(state.existing);
       for (int i : order) {
         addServer(state.servers[i]);
       }
@@ -72,15 +75,20 @@ final class StateHasher {
     add(id(state.id()));
     addTerm(state.promised());
     addView(state.view().orElse(null));
-    addRank(state.rank());
-    addHistory(state.history());
+    addRank(state.reached());
+    add(state.ranks().entries().size());
+    for (RankHistory.Entry entry : state.ranks().entries()) {
+      addPosition(entry.from());
+      addRank(entry.rank());
+      add(bit(entry.grows(), 0));
+    }
     add(bit(state.witness(), 0) | bit(state.leading(), 1) | bit(server.masterRole, 2));
-    add(bit(server.rebooted, 0) | bit(server.replaced, 1) | bit(server.fetching != null, 2));
+    add(bit(server.rebooted, 0) | bit(server.replaced, 1));
     add(bit(server.awaitsAnnouncement, 0));
     addData(server.data);
-    if (server.fetching != null) {
-      addData(server.fetching);
-    }
+    addData(server.fetching);
+    addData(server.staleFile);
+    addData(server.snapshot);
     if (state.leading()) {
       long offsets = 0;
       for (Map.Entry<String, Integer> entry : server.acknowledged.entrySet()) {
@@ -102,9 +110,10 @@ final class StateHasher {
         add(bit(report.witness(), 0) | bit(report.leading(), 1));
       }
     }
-    add(leader.inputs.known().size());
+    addMembers(leader.inputs.known());
     add(leader.sent == null ? -1 : renamed[leader.sent.server()]);
     if (leader.sent != null) {
+      add(id(leader.sent.id()));
       addView(leader.sent.view());
       addPosition(leader.sent.position());
       add(leader.startLog.hashCode());
@@ -116,13 +125,18 @@ final class StateHasher {
     if (view != null) {
       addTerm(view.term());
       for (ReplicaSet set : view.sets()) {
-        long members = 0;
-        for (Member member : set.members()) {
-          members |= 1L << id(member.id());
-        }
-        add(members << 8 | set.syncReplicas());
+        addMembers(set.members());
+        add(set.syncReplicas());
       }
     }
+  }
+
+  private void addMembers(Collection<Member> members) {
+    long bits = 0;
+    for (Member member : members) {
+      bits |= 1L << (4 * id(member.id()) + renamed[Server.indexOf(member.address())]);
+    }
+    add(bits);
   }
 
   private void addRank(Rank rank) {
@@ -134,9 +148,11 @@ final class StateHasher {
     add(term.epoch() << 8 | term.nonce());
   }
 
-  private void addData(Server.Data data) {
-    addHistory(data.history());
-    add(data.log().hashCode());
+  private void addData(Server.@Nullable Data data) {
+    add(data == null ? -1 : data.log().hashCode());
+    if (data != null) {
+      addHistory(data.history());
+    }
   }
 
   private void addPosition(Position position) {

@@ -65,7 +65,11 @@ public final class ReplicaSetKeeper {
   /** Completes a change of the replica set once enough members have stored it. */
   public void commit() {
     View view = participant.state().view().orElse(null);
-    if (view != null && view.sets().size() > 1 && participant.state().leading()) {
+    if (view != null
+        && view.sets().size() > 1
+        && participant.state().leading()
+        && participant.isDurable(
+            parts.history().offset())) { // The master counts toward the quorum.
       View committed = view.commit(this::hasStoredView);
       if (!committed.equals(view)) {
         amend(committed);

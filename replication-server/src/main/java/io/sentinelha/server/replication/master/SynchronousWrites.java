@@ -21,7 +21,8 @@ import java.util.Set;
 /**
  * Implements {@code sync-replicas}: holds the reply to a write until enough replicas have
  * acknowledged it. A write that changed nothing waits for the earlier write that its reply depends
- * on. After a timeout the write stays applied, and the client gets UNCONFIRMED.
+ * on, and in a lossless group for a new acknowledgement. After a timeout the write stays applied,
+ * and the client gets UNCONFIRMED.
  *
  * <p>Other requests wait only if {@link LinearizableReads} requires it, even if they are
  * propagated, so that a supervisor's PUBLISH and PING are never delayed.
@@ -211,12 +212,12 @@ public final class SynchronousWrites implements RequestInterceptor {
       return;
     }
     long upTo = dependsOnOffset;
-    // Without a term, even "nothing to delete" may be wrong about the group's data.
-    boolean lacksTerm = participant.isManaged() && !participant.state().leading();
+    // On a master that has been replaced, even "nothing to delete" may be wrong.
+    boolean needsProof = reads.revealsData() || (mayWrite && participant.needsTerm());
     if (mayWrite && held.hasWritten(client.writeOffset())) {
       upTo = client.writeOffset();
       unconfirmed.wrote(upTo);
-    } else if ((reads.revealsData() || (mayWrite && lacksTerm)) && held.hasReply()) {
+    } else if (needsProof && held.hasReply()) {
       hold(held, acks.requestBeyond(history.offset()), !mayWrite);
       return;
     } else if (mayWrite) {
@@ -272,7 +273,7 @@ public final class SynchronousWrites implements RequestInterceptor {
     checkedMillis = engine.now();
     long wanted = settings.syncReplicas.value();
     boolean lost = engine.isReplica();
-    if (participant.isManaged()) {
+    if (participant.needsTerm()) {
       confirmed = Math.max(confirmed, keeper.confirmedOffset());
     } else if (wanted > 0 && mayConfirm()) {
       confirmed = Math.max(confirmed, replicas.offsetAcknowledgedBy(wanted));

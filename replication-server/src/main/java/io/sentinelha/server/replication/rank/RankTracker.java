@@ -34,7 +34,7 @@ public final class RankTracker {
     this.persistence = persistence;
     this.history = history;
     this.settings = settings;
-    history.beforeChange(this::freeze);
+    history.beforeChange(next -> freeze());
   }
 
   /**

@@ -79,7 +79,7 @@ public final class ViewFollower {
   /** Whether the replica may acknowledge its offset. Stores an announced view first. */
   boolean mayAcknowledge() {
     View view = announced;
-    if (view != null && !participant.storeView(view)) {
+    if (view != null && !participant.storeView(view, linkedAt)) {
       return false;
     }
     announced = null;

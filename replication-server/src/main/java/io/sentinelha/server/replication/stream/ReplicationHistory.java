@@ -1,7 +1,9 @@
 package io.sentinelha.server.replication.stream;
 
+import io.sentinelha.quorum.view.Position;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * This server's replication ID and offset. Two servers with the same ID and offset have the same
@@ -17,15 +19,19 @@ public final class ReplicationHistory {
   private String previousId = NONE;
   private long secondOffset = -1;
   private long offset;
-  private final List<Runnable> beforeChange = new ArrayList<>();
+  private final List<Consumer<Position>> beforeChange = new ArrayList<>();
 
   public ReplicationHistory(String id) {
     this.id = id;
   }
 
-  /** Adds a listener that runs before the ID changes. */
-  public void beforeChange(Runnable listener) {
+  /** Adds a listener that runs before the ID changes, and receives the next position. */
+  public void beforeChange(Consumer<Position> listener) {
     beforeChange.add(listener);
+  }
+
+  private void announce(String nextId, long nextOffset) {
+    beforeChange.forEach(listener -> listener.accept(new Position(nextId, nextOffset)));
   }
 
   public String id() {
@@ -53,7 +59,7 @@ public final class ReplicationHistory {
 
   /** Switches to a new ID, and keeps the current one as the previous ID. */
   public void shift(String newId) {
-    beforeChange.forEach(Runnable::run);
+    announce(newId, offset);
     previousId = id;
     secondOffset = offset + 1;
     id = newId;
@@ -61,14 +67,14 @@ public final class ReplicationHistory {
 
   /** Switches to a new ID and forgets the old ones, which forces full syncs. Keeps the offset. */
   public void renew(String newId) {
-    beforeChange.forEach(Runnable::run);
+    announce(newId, offset);
     id = newId;
     forgetPrevious();
   }
 
   /** Adopts the ID and offset of other data, as after a full sync. */
   public void adopt(String newId, long newOffset) {
-    beforeChange.forEach(Runnable::run);
+    announce(newId, newOffset);
     id = newId;
     offset = newOffset;
     forgetPrevious();

@@ -50,6 +50,9 @@ public final class ReplicationSettings {
   /** Whether, with sync-replicas, replies that reveal data wait for replicas too. */
   public final BoolSetting syncReads = add(new BoolSetting("sync-reads", false));
 
+  /** Whether, with sync-replicas, only the elected master of a lossless group confirms writes. */
+  public final BoolSetting requiresTerm = add(new BoolSetting("sync-requires-term", false));
+
   // --- On both sides ---
 
   /** Seconds of silence after which a link is closed. */

@@ -2,10 +2,12 @@ package io.sentinelha.server.replication.view;
 
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.RankHistory;
+import io.sentinelha.quorum.view.RankHistory.Entry;
+import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
-import io.sentinelha.resp.config.Settings;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.Persistence;
@@ -15,7 +17,6 @@ import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +39,14 @@ public final class LosslessParticipant {
   private final ReplicationHistory history;
   private final RankTracker ranking;
   private final ReplicationSettings settings;
+  private final MemberSettings memberSettings;
 
   private ServerState state;
   private String savedDurability = Persistence.VOLATILE;
+  private boolean savedSyncReads;
   private boolean isSaved = true;
   private boolean saveFails;
+  private boolean isStarted;
 
   public LosslessParticipant(
       DataEngine engine,
@@ -56,7 +60,9 @@ public final class LosslessParticipant {
     this.history = history;
     this.ranking = ranking;
     this.state = newMember();
-    history.beforeChange(this::leaveHistory);
+    this.memberSettings = new MemberSettings(engine, settings);
+    history.beforeChange(this::continueAt);
+    settings.syncReads.onChange(this::saveSyncReads);
   }
 
   private ServerState newMember() {
@@ -68,7 +74,12 @@ public final class LosslessParticipant {
   }
 
   public boolean isManaged() {
-    return !state.promised().equals(Term.NONE);
+    return state.isManaged();
+  }
+
+  /** Whether this server confirms nothing unless it leads a term. */
+  public boolean needsTerm() {
+    return state.needsTerm(settings.requiresTerm.value());
   }
 
   public Position position() {
@@ -82,30 +93,37 @@ public final class LosslessParticipant {
             file -> {
               state = file.state();
               savedDurability = file.durability();
+              savedSyncReads = file.syncReads();
             });
     if (isManaged()) {
-      requireSyncReplicas(); // A master without it would acknowledge writes alone.
+      memberSettings.restore(state, savedSyncReads);
     }
   }
 
   /** Applies a restart once the data is loaded. The position is null if the files record none. */
   public void restarted(@Nullable SavedReplicationPosition loaded) {
-    if (!isManaged()) {
-      return;
+    if (isManaged()) {
+      restartMember(loaded);
     }
+    isStarted = true;
+  }
+
+  private void restartMember(@Nullable SavedReplicationPosition loaded) {
+    memberSettings.requireTerm(true);
     Position end = loaded == null ? position() : new Position(loaded.id(), loaded.certainOffset());
-    ServerState next =
-        state.restart(end, loaded != null && persistence.survivedRestart(savedDurability));
-    if (!next.witness()) {
+    boolean intact = loaded != null && persistence.survivedRestart(savedDurability);
+    state = ViewFile.withFormat1Rank(state, end).restart(end, intact);
+    if (!state.witness()) {
       log.warn(
           "This server may have lost acknowledged writes while it was down. It counts toward a"
               + " failover's quorum again when it has caught up with a master");
     }
-    boolean canResume = loaded != null && loaded.isExact() && engine.isReplica();
-    adopt(canResume ? next : next.leaveHistory(end));
-    if (!canResume && engine.isReplica()) {
+    if (engine.isReplica() && (loaded == null || !loaded.isExact())) {
       history.renew(engine.newId()); // An estimated offset must not pass for an exact position.
     }
+    state = state.continueAt(end, position());
+    // Before the append-only file names the new position, which would have no rank after a crash.
+    isSaved = write(state, savedDurability);
   }
 
   /** The state against which a promise is checked. A first promise builds on the rank and fence. */
@@ -115,9 +133,9 @@ public final class LosslessParticipant {
     }
     Rank rank = Objects.requireNonNullElse(ranking.rank(), Rank.NONE);
     Term floor = new Term(Math.max(fencedIn, rank.term().epoch()), 0);
-    String growsIn = ranking.isInTerm() ? history.id() : "";
+    RankHistory ranks = RankHistory.EMPTY.with(new Entry(position(), rank, ranking.isInTerm()));
     boolean witness = !rank.equals(Rank.NONE);
-    return new ServerState(state.id(), floor, Optional.empty(), rank, growsIn, witness, false);
+    return new ServerState(state.id(), floor, Optional.empty(), rank, ranks, witness, false);
   }
 
   /** Writes a state to disk and adopts it. Returns false, with nothing changed, if that fails. */
@@ -127,29 +145,48 @@ public final class LosslessParticipant {
     String durability = notYet ? Persistence.VOLATILE : persistence.durability();
     try {
       persistence.markPosition(!durability.equals(savedDurability));
-      new ViewFile(next, durability).write(persistence.directory());
     } catch (IOException e) {
-      if (!saveFails) {
-        log.error(
-            "replication.view cannot be written in {}: {}. Until it can, this server makes no"
-                + " promise and confirms no write in a new term",
-            persistence.directory(),
-            e.toString());
-      }
-      saveFails = true;
+      logFailure(e);
+      return false;
+    }
+    if (!write(next, durability)) {
       return false;
     }
     boolean joins = !isManaged();
-    saveFails = false;
     isSaved = true;
-    savedDurability = durability;
     state = next;
     if (joins && isManaged()) {
       ranking.await(List.of());
       ranking.reset();
-      requireSyncReplicas();
+      memberSettings.restore(state, false);
+      memberSettings.requireTerm(true);
     }
     return true;
+  }
+
+  private boolean write(ServerState next, String durability) {
+    boolean syncReads = settings.syncReads.value();
+    try {
+      new ViewFile(next, durability, syncReads).write(persistence.directory());
+    } catch (IOException e) {
+      logFailure(e);
+      return false;
+    }
+    saveFails = false;
+    savedDurability = durability;
+    savedSyncReads = syncReads;
+    return true;
+  }
+
+  private void logFailure(IOException cause) {
+    if (!saveFails) {
+      log.error(
+          "replication.view cannot be written in {}: {}. Until it can, this server makes no"
+              + " promise and confirms no write in a new term",
+          persistence.directory(),
+          cause.toString());
+    }
+    saveFails = true;
   }
 
   /** Adopts a state even if it cannot be saved, which is safe if it claims less than before. */
@@ -162,33 +199,26 @@ public final class LosslessParticipant {
     return savedDurability.equals(Persistence.VOLATILE);
   }
 
-  private void requireSyncReplicas() {
-    if (settings.syncReplicas.value() == 0) {
-      int k = state.view().map(view -> view.newestSet().syncReplicas()).orElse(1);
-      log.warn("This server belongs to a lossless group, so sync-replicas is set to {}", k);
-      try {
-        engine.settings().change(Map.of(settings.syncReplicas.name(), Integer.toString(k)));
-      } catch (Settings.RefusedException e) {
-        throw new IllegalStateException(e);
-      }
+  /** Saves the rank of the next position before any data file can name that position. */
+  private void continueAt(Position next) {
+    ServerState continued = state.continueAt(position(), next);
+    if (isStarted && !continued.equals(state)) {
+      adopt(continued);
     }
   }
 
-  /** Saved only so that the rank survives an intact restart, which needs an append-only file. */
-  private void leaveHistory() {
-    if (state.history().equals(history.id())) {
-      state = state.leaveHistory(position());
-      isSaved = isVolatile() ? isSaved : save(state);
+  private void saveSyncReads() {
+    if (isManaged() && settings.syncReads.value() != savedSyncReads) {
+      isSaved &= write(state, savedDurability);
     }
   }
 
   /** Stores a master's view, unless this repeats it. Returns false if it cannot be saved. */
-  public boolean storeView(View view) {
+  public boolean storeView(View view, long linkedAt) {
+    ServerState next = state.follow(view, linkedAt, position());
     boolean isKnown =
-        state.witness()
-            && state.view().equals(Optional.of(view))
-            && state.history().equals(history.id());
-    return isKnown || save(state.follow(view, position()));
+        state.witness() && state.view().equals(next.view()) && state.ranks().equals(next.ranks());
+    return isKnown || save(next);
   }
 
   public void stepDown() {
@@ -200,6 +230,7 @@ public final class LosslessParticipant {
     if (isManaged()) {
       log.warn("This server leaves its lossless group, and forgets its promise and its rank");
       adopt(newMember());
+      memberSettings.requireTerm(false);
     }
   }
 
@@ -216,10 +247,11 @@ public final class LosslessParticipant {
     line.accept("replication_member", state.id());
     line.accept("replication_durability", persistence.durability().split(":", 2)[0]);
     if (isManaged()) {
-      line.accept("replication_rank", state.rankAt(position()));
+      Report report = state.report(position());
+      line.accept("replication_rank", report.rank());
       line.accept("replication_promised", state.promised());
       state.view().ifPresent(view -> line.accept("replication_view", view));
-      line.accept("replication_witness", state.witness() ? 1 : 0);
+      line.accept("replication_witness", report.witness() ? 1 : 0);
       line.accept("replication_leading", state.leading() ? 1 : 0);
     }
   }

@@ -2,7 +2,10 @@ package io.sentinelha.server.replication.view;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.RankHistory;
+import io.sentinelha.quorum.view.RankHistory.Entry;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
@@ -11,6 +14,8 @@ import io.sentinelha.server.persist.Persistence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -22,23 +27,41 @@ import java.util.regex.Pattern;
  *
  * @param durability what the data files survive, as {@link Persistence#durability} named it while
  *     the server acknowledged writes
+ * @param syncReads the value of {@code sync-reads}
  */
-record ViewFile(ServerState state, String durability) {
+record ViewFile(ServerState state, String durability, boolean syncReads) {
 
   private static final String NAME = "replication.view";
   private static final String NONE = "-";
-  private static final Pattern TEXT =
+  private static final String GROWS = "grows";
+  private static final String COMMON_LINES =
+      """
+      id (?<id>\\w{1,40})
+      promised (?<promised>\\S+)
+      view (?<view>\\S+)
+      rank (?<rank>\\S+)
+      """;
+  private static final Pattern FORMAT_1 =
       Pattern.compile(
-          """
-          format 1
-          id (\\w{1,40})
-          promised (\\S+)
-          view (\\S+)
-          rank (\\S+)
-          history (\\S+)
-          witness (yes|no)
-          durability (\\S+)
-          """);
+          "format 1\n"
+              + COMMON_LINES
+              + """
+              history (?<history>\\S+)
+              witness (?<witness>yes|no)
+              durability (?<durability>\\S+)
+              """);
+  private static final Pattern FORMAT_2 =
+      Pattern.compile(
+          "format 2\n"
+              + COMMON_LINES
+              + """
+              witness (?<witness>yes|no)
+              durability (?<durability>\\S+)
+              sync-reads (?<reads>yes|no)
+              (?<entries>(?:history .*\\n)*+)end
+              """);
+  private static final Pattern ENTRY =
+      Pattern.compile("history (\\S+) (\\d{1,18}) (\\S+) (grows|fixed)");
 
   /** Throws {@link IllegalArgumentException} with a message for the user if it is unreadable. */
   static Optional<ViewFile> read(Path directory) {
@@ -60,15 +83,57 @@ record ViewFile(ServerState state, String durability) {
   }
 
   private static ViewFile parse(String text) {
-    Matcher lines = Optional.of(TEXT.matcher(text)).filter(Matcher::matches).orElseThrow();
-    Term promised = ViewText.term(lines.group(2)).orElseThrow();
-    Optional<View> view = given(lines.group(3)).map(v -> ViewText.view(v).orElseThrow());
-    Rank rank = ViewText.rank(lines.group(4)).orElseThrow();
-    String history = given(lines.group(5)).orElse("");
-    boolean witness = lines.group(6).equals("yes");
+    if (text.startsWith("format 1")) {
+      Matcher lines = match(FORMAT_1, text);
+      Rank rank = ViewText.rank(lines.group("rank")).orElseThrow();
+      String history = lines.group("history");
+      Entry only = new Entry(new Position(history, rank.offset()), rank, !history.equals(NONE));
+      return of(lines, RankHistory.EMPTY.with(only), false);
+    }
+    Matcher lines = match(FORMAT_2, text);
+    List<Entry> entries = lines.group("entries").lines().map(ViewFile::entry).toList();
+    return of(lines, new RankHistory(entries), lines.group("reads").equals("yes"));
+  }
+
+  private static ViewFile of(Matcher lines, RankHistory ranks, boolean syncReads) {
+    Term promised = ViewText.term(lines.group("promised")).orElseThrow();
+    Optional<View> view = given(lines.group("view")).map(v -> ViewText.view(v).orElseThrow());
+    Rank reached = ViewText.rank(lines.group("rank")).orElseThrow();
+    boolean witness = lines.group("witness").equals("yes");
     return new ViewFile(
-        new ServerState(lines.group(1), promised, view, rank, history, witness, false),
-        lines.group(7));
+        new ServerState(lines.group("id"), promised, view, reached, ranks, witness, false),
+        lines.group("durability"),
+        syncReads);
+  }
+
+  private static Entry entry(String line) {
+    Matcher fields = match(ENTRY, line);
+    return new Entry(
+        new Position(fields.group(1), Long.parseLong(fields.group(2))),
+        ViewText.rank(fields.group(3)).orElseThrow(),
+        fields.group(4).equals(GROWS));
+  }
+
+  private static Matcher match(Pattern form, String text) {
+    return Optional.of(form.matcher(text)).filter(Matcher::matches).orElseThrow();
+  }
+
+  /**
+   * Format 1 does not say which data a rank belongs to once the replication ID has changed. The
+   * loaded data keep such a rank if they reach its offset.
+   */
+  static ServerState withFormat1Rank(ServerState state, Position loaded) {
+    ServerState next = state.continueAt(new Position(NONE, loaded.offset()), loaded);
+    List<Entry> entries =
+        next.ranks().entries().stream().filter(e -> !e.from().history().equals(NONE)).toList();
+    return new ServerState(
+        next.id(),
+        next.promised(),
+        next.view(),
+        next.reached(),
+        new RankHistory(entries),
+        next.witness(),
+        false);
   }
 
   private static Optional<String> given(String value) {
@@ -77,17 +142,22 @@ record ViewFile(ServerState state, String durability) {
 
   /** The file is on disk when this returns. */
   void write(Path directory) throws IOException {
-    String text =
-        String.join(
-            "\n",
-            "format 1",
-            "id " + state.id(),
-            "promised " + state.promised(),
-            "view " + state.view().map(View::toString).orElse(NONE),
-            "rank " + state.rank(),
-            "history " + (state.history().isEmpty() ? NONE : state.history()),
-            "witness " + (state.witness() ? "yes" : "no"),
-            "durability " + durability + "\n");
+    List<String> lines = new ArrayList<>();
+    lines.add("format 2");
+    lines.add("id " + state.id());
+    lines.add("promised " + state.promised());
+    lines.add("view " + state.view().map(View::toString).orElse(NONE));
+    lines.add("rank " + state.reached());
+    lines.add("witness " + (state.witness() ? "yes" : "no"));
+    lines.add("durability " + durability);
+    lines.add("sync-reads " + (syncReads ? "yes" : "no"));
+    for (Entry entry : state.ranks().entries()) {
+      Position from = entry.from();
+      String kind = entry.grows() ? GROWS : "fixed";
+      lines.add(
+          "history " + from.history() + " " + from.offset() + " " + entry.rank() + " " + kind);
+    }
+    String text = String.join("\n", lines) + "\nend\n";
     Persistence.writeFile(directory.resolve(NAME), text.getBytes(ISO_8859_1));
   }
 }
