@@ -47,8 +47,9 @@ final class ViewCommands {
     ServerState after = before.promise(term).orElseThrow(() -> stale(term, before));
     if (!after.equals(before)) {
       require(participant.save(after));
-      upstream.closeLinks();
-      parts.replicas().disconnectAll();
+      // A catch-up confirms no write, and may take longer than a term.
+      upstream.closeMasterLink();
+      parts.replicas().disconnectUnlessFetching();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }
     call.reply().ok();

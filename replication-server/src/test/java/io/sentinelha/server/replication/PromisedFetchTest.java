@@ -65,16 +65,40 @@ final class PromisedFetchTest extends ManagedGroupFixture {
   }
 
   @Test
-  void aLaterPromiseEndsTheFetchAndRefusesItsRepetition() throws Exception {
+  void aLaterPromiseRefusesTheRepetitionOfAFetchAndTheNextMasterEndsIt() throws Exception {
     leaveBehind(10);
     group.promise(b, c);
     Position unreachable = new Position(position(b).history(), Long.MAX_VALUE);
     group.fetch(c, b, unreachable);
     until(() -> b.number("connected_slaves") == 1);
 
-    assertThat(c.line("REPLICATION PROMISE 99.1")).isEqualTo(OK);
+    ViewChange change = group.promise(a, b, c);
 
+    String repeated = "REPLICATION FETCH %d 127.0.0.1 %d 1 %s";
+    assertThat(c.line(repeated.formatted(group.epoch() - 1, b.port(), unreachable.history())))
+        .startsWith("-ERR");
+    group.lead(change, a, c);
+    assertConfirms(a);
     until(() -> b.number("connected_slaves") == 0);
-    assertThat(group.fetch(c, b, unreachable)).startsWith("-ERR");
+  }
+
+  @Test
+  void aFullCopyContinuesInTheNextTermEvenIfTheSourceHasGrown() throws Exception {
+    leaveBehind(30_000);
+    a.line("CONFIG SET rdb-key-save-delay 1000000");
+    long before = a.number("sync_full");
+    group.promise(a, c);
+    group.fetch(c, a, position(a));
+    until(() -> a.info("rdb_bgsave_in_progress").equals("1"));
+    a.line("PUBLISH channel advances-the-offset");
+
+    ViewChange change = group.promise(a, c);
+    Position wanted = position(a);
+    assertThat(group.fetch(c, a, wanted)).isEqualTo(OK);
+
+    until(() -> position(c).covers(wanted));
+    assertThat(a.number("sync_full") - before).isOne();
+    group.lead(change, c, a);
+    assertConfirms(c);
   }
 }

@@ -141,6 +141,12 @@ public final class ConnectedReplicas {
     List.copyOf(all).forEach(ConnectedReplica::close);
   }
 
+  /** Disconnects all replicas but those that copy data for a view change. */
+  public void disconnectUnlessFetching() {
+    members.clear();
+    all.stream().filter(r -> r.announced().fencedIn == 0).toList().forEach(ConnectedReplica::close);
+  }
+
   // --- Acknowledgements ---
 
   /** The number of replicas that have acknowledged this offset. */

@@ -34,6 +34,9 @@ public final class ReplicaFetch implements MasterLinkOwner {
   private long epoch;
   private Position wanted = new Position("", 0);
 
+  /** What was wanted when the link began. The stream supplies what a later term adds to that. */
+  private Position wantedInSnapshot = wanted;
+
   /** The epoch of the last failed attempt. */
   private long failedIn;
 
@@ -61,14 +64,18 @@ public final class ReplicaFetch implements MasterLinkOwner {
   }
 
   /**
-   * Starts the fetch unless it is running or complete. The leader repeats the command until then.
+   * Starts the fetch unless it is running or complete. The leader repeats the command until then,
+   * and so does the leader of a later term.
    *
    * @param history the replication ID that the source's data must have; empty if the source checks
    *     instead that it has all of this server's data
    */
   void begin(long asked, Master from, long offset, String history) {
     String name = from.host() + ":" + from.port();
-    if (!name.equals(source)) {
+    // The source would refuse a handshake of an earlier epoch.
+    if (!name.equals(source)
+        || !history.equals(wanted.history())
+        || (asked != epoch && isInHandshake())) {
       end();
     }
     source = name;
@@ -77,8 +84,16 @@ public final class ReplicaFetch implements MasterLinkOwner {
     if (link == null && !isDone()) {
       upstream.closeMasterLink();
       log.info("fetching offsets {} to {} from {}", parts.history().offset(), offset, source);
+      wantedInSnapshot = wanted;
       link = connector.dial(from, this, false);
     }
+  }
+
+  private boolean isInHandshake() {
+    MasterLink current = link;
+    return current != null
+        && (current.stage() == MasterLinkStage.CONNECTING
+            || current.stage() == MasterLinkStage.HANDSHAKE);
   }
 
   private boolean isDone() {
@@ -100,11 +115,8 @@ public final class ReplicaFetch implements MasterLinkOwner {
       log.info("fetched all that {} has, up to offset {}", source, parts.history().offset());
       end();
     } else if (current != null) {
-      boolean inHandshake =
-          current.stage() == MasterLinkStage.CONNECTING
-              || current.stage() == MasterLinkStage.HANDSHAKE;
       current.tick(
-          inHandshake
+          isInHandshake()
               ? HANDSHAKE_TIMEOUT_MILLIS
               : MasterReconnectBackoff.SECOND * parts.settings().timeout.value());
     }
@@ -141,7 +153,7 @@ public final class ReplicaFetch implements MasterLinkOwner {
     // promise.
     boolean unchecked =
         parts.participant().isManaged()
-            && !new Position(from.snapshotId(), from.snapshotOffset()).covers(wanted);
+            && !new Position(from.snapshotId(), from.snapshotOffset()).covers(wantedInSnapshot);
     return unchecked
         ? "the source does not have the data that the leader named"
         : upstream.install(from, load);

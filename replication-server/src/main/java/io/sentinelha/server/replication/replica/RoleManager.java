@@ -307,13 +307,13 @@ public final class RoleManager implements MasterLinkOwner {
   }
 
   /** Closes the links to the master and to the source of a fetch. */
-  public void closeLinks() {
+  private void closeLinks() {
     fetch.end();
     closeMasterLink();
   }
 
   /** Closes the link to the master; the next retry opens it again if that is allowed. */
-  void closeMasterLink() {
+  public void closeMasterLink() {
     MasterLink current = link;
     if (current != null) {
       current.end();

@@ -287,8 +287,9 @@ public final class PromiseRound {
     Report source = change.source().orElseThrow();
     DataNode from =
         servers.stream()
-            .filter(n -> hasPromised(n) && promise(n).equals(source))
-            .findFirst()
+            .filter(n -> hasPromised(n) && promise(n).position().equals(source.position()))
+            // Every leader names the same one, so that a copy continues in the next term.
+            .min(Comparator.comparing(n -> promise(n).id()))
             .orElseThrow();
     Endpoint address = ctx.announced(from.address);
     if (!stage.fetching().equals(Optional.of(node))) {
