@@ -1,10 +1,16 @@
 package io.sentinelha.core.sim;
 
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Endpoint;
 import static io.sentinelha.core.sim.LosslessGroup.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +136,43 @@ final class LosslessTest {
 
     four.writes.writeUntilAcknowledged(four.server(1));
     assertThat(four.events()).doesNotContain("+try-failover");
+  }
+
+  @Test
+  void aSwitchoverChangesNothingIfServersAreSilentButNotYetDown() {
+    LosslessGroup four = LosslessGroup.of(4).start();
+    ServerState before = four.server(1).participant.state();
+    four.server(3).pause();
+    four.server(4).pause();
+
+    assertThat(four.switchOver(Optional.of(four.server(2))))
+        .isInstanceOfSatisfying(
+            EngineReply.Refused.class,
+            refused -> assertThat(refused.text()).contains("too few servers", "still accepts"));
+
+    assertThat(four.server(1).participant.state()).isEqualTo(before);
+    four.writes.writeUntilAcknowledged(four.server(1));
+  }
+
+  @Test
+  void aSwitchoverThatLosesItsQuorumAfterThePromisesSaysThatWritesHaveStopped() {
+    LosslessGroup four = LosslessGroup.of(4).start();
+    List<EngineReply> replies = new ArrayList<>();
+    Optional<Endpoint> target = Optional.of(four.server(2).address);
+    four.world
+        .supervisor(1)
+        .ask(id -> new Event.Switchover(id, MASTER, target, 10_000), replies::add);
+    four.world.runUntil("writes pause", four.server(1)::areWritesPaused, 5_000);
+    four.server(3).pause();
+    four.server(4).pause();
+
+    four.world.runUntil("the switchover is answered", () -> !replies.isEmpty(), 20_000);
+
+    assertThat(replies.get(0))
+        .isInstanceOfSatisfying(
+            EngineReply.Refused.class,
+            refused -> assertThat(refused.text()).contains("confirms no write"));
+    four.assertRecovers();
   }
 
   private void onlyAReplicaOfPriorityZeroHasTheLastWrite() {

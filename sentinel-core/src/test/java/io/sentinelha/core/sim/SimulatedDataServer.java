@@ -339,6 +339,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     isFailingOver = false;
   }
 
+  boolean areWritesPaused() {
+    return world.scheduler.now() < pausedUntil;
+  }
+
   SimulatedReplication replication() {
     return replication;
   }
@@ -369,7 +373,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     if (!isMaster()) {
       return WriteResult.READONLY;
     }
-    if (isFailingOver || world.scheduler.now() < pausedUntil) {
+    if (isFailingOver || areWritesPaused()) {
       return WriteResult.WAITS;
     }
     if (cannotSave || (guard.isOn() && goodReplicas() < guard.minReplicas())) {

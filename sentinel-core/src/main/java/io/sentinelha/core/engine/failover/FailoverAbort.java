@@ -51,7 +51,9 @@ final class FailoverAbort {
         String since =
             isUnreachable(master)
                 ? "the master does not answer"
-                : "the master still accepts writes";
+                : ServerViews.awaitsTerm(master)
+                    ? "the master confirms no write until it is elected again"
+                    : "the master still accepts writes";
         ctx.answer(requestId, new EngineReply.Refused("ABORTED " + why + "; " + since));
       }
       announceSwitchoverAbort(ctx, master, why);

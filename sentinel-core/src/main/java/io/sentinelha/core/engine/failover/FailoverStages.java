@@ -31,7 +31,7 @@ public final class FailoverStages {
       if (selecting.planned().isEmpty()) {
         ReplicaChoice.select(ctx, master, selecting, deadline);
       } else {
-        ReplicaChoice.switchOver(ctx, master, selecting);
+        ReplicaChoice.switchOver(ctx, master, selecting, deadline);
       }
     } else if (master.failover() instanceof Promising promising) {
       PromiseRound.run(ctx, master, promising, deadline);

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Promising;
+import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -74,6 +75,27 @@ public final class PromiseRound {
   static void run(
       EngineContext ctx, MonitoredMaster master, Promising stage, NextDeadline deadline) {
     new PromiseRound(ctx, master, stage, deadline).advance();
+  }
+
+  /**
+   * Whether a switchover may go on; it is aborted if that takes too long. A promise ends the
+   * master's term for good, so a quorum must have answered first. A server that is not marked as
+   * down may have been silent for most of down-after-milliseconds.
+   */
+  static boolean mayInterruptMaster(
+      EngineContext ctx, MonitoredMaster master, Selecting stage, NextDeadline deadline) {
+    if (ServerViews.mode(master) == Mode.NONE
+        || ServerViews.hasQuorumSince(master, stage.began())) {
+      return true;
+    }
+    if (deadline.due(ctx.now, stage.since() + Candidacy.leaderTimeout(master))) {
+      FailoverAbort.abort(
+          ctx,
+          master,
+          EventName.ABORT_UNSAFE,
+          "too few servers answer to prove that no write would be lost");
+    }
+    return false;
   }
 
   private boolean hasPromised(DataNode node) {

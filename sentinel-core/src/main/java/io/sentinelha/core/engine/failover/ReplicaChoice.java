@@ -16,9 +16,12 @@ final class ReplicaChoice {
 
   private ReplicaChoice() {}
 
-  static void switchOver(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
+  static void switchOver(
+      EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
     boolean keepsMaster = selecting.isReelection();
-    if (!keepsMaster && !PlannedFailover.isComplete(ctx, master)) {
+    if (!keepsMaster
+        && !(PromiseRound.mayInterruptMaster(ctx, master, selecting, deadline)
+            && PlannedFailover.isComplete(ctx, master))) {
       return;
     }
     // A promise interrupts the writes of a master that is serving, even if it stays the master.

@@ -98,6 +98,11 @@ public final class ServerViews {
         .filter(led -> reachable(master).stream().noneMatch(n -> promised(n).isAfter(led.term())));
   }
 
+  /** Whether the master needs a view change before it confirms writes again. */
+  static boolean awaitsTerm(MonitoredMaster master) {
+    return isManaged(master) && ledBy(master, master.node()).isEmpty();
+  }
+
   /**
    * The group's servers, without aliases, servers of other groups, and servers that have promised
    * an implausibly high epoch and so can never take part again.
@@ -239,8 +244,20 @@ public final class ServerViews {
 
   /** Whether a view change would find a quorum among the servers that answer now. */
   static boolean hasQuorum(MonitoredMaster master) {
+    return hasQuorumAmong(master, node -> true);
+  }
+
+  /** The same for the master and the replicas that have answered INFO since this time. */
+  static boolean hasQuorumSince(MonitoredMaster master, long since) {
+    return hasQuorumAmong(
+        master, node -> node == master.node() || node.info().receivedAt() >= since);
+  }
+
+  private static boolean hasQuorumAmong(MonitoredMaster master, Predicate<DataNode> counts) {
     Predicate<DataNode> answers =
-        node -> isReachable(node) && node.info().report().isPresent() && !node.info().isLoading();
+        counts.and(
+            node ->
+                isReachable(node) && node.info().report().isPresent() && !node.info().isLoading());
     return viewChange(master, Term.NONE, members(master), answers).setWithoutQuorum().isEmpty();
   }
 
