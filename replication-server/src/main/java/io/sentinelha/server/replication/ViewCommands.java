@@ -80,7 +80,7 @@ final class ViewCommands {
       if (!keeper.hasStoredView(member.id())) {
         throw CommandError.of("ERR " + member + " has not caught up with this master yet");
       }
-      require(keeper.amend(view.propose(view.newestSet().with(member))));
+      require(keeper.add(view, member));
     }
     call.reply().ok();
   }

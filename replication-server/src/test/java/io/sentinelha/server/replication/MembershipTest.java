@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which servers confirm writes, and how a server joins and leaves a lossless group. */
 final class MembershipTest extends ManagedGroupFixture {
@@ -35,6 +37,7 @@ final class MembershipTest extends ManagedGroupFixture {
 
   @Test
   void aReplicaConfirmsOnlyAfterAQuorumOfTheOldSetHasAddedIt() throws Exception {
+    a.line("CONFIG SET sync-member-timeout 0");
     ReplicationTestNode d = group.start();
     assertThat(a.line("REPLICATION ADD " + member(d))).contains("has not caught up");
     assertThat(b.line("REPLICATION ADD " + member(d))).startsWith("-NOTLEADING");
@@ -89,6 +92,7 @@ final class MembershipTest extends ManagedGroupFixture {
 
   @Test
   void forceCompletesAChangeThatTheOldSetCannotAgreeTo() throws Exception {
+    a.line("CONFIG SET sync-member-timeout 0");
     ReplicationTestNode d = group.start();
     group.attach(a, d);
     List<Member> gone = List.of(member(b), member(c));
@@ -131,6 +135,38 @@ final class MembershipTest extends ManagedGroupFixture {
     group.stop(d);
 
     awaitCommitted(1, member(a), member(b), fourth);
+    assertConfirms(a);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewMemberAtAnotherAddressTakesThePlaceOfAStoppedOne(boolean joinsFirst) throws Exception {
+    a.line("CONFIG SET sync-member-timeout 3600");
+    if (!joinsFirst) {
+      group.stop(c);
+    }
+    ReplicationTestNode d = group.start();
+    group.attach(a, d);
+    add(d);
+    group.stop(c);
+
+    awaitCommitted(1, member(a), member(b), member(d));
+
+    until(() -> isCaughtUp(b, a) && isCaughtUp(d, a));
+    group.stop(a);
+    group.elect(d, b);
+    assertConfirms(d);
+  }
+
+  @Test
+  void loweringKResumesWritesWhileAReplicaIsDown() throws Exception {
+    a.line("CONFIG SET sync-replicas 2");
+    awaitCommitted(2, member(a), member(b), member(c));
+    group.stop(c);
+    assertUnconfirmed(a, "SET k w");
+
+    a.line("CONFIG SET sync-replicas 1");
+
     assertConfirms(a);
   }
 

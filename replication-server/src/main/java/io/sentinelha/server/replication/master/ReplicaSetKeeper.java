@@ -6,6 +6,8 @@ import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.view.LosslessParticipant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -19,12 +21,18 @@ public final class ReplicaSetKeeper {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicaSetKeeper.class);
 
+  /** A replica reconnects once a second, so a shorter absence does not show that it has stopped. */
+  private static final long REPLACED_AFTER_MILLIS = 1_200;
+
   private final DataEngine engine;
   private final ReplicationContext parts;
   private final LosslessParticipant participant;
 
   /** By member ID, the time since which the member has been disconnected. */
   private final Map<String, Long> absentSince = new HashMap<>();
+
+  /** When members were added that have not yet taken the place of an absent one, oldest first. */
+  private final Deque<Long> additions = new ArrayDeque<>();
 
   public ReplicaSetKeeper(ReplicationContext parts) {
     this.engine = parts.engine();
@@ -62,6 +70,16 @@ public final class ReplicaSetKeeper {
     return true;
   }
 
+  /** Proposes a set with this server. Returns false if that cannot be saved. */
+  public boolean add(View view, Member member) {
+    ReplicaSet next = view.newestSet().with(member);
+    boolean isSaved = amend(view.propose(next));
+    if (isSaved && next.members().size() > view.newestSet().members().size()) {
+      additions.add(engine.now());
+    }
+    return isSaved;
+  }
+
   /** Completes a change of the replica set once enough members have stored it. */
   public void commit() {
     View view = participant.state().view().orElse(null);
@@ -81,15 +99,26 @@ public final class ReplicaSetKeeper {
   public void cron() {
     if (!participant.state().leading()) {
       absentSince.clear();
+      additions.clear();
       return;
     }
     View view = participant.state().view().orElseThrow();
     int k = (int) Math.min(parts.settings().syncReplicas.value(), 999_999_999);
     ReplicaSet wanted = new ReplicaSet(k, view.newestSet().members());
+    long timeout = 1000 * parts.settings().memberTimeout.value();
+    additions.removeIf(addedAt -> engine.now() - addedAt > timeout);
     for (Member member : view.newestSet().members()) {
+      long absent = absentMillis(member);
       // With fewer than 2k+1 members, one more failure would block the next change of the set.
-      if (isOverdue(member) && wanted.members().size() > 2L * k + 1) {
+      if (timeout == 0 || wanted.members().size() <= 2L * k + 1) {
+        continue;
+      }
+      if (absent > timeout) {
         log.warn("Replica {} has been absent for sync-member-timeout and is removed", member);
+        wanted = wanted.without(member);
+      } else if (absent > REPLACED_AFTER_MILLIS && additions.poll() != null) {
+        // Otherwise it would count as the one failure that a view change tolerates.
+        log.warn("Replica {} is absent and is removed, because a new member has joined", member);
         wanted = wanted.without(member);
       }
     }
@@ -99,14 +128,12 @@ public final class ReplicaSetKeeper {
     commit();
   }
 
-  private boolean isOverdue(Member member) {
+  private long absentMillis(Member member) {
     String id = member.id();
     if (id.equals(participant.state().id()) || parts.replicas().member(id) != null) {
       absentSince.remove(id);
-      return false;
+      return 0;
     }
-    long millis = 1000 * parts.settings().memberTimeout.value();
-    return millis > 0
-        && engine.now() - absentSince.computeIfAbsent(id, any -> engine.now()) > millis;
+    return engine.now() - absentSince.computeIfAbsent(id, any -> engine.now());
   }
 }
