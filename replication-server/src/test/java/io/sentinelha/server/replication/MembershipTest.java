@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsRedis;
@@ -254,17 +255,25 @@ final class MembershipTest extends ManagedGroupFixture {
   }
 
   @Test
-  void replicaofNoOneByHandFreesOnlyAMasterThatIsNotLeading() throws Exception {
+  void replicaofNoOneByHandChangesOnlyTheRole() throws Exception {
     a.line("REPLICAOF NO ONE");
     assertThat(report(a).leading()).isTrue();
+    group.promise(b);
+    Report before = report(b);
 
     b.line("REPLICAOF NO ONE");
-    group.reconfigure(b, "NO ONE");
-    assertThat(isUnmanaged(b)).isFalse();
-
     b.line("REPLICAOF NO ONE");
-    assertThat(isUnmanaged(b)).isTrue();
-    assertThat(b.line("GET k")).isEqualTo("$1\r\nv\r\n");
+
+    assertThat(report(b)).usingRecursiveComparison().ignoringFields("position").isEqualTo(before);
+  }
+
+  @Test
+  void aDemotedMasterRefusesWritesEvenIfReplicasAreWritable() throws Exception {
+    a.line("CONFIG SET replica-read-only no");
+
+    group.elect(b, a, c);
+
+    assertThat(a.line("SET k w")).startsWith("-READONLY");
   }
 
   @Test

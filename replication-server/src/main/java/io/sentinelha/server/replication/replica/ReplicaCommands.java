@@ -67,7 +67,8 @@ final class ReplicaCommands {
 
   private @Nullable CommandError mayWrite(ServerClient client, Command command, Args args) {
     return parts.engine().isReplica()
-            && parts.settings().readOnly.value()
+            // A member's rank describes its data, and no other server would get the write.
+            && (parts.settings().readOnly.value() || parts.participant().needsTerm())
             && DataCommandExecutor.changesData(client, command)
         ? READ_ONLY
         : null;
@@ -115,8 +116,7 @@ final class ReplicaCommands {
         log.info(
             "MASTER MODE enabled (user request from '{}')", call.client().transport().remote());
         upstream.promote();
-      } else if (byOperator && !parts.participant().state().leading()) {
-        parts.participant().leave();
+      } else if (byOperator) {
         // The operator accepts the loss of those replicas' writes.
         parts.ranking().await(List.of());
       }
