@@ -128,7 +128,7 @@ final class ConfigWarnings {
   private void lagWindow(MasterDraft master) {
     PrimarySettings settings = master.settings;
     long lagMillis = settings.guard().maxLagSeconds() * 1000L;
-    if (settings.guard().isOn() && lagMillis > settings.downAfterMillis()) {
+    if (isLagEnforced(settings) && lagMillis > settings.downAfterMillis()) {
       warn(
           "min-replicas-max-lag",
           Optional.of(master.name),
@@ -140,9 +140,14 @@ final class ConfigWarnings {
     }
   }
 
+  private static boolean isLagEnforced(PrimarySettings settings) {
+    return settings.enforcedGuard().isOn()
+        && settings.enforcedGuard().maxLagSeconds() == settings.guard().maxLagSeconds();
+  }
+
   private void lagWithoutGuard(MasterDraft master) {
     boolean isSet = result.origins.containsKey(key("min-replicas-max-lag", master));
-    if (isSet && !master.settings.guard().isOn()) {
+    if (isSet && !isLagEnforced(master.settings)) {
       warn(
           "min-replicas-max-lag",
           Optional.of(master.name),

@@ -184,7 +184,8 @@ public record PrimarySettings(
     if (writeSafety == WriteSafety.NONE) {
       return guard;
     }
-    Guard kept = guard.isOn() ? guard : STANDARD_GUARD;
+    Guard lagOnly = new Guard(STANDARD_GUARD.minReplicas(), guard.maxLagSeconds());
+    Guard kept = guard.isOn() ? guard : guard.equals(Guard.OFF) ? STANDARD_GUARD : lagOnly;
     return isLossless()
         ? kept.withSyncReplicas(kept.minReplicas())
             .withSyncReads(writeSafety == WriteSafety.LINEARIZABLE)

@@ -62,6 +62,15 @@ final class ViewChangeScenarioTest {
   }
 
   @Test
+  void aLagThatIsSetAloneReplacesThatOfTheLevel() {
+    PrimarySettings settings = SETTINGS.withGuard(new Guard(0, 5));
+
+    LosslessGroup other = new LosslessGroup(SimulationRun.of(7, 3, 2, settings)).start();
+
+    assertThat(other.server(1).guard()).isEqualTo(new Guard(1, 5, 1));
+  }
+
+  @Test
   void aMasterThatRestartsWithItsDataStaysWithoutAFailover() {
     group.start();
     Term before = promised(first);
