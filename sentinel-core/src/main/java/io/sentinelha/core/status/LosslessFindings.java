@@ -39,6 +39,33 @@ final class LosslessFindings {
                     .withCommand(commands.sentinel("failover")));
   }
 
+  /** Present if a change of the replica set waits for members, and all writes wait with it. */
+  static Optional<Finding> stalledChange(PrimaryView master) {
+    if (master.isFailingOver() || master.replicas().stream().noneMatch(NodeView::isDown)) {
+      return Optional.empty();
+    }
+    List<String> running =
+        nodes(master)
+            .filter(node -> !node.isDown())
+            .flatMap(node -> report(node).map(Report::id).stream())
+            .toList();
+    return report(master.node()).filter(Report::leading).flatMap(Report::view).stream()
+        .filter(view -> view.sets().size() > 1)
+        .flatMap(view -> view.sets().stream())
+        .filter(
+            set ->
+                set.members().stream().filter(m -> running.contains(m.id())).count()
+                    < set.writeQuorum())
+        .findFirst()
+        .map(
+            set ->
+                Finding.critical(
+                    "writes-refused",
+                    "the master confirms no write: a change of its replica set needs %s of %s servers"
+                        .formatted(set.writeQuorum(), set.members().size()),
+                    "start the replicas that are down"));
+  }
+
   /** Present if the replicas that are up would be too few for a view change without the master. */
   static Optional<Finding> obstacle(PrimaryView master) {
     Optional<View> view =
@@ -77,7 +104,10 @@ final class LosslessFindings {
   }
 
   static List<Finding> weakSpots(PrimaryView master) {
-    if (!master.settings().isLossless() || master.node().infoText().isEmpty()) {
+    if (!master.settings().isLossless()) {
+      return unfencedReplicas(master).stream().toList();
+    }
+    if (master.node().infoText().isEmpty()) {
       return List.of();
     }
     if (report(master.node()).flatMap(Report::view).isEmpty()) {
@@ -92,6 +122,18 @@ final class LosslessFindings {
     return nodes(master)
         .flatMap(node -> persistence(node).map(found -> found.about(node.address())).stream())
         .toList();
+  }
+
+  /** Only a server with sync-replicas reports a member id. */
+  private static Optional<Finding> unfencedReplicas(PrimaryView master) {
+    return report(master.node())
+        .filter(own -> !own.id().isEmpty() && own.view().isEmpty())
+        .map(
+            any ->
+                Finding.advice(
+                    "lossless-off",
+                    "the master has sync-replicas, but can lose acknowledged writes if it hangs and resumes during a failover",
+                    "set write-safety lossless on every supervisor"));
   }
 
   private static Optional<Finding> persistence(NodeView node) {

@@ -64,7 +64,7 @@ final class WriteFindings {
             awaited().or(this::noTerm),
             appendFailed(),
             outOfMemory(),
-            tooFewReplicas(),
+            tooFewReplicas().or(() -> LosslessFindings.stalledChange(master)),
             tooManyClients())
         .flatMap(Optional::stream)
         .toList();

@@ -1,12 +1,12 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.SimulationRun.MASTER;
-import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Endpoint;
 import static io.sentinelha.core.sim.LosslessGroup.SETTINGS;
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import java.util.ArrayList;

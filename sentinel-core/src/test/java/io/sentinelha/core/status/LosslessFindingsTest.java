@@ -126,6 +126,29 @@ final class LosslessFindingsTest {
   }
 
   @Test
+  void aChangeOfTheReplicaSetThatLacksMembersIsCritical() {
+    ReplicaSet alone = new ReplicaSet(1, SET.members().subList(0, 1));
+    String joint = LEADING.replace(SET.toString(), SET + ";" + alone) + "\r\nreplication_member:a";
+    assertThat(LosslessFindings.stalledChange(group("lossless", joint, PROMISED))).isEmpty();
+
+    subject.advance(60_000);
+
+    assertThat(LosslessFindings.stalledChange(subject.master()).orElseThrow())
+        .returns("writes-refused", Finding::code)
+        .returns(
+            "the master confirms no write: a change of its replica set needs 2 of 2 servers",
+            Finding::text);
+  }
+
+  @Test
+  void syncReplicasBelowLosslessGetsAdvice() {
+    assertThat(
+            LosslessFindings.weakSpots(group("guarded", BUNDLED + "\r\nreplication_member:a", "")))
+        .singleElement()
+        .returns("lossless-off", Finding::code);
+  }
+
+  @Test
   void belowLosslessPersistenceIsNotReported() {
     assertThat(LosslessFindings.weakSpots(group("guarded", LEADING + durability("none"), "")))
         .isEmpty();
