@@ -49,6 +49,7 @@ final class RequiredTermTest {
         // From here on, a master that was never a member confirms writes.
         until(() -> replica.info("replication_rank").matches("[1-9].*"));
 
+        assertThat(empty.info("replication_awaits_term")).isEqualTo("1");
         assertUnconfirmed(empty, "SET k v");
         assertUnconfirmed(empty, "DEL missing");
         replica.caughtUpWith(empty);

@@ -25,6 +25,14 @@ final class LosslessFindings {
 
   /** For a master that answers. */
   static Optional<Finding> fault(PrimaryView primary, RemedyCommands commands) {
+    if (!primary.isFailingOver()
+        && primary.node().infoText().contains("replication_awaits_term:1")) {
+      return Optional.of(
+          Finding.critical(
+              "no-term",
+              "the master has sync-requires-term, and confirms no write until supervisors elect it",
+              "set write-safety lossless on every supervisor, and let all replicas connect"));
+    }
     if (!primary.settings().isLossless() || primary.isFailingOver()) {
       return Optional.empty();
     }

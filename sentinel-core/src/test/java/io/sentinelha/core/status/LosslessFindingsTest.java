@@ -140,6 +140,16 @@ final class LosslessFindingsTest {
             Finding::text);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "lossless"})
+  void aMasterThatAwaitsItsFirstTermIsCritical(String level) {
+    PrimaryView group = group(level, BUNDLED + "\r\nreplication_awaits_term:1", "");
+
+    assertThat(LosslessFindings.fault(group, COMMANDS).orElseThrow())
+        .returns("no-term", Finding::code)
+        .returns(Finding.Severity.CRITICAL, Finding::severity);
+  }
+
   @Test
   void syncReplicasBelowLosslessGetsAdvice() {
     assertThat(

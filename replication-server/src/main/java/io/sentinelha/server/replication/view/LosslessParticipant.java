@@ -253,6 +253,8 @@ public final class LosslessParticipant {
       state.view().ifPresent(view -> line.accept("replication_view", view));
       line.accept("replication_witness", report.witness() ? 1 : 0);
       line.accept("replication_leading", state.leading() ? 1 : 0);
+    } else if (needsTerm()) {
+      line.accept("replication_awaits_term", 1);
     }
   }
 }
