@@ -1,15 +1,16 @@
 package io.sentinelha.resp.server.loop;
 
-import io.netty.util.internal.PlatformDependent;
-
 /**
  * How a server divides the JVM's two limits, in bytes. The launcher chooses those so that they and
  * the JVM's own overhead fit in the container or the machine.
  */
 public record MemoryShares(long heap, long direct) {
 
+  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+  /** The launcher repeats -XX:MaxDirectMemorySize in a property; its default is the heap's size. */
   public static final MemoryShares OF_PROCESS =
-      new MemoryShares(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+      new MemoryShares(HEAP_BYTES, Long.getLong("sentinel.direct-memory", HEAP_BYTES));
 
   /** As much as one replica may lag by default. */
   private static final long AMPLE_OUTPUT_BYTES = 256 << 20;
