@@ -300,6 +300,18 @@ final class StockPromisesTest {
     assertThat(events()).noneMatch(e -> e.startsWith("+try-failover"));
   }
 
+  @Test
+  void anImportThroughAnotherNodeOfTheGroupIsLeftAloneToo() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.addGroup("outside", 0);
+    world.data(2).replicaOf(Optional.of(world.dataOf("outside").get(0).address));
+    master.replicaOf(Optional.of(world.data(2).address));
+
+    world.run(SETTINGS.downAfterMillis() + 20_000);
+
+    assertThat(events()).noneMatch(e -> e.startsWith("+selected-slave"));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theNodeFromWhichAllOthersReplicateIsAdoptedWhateverItsPriority(boolean masterIsDead) {

@@ -36,7 +36,7 @@ public final class DemotedMaster {
 
   /** Whether it is connected to a server outside the group, as in an import. */
   static boolean replicatesFromOutside(MonitoredMaster master) {
-    return master.node().info().replicationUp() && master.topology.hasOutsideMaster();
+    return master.topology.importer().filter(node -> node.info().replicationUp()).isPresent();
   }
 
   /**

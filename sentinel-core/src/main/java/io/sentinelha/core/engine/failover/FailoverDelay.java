@@ -55,9 +55,11 @@ final class FailoverDelay {
     }
     DataNode node = master.node();
     if (node.info().isReplica() && master.answers()) {
-      boolean receivesData = node.info().replicationUp() || node.info().inFullSync();
-      return Optional.of(Restraint.IMPORTING)
-          .filter(any -> master.topology.hasOutsideMaster() && receivesData);
+      return master
+          .topology
+          .importer()
+          .filter(n -> n.info().replicationUp() || n.info().inFullSync())
+          .map(any -> Restraint.IMPORTING);
     }
     SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
     List<NodeSnapshot> eligible =

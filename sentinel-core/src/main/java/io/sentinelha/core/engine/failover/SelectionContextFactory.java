@@ -152,13 +152,7 @@ public final class SelectionContextFactory {
 
   /** The master at the end of a node's chain of replicas; empty for a cycle or an outside one. */
   private static Optional<DataNode> root(MonitoredMaster master, DataNode start) {
-    Optional<DataNode> node = Optional.of(start);
-    for (int i = 0;
-        i <= master.replicas().size() && node.filter(n -> n.info().isReplica()).isPresent();
-        i++) {
-      node = node.flatMap(master.topology::upstream);
-    }
-    return node.filter(n -> !n.info().isReplica());
+    return Optional.of(master.topology.lastInChain(start)).filter(n -> !n.info().isReplica());
   }
 
   /** Whether the usual choice in a planned failover lacks writes that it can no longer receive. */

@@ -116,11 +116,26 @@ public final class Topology {
                     .findFirst());
   }
 
-  /** Whether the master is configured to replicate from a server outside the group. */
-  public boolean hasOutsideMaster() {
-    return master.info().isReplica()
-        && master.info().replicatesFrom().filter(at -> at.isReachable() && !has(at)).isPresent()
-        && upstream(master).isEmpty();
+  /** The node through which the master replicates from outside the group; it may be the master. */
+  public Optional<DataNode> importer() {
+    DataNode last = lastInChain(master);
+    return Optional.of(last)
+        .filter(node -> node.info().isReplica() && upstream(node).isEmpty())
+        .filter(
+            node ->
+                node.info()
+                    .replicatesFrom()
+                    .filter(at -> at.isReachable() && !has(at))
+                    .isPresent());
+  }
+
+  /** Follows a node's masters within the group. In a cycle, the result is one of its replicas. */
+  public DataNode lastInChain(DataNode start) {
+    DataNode node = start;
+    for (int i = 0; i <= replicas.size() && node.info().isReplica(); i++) {
+      node = upstream(node).orElse(node);
+    }
+    return node;
   }
 
   /**

@@ -146,7 +146,7 @@ public final class DownDetection {
     }
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     long wait =
-        node.role().wasMaster() && !master.topology.hasOutsideMaster()
+        node.role().wasMaster() && master.topology.importer().isEmpty()
             ? Timings.WATCH_POLL
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
     return deadline.due(ctx.now, node.role().since() + wait)
