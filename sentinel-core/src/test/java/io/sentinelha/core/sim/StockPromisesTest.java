@@ -107,6 +107,17 @@ final class StockPromisesTest {
   }
 
   @Test
+  void aMasterThatAnswersWithAnErrorIsNotAwaitedEvenIfNoReplicaIsInSync() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    world.data(2).kill();
+    cutReplicas();
+    world.data(2).restart();
+    master.cannotSave = true;
+
+    awaitAnotherMaster(2 * FAILOVER_MILLIS);
+  }
+
+  @Test
   void aMasterThatCannotSaveIsDemotedOnlyOnceItCan() {
     SimulatedDataServer master = start(2, SETTINGS);
     master.cannotSave = true;

@@ -61,6 +61,10 @@ final class FailoverDelay {
           .filter(n -> n.info().replicationUp() || n.info().inFullSync())
           .map(any -> Restraint.IMPORTING);
     }
+    if (node.link.view().isRefusing(ctx.now) && !node.link.isAuthRejected()) {
+      return Optional
+          .empty(); // It is not absent, and serves its replicas no more than its clients.
+    }
     SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
     List<NodeSnapshot> eligible =
         c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
