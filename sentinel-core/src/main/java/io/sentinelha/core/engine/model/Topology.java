@@ -209,6 +209,7 @@ public final class Topology {
     boolean hasNewData =
         (reporting.info().isLinked() && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
             || !data.hasKeys()
+            || (reporting != master && data.progressIn(master.data()).isPresent())
             || (reporting.affiliation == Affiliation.NEWCOMER && data.startedEmpty());
     reporting.holdsOnlyCopy &= !hasNewData;
     for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {
