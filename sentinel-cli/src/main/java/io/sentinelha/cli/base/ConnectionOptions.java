@@ -29,6 +29,9 @@ public final class ConnectionOptions {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int CONNECT_MILLIS = 3_000;
 
+  /** A supervisor's first forecast loads many classes, which takes seconds on a busy machine. */
+  public static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(15);
+
   @Option(names = "--help", usageHelp = true, description = "Show this help.")
   @SuppressWarnings("UnusedVariable") // Read by picocli.
   private boolean help;
@@ -163,7 +166,7 @@ public final class ConnectionOptions {
   }
 
   /** Moves on only before a command is sent, so no command runs twice. */
-  private SupervisorConnection open(Duration timeout) {
+  public SupervisorConnection open(Duration timeout) {
     if (addresses().size() == 1) {
       return connect(timeout);
     }

@@ -11,6 +11,7 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -91,7 +92,9 @@ final class ManualMasterChange {
 
   private String forecast() {
     try {
-      return RespClient.toMap(target.request("WHATIF", name).value()).getOrDefault("headline", "");
+      return RespClient.toMap(
+              target.request(ConnectionOptions.FORECAST_TIMEOUT, List.of("WHATIF", name)).value())
+          .getOrDefault("headline", "");
     } catch (CommandFailedException e) {
       return e.text(); // The command itself may still succeed.
     }

@@ -129,7 +129,8 @@ final class ReplicationChecks {
    * The replica that the supervisor would choose or, if it fails a check, an equal one that passes.
    */
   private Optional<Endpoint> forecastChoice() {
-    return ReplicaTies.of(target.request("WHATIF", name), before)
+    return ReplicaTies.of(
+            target.request(ConnectionOptions.FORECAST_TIMEOUT, List.of("WHATIF", name)), before)
         .choose(replica -> items.stream().noneMatch(i -> blocks(i) && i.master().equals(replica)));
   }
 

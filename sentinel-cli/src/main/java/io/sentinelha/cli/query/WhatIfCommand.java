@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.EscapingWriter;
 import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.PrecheckItem;
@@ -69,7 +70,7 @@ public final class WhatIfCommand extends ClientCommand {
       }
     }
     List<Map<String, Object>> forecasts = new ArrayList<>();
-    try (SupervisorConnection session = target.open()) {
+    try (SupervisorConnection session = target.open(ConnectionOptions.FORECAST_TIMEOUT)) {
       for (String master : name.map(List::of).orElseGet(target::masters)) {
         List<String> request = new ArrayList<>(List.of("WHATIF", master));
         lostZone.ifPresent(zone -> request.addAll(List.of("LOSE-ZONE", zone)));
