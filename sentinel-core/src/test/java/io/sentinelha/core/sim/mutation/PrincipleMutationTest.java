@@ -1,6 +1,7 @@
 package io.sentinelha.core.sim.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.sentinelha.testkit.Slow;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ final class PrincipleMutationTest {
         mutation(
             "operator: an import is cut short",
             "watch.DownDetection",
-            "&& !master.topology.hasOutsideMaster()",
+            "&& master.topology.importer().isEmpty()",
             "",
             "aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel"),
         mutation(
@@ -86,6 +87,12 @@ final class PrincipleMutationTest {
             "ctx.isVoter(o.peer.runId) && condition",
             "condition",
             "aNonVoterDoesNotConfirmTheConfigurationForAnEarlyDemotion"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("mutations")
+  void matchesItsSource(String name, SourceMutation mutation) {
+    assertThatCode(() -> Mutant.mutated(mutation)).as(name).doesNotThrowAnyException();
   }
 
   @ParameterizedTest(name = "{0}")
