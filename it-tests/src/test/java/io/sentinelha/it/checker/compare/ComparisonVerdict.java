@@ -3,7 +3,6 @@ package io.sentinelha.it.checker.compare;
 import static io.sentinelha.it.checker.compare.IntendedDifference.DATA_BEATS_PRIORITY;
 import static io.sentinelha.it.checker.compare.IntendedDifference.EMPTIED_MASTER_REPLACED;
 import static io.sentinelha.it.checker.compare.IntendedDifference.ISOLATED_MASTER_REPLACED;
-import static io.sentinelha.it.checker.compare.IntendedDifference.MANUAL_SWITCH_ADOPTED;
 import static io.sentinelha.it.checker.compare.IntendedDifference.NODE_LEFT_ALONE;
 import static io.sentinelha.it.checker.compare.IntendedDifference.PROTECTIVE_WAIT;
 
@@ -113,7 +112,7 @@ final class ComparisonVerdict {
   private void compareFailovers() {
     allowMore(MasterState.RESTARTED_WITHOUT_DATA, EMPTIED_MASTER_REPLACED);
     allowMore(MasterState.REFUSING_WITHOUT_REPLICAS, ISOLATED_MASTER_REPLACED);
-    allowMore(MasterState.DEMOTED, MANUAL_SWITCH_ADOPTED);
+
     if (reference.ending() == Ending.WRITABLE && hasMore(MasterState.ANSWERING)) {
       violations.add("failover: a master that answered was replaced, and redis-sentinel kept it");
     }

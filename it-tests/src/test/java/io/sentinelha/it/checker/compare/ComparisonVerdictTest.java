@@ -133,7 +133,9 @@ final class ComparisonVerdictTest {
     assertIntended(IntendedDifference.ISOLATED_MASTER_REPLACED);
 
     product.failovers = List.of(new MasterChange(MasterState.DEMOTED, false));
-    assertIntended(IntendedDifference.MANUAL_SWITCH_ADOPTED);
+    assertThat(verdict().grade())
+        .as("adopting a switch by hand costs nothing")
+        .isEqualTo(Grade.SAME);
   }
 
   @Test

@@ -1,6 +1,9 @@
 package io.sentinelha.it.checker.compare;
 
-/** The only ways in which a run may differ from redis-sentinel's for the worse. At most six. */
+/**
+ * The only ways in which a run may differ from redis-sentinel's for the worse. The manual has one
+ * more, for supervisors that cannot save their state, which no scenario draws.
+ */
 enum IntendedDifference {
   /** While a server that may have more data is absent, a failover waits up to the deadline. */
   PROTECTIVE_WAIT,
@@ -11,7 +14,5 @@ enum IntendedDifference {
   /** The replica with the most data beats one with a better priority. */
   DATA_BEATS_PRIORITY,
   /** A guarded master that is cut off from its replicas is replaced. */
-  ISOLATED_MASTER_REPLACED,
-  /** When an operator has made the master a replica of another node, the supervisors follow. */
-  MANUAL_SWITCH_ADOPTED
+  ISOLATED_MASTER_REPLACED
 }
