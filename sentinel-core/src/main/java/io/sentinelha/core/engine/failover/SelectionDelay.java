@@ -34,10 +34,11 @@ final class SelectionDelay {
         .anyMatch(r -> r.info().replicationUp() && r.info().replicatesFrom().equals(gone));
   }
 
-  /** Whether an eligible replica has sent no INFO since the failover began. */
+  /** Whether a replica that answers has sent no INFO since the failover began. */
   private static boolean isInfoMissing(long since, SelectionContext selection) {
+    // It need not be eligible: the INFO that it owes may be all that it lacks for that.
     return selection.replicas().stream()
-        .filter(r -> ReplicaSelection.isEligible(r, selection))
+        .filter(r -> !r.isDown() && r.link().connected() && r.info().priority() > 0)
         .anyMatch(r -> r.info().receivedAt() < since);
   }
 }
