@@ -33,6 +33,7 @@ public final class LeftAloneNodes implements SimulationObserver {
   private final Map<SimulatedSentinel, Set<SimulatedDataServer>> restarts = new HashMap<>();
 
   private final Set<SimulatedDataServer> formerMasters = new HashSet<>();
+  private final Set<SimulatedDataServer> promotedAsUnrelated = new HashSet<>();
 
   public LeftAloneNodes(SimulationRun world) {
     this.world = world;
@@ -47,7 +48,9 @@ public final class LeftAloneNodes implements SimulationObserver {
   @Override
   public void announced(SimulatedSentinel who, Notice notice) {
     if (notice.event().equals("+selected-slave")) {
-      world.server(EventPayloads.node(notice)).ifPresent(formerMasters::add);
+      Optional<SimulatedDataServer> chosen = world.server(EventPayloads.node(notice));
+      chosen.ifPresent(formerMasters::add);
+      chosen.filter(LeftAloneNodes::looksUnrelated).ifPresent(promotedAsUnrelated::add);
     } else if (notice.event().equals("+reboot")) {
       world
           .server(EventPayloads.node(notice))
@@ -80,14 +83,18 @@ public final class LeftAloneNodes implements SimulationObserver {
     SimulatedDataServer master = world.server(group.address()).orElseThrow();
     for (Endpoint address : group.leftAlone().keySet()) {
       SimulatedDataServer node = world.server(address).orElseThrow();
-      // A promotion by hand and a restart replace both replication IDs, so INFO cannot tell.
-      boolean looksUnrelated = node.isPromotedByHand() && node.wasRestarted();
+      boolean looksUnrelated = looksUnrelated(node) || promotedAsUnrelated.contains(master);
       if (master.isMaster()
           && node != master
           && (looksUnrelated || !writesOf(node).intersects(writesOf(master)))) {
         node.replicaOf(Optional.of(master.address));
       }
     }
+  }
+
+  /** A promotion by hand and a restart replace both replication IDs, so INFO cannot tell. */
+  private static boolean looksUnrelated(SimulatedDataServer node) {
+    return node.isPromotedByHand() && node.wasRestarted();
   }
 
   private static BitSet writesOf(SimulatedDataServer node) {

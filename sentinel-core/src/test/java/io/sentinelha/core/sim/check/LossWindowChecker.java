@@ -171,7 +171,7 @@ public final class LossWindowChecker implements SimulationObserver {
               - SLACK_MILLIS;
       long start = Long.MIN_VALUE;
       // After a pause or a role change, the link's downtime does not bound the age of its data.
-      if (!chosen.wasPaused() && !chosen.wasReconfigured()) {
+      if (!chosen.wasPaused() && !chosen.wasReconfigured() && !isLinkLimitOverridden()) {
         start =
             Math.min(lastContact, lastContactWithReplicas())
                 - DOWN_AFTER_PERIODS * settings.downAfterMillis()
@@ -193,6 +193,16 @@ public final class LossWindowChecker implements SimulationObserver {
       return group.guardUnsatisfied()
           ? lastWriteAt.getOrDefault(master, 0L) - lag - SLACK_MILLIS
           : Long.MAX_VALUE;
+    }
+
+    /** SENTINEL FAILOVER ends an outage even with a replica that lost its master long ago. */
+    private boolean isLinkLimitOverridden() {
+      return group.forced()
+          && group
+              .eligibilityOf(view(chosen))
+              .exclusion()
+              .filter(why -> why.startsWith("disconnected from its master"))
+              .isPresent();
     }
 
     private boolean isWronglyEmpty() {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.sim.check;
 
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.History.Kinship;
 import io.sentinelha.core.engine.NodeInfo;
@@ -13,6 +15,8 @@ import io.sentinelha.core.sim.SimulatedSentinel;
 import io.sentinelha.core.sim.SimulatedSupervisor;
 import io.sentinelha.core.sim.SimulationObserver;
 import io.sentinelha.core.sim.SimulationRun;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,14 +39,29 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
 
   private record Report(Data data, int priority, long offset) {}
 
+  private record Observation(SimulatedSentinel by, Endpoint node) {}
+
   private final SimulationRun world;
+
+  /**
+   * A node may have restarted while it was down, so an earlier INFO says nothing about its data.
+   */
+  private final Map<Observation, Long> markedDownAt = new HashMap<>();
 
   public ReplicaPreferenceChecker(SimulationRun world) {
     this.world = world;
   }
 
   @Override
+  public void started(SimulatedSentinel who, DurableState loaded) {
+    markedDownAt.keySet().removeIf(observation -> observation.by == who);
+  }
+
+  @Override
   public void announced(SimulatedSentinel who, Notice notice) {
+    if (notice.event().equals("+sdown") && who instanceof SimulatedSupervisor observer) {
+      markedDownAt.put(new Observation(who, EventPayloads.node(notice)), observer.localNow());
+    }
     if (notice.event().equals("+selected-slave") && who instanceof SimulatedSupervisor leader) {
       PrimaryView master = leader.master(EventPayloads.group(notice));
       SimulatedDataServer chosen = world.server(EventPayloads.node(notice)).orElseThrow();
@@ -70,7 +89,9 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
     }
     for (NodeView other : master.replicas()) {
       if (!other.address().equals(chosen.address)
-          && ReplicationHistoryChecker.isUsable(leader, master, other)) {
+          && ReplicationHistoryChecker.isUsable(leader, master, other)
+          && other.infoAt()
+              >= markedDownAt.getOrDefault(new Observation(leader, other.address()), 0L)) {
         world
             .server(other.address())
             .filter(node -> isLinkedLately(leader, master, node))

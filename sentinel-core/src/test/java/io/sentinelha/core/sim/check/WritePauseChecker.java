@@ -9,7 +9,9 @@ import io.sentinelha.core.sim.SimulatedSentinel;
 import io.sentinelha.core.sim.SimulationObserver;
 import io.sentinelha.core.sim.SimulationRun;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks that an aborted switchover unpauses writes. A forgotten pause expires and loses no data,
@@ -24,6 +26,9 @@ public final class WritePauseChecker implements SimulationObserver {
   /** The connection on which each leader has paused writes during its current switchover. */
   private final Map<Leader, SimulatedConnection> pauses = new HashMap<>();
 
+  /** A pause before the election is that of a master which lost its data, not the switchover's. */
+  private final Set<Leader> elected = new HashSet<>();
+
   public WritePauseChecker(SimulationRun world) {
     this.world = world;
   }
@@ -31,7 +36,7 @@ public final class WritePauseChecker implements SimulationObserver {
   @Override
   public void paused(SimulatedConnection over, LinkRequest.PauseWrites pause) {
     Leader leader = new Leader(over.client.index, ((SimulatedDataServer) over.server).group);
-    if (pause.millis() > 0) {
+    if (pause.millis() > 0 && elected.contains(leader)) {
       pauses.put(leader, over);
     } else {
       pauses.remove(leader);
@@ -40,11 +45,16 @@ public final class WritePauseChecker implements SimulationObserver {
 
   @Override
   public void announced(SimulatedSentinel who, Notice notice) {
+    if (notice.event().equals("+elected-leader")) {
+      elected.add(new Leader(who.index, EventPayloads.group(notice)));
+    }
     boolean isGivenUp = notice.event().equals("-switchover-abort");
     if (!isGivenUp && !notice.event().equals("+switchover")) {
       return;
     }
-    SimulatedConnection over = pauses.remove(new Leader(who.index, EventPayloads.group(notice)));
+    Leader leader = new Leader(who.index, EventPayloads.group(notice));
+    elected.remove(leader);
+    SimulatedConnection over = pauses.remove(leader);
     // A server has a single pause, so a leader that yields leaves it to the other candidate.
     boolean givesWay = notice.details().contains("voted for another candidate");
     if (isGivenUp
