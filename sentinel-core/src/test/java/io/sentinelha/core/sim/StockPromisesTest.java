@@ -297,7 +297,45 @@ final class StockPromisesTest {
     awaitAnotherMaster(5_000);
   }
 
+  @Test
+  void aMasterThatStaysIsResumedEvenIfAnElectionIsStillOpen() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    cutReplicas();
+    world.supervisors().forEach(s -> s.failDisk(true));
+    master.kill();
+    master.restart(StartupData.EMPTY);
+    world.runUntil(
+        "all are candidates",
+        () -> world.supervisors().stream().allMatch(s -> s.isFailingOver(MASTER)),
+        3_000);
+
+    world.network.heal();
+    world.runUntil(
+        "it is up",
+        () -> world.supervisors().stream().noneMatch(s -> s.master(MASTER).node().isDown()),
+        5_000);
+    world.run(50);
+
+    assertThat(master.write(world.newWrite())).isEqualTo(SimulatedDataServer.WriteResult.TAKEN);
+  }
+
   // What an operator did to the servers stands.
+
+  @Test
+  void aNodeThatWasPromotedWhileTheMasterWorkedDoesNotCostAReplicaItsPriority() {
+    SimulatedDataServer master = start(3, SETTINGS);
+    SimulatedDataServer preferred = world.data(3);
+    preferred.setPriority(1);
+    world.run(11_000);
+    world.network.cut(master, preferred);
+    world.run(300);
+    world.data(2).promoteByHand();
+    world.run(1_000);
+
+    master.kill();
+
+    awaitMaster(preferred, 2 * FAILOVER_MILLIS);
+  }
 
   @Test
   void aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel() {
@@ -418,6 +456,27 @@ final class StockPromisesTest {
 
     assertThat(other.isUnrelated()).isTrue();
     assertThat(other.write(world.newWrite())).isEqualTo(SimulatedDataServer.WriteResult.TAKEN);
+  }
+
+  @Test
+  void aReplicaThatCopiedAnUnrelatedServerNeitherEndsTheWaitNorMakesThatServerAMember() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer other = world.data(2);
+    SimulatedDataServer replica = world.data(3);
+    other.kill();
+    other.giveAddressAway();
+    world.run(3_000);
+    replica.replicaOf(Optional.of(other.address));
+    world.run(11_000);
+    master.kill();
+    replica.replicaOf(Optional.of(master.address));
+
+    world.run(DELAY_MILLIS);
+    assertThat(replica.isMaster()).isFalse();
+    awaitMaster(replica, FAILOVER_MILLIS);
+    world.run(30_000);
+
+    assertThat(other.isMaster()).isTrue();
   }
 
   @Test

@@ -132,16 +132,19 @@ final class ReplicaData {
         && r.info().receivedAt() - r.info().linkDownMillis() >= earliest;
   }
 
-  /** Whether a replica that was promoted in the master's place has all its data, and maybe more. */
-  static boolean isSuperseded(NodeSnapshot r, SelectionContext c) {
+  /** Whether it was promoted from the group's history, and so may have taken writes since. */
+  static boolean continuesGroup(NodeSnapshot r, SelectionContext c) {
     return !c.byRank()
         && c.master().isDown()
-        && r.isReplica()
-        && c.replicas().stream()
-            .filter(o -> !o.isDown() && !o.isReplica())
-            .map(NodeSnapshot::data)
-            .filter(o -> c.groupData().continuesIn(o) || c.groupData().hasIdOf(o))
-            .anyMatch(
-                o -> r.data().hasIdOf(o) || o.progressIn(r.data()).orElse(-1) >= r.data().offset());
+        && !r.isReplica()
+        && (c.groupData().continuesIn(r.data()) || c.groupData().hasIdOf(r.data()));
+  }
+
+  /** Whether the replica has writes of their common history that the promoted node lacks. */
+  static boolean hasMoreThan(NodeSnapshot replica, NodeSnapshot promoted) {
+    return replica.isReplica()
+        && !replica.data().hasIdOf(promoted.data())
+        && promoted.data().progressIn(replica.data()).orElse(Long.MAX_VALUE)
+            < replica.data().offset();
   }
 }

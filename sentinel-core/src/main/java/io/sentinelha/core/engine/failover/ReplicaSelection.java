@@ -149,7 +149,7 @@ public final class ReplicaSelection {
           new Preference<>(
               (r, c) -> r.refusedPromotion(), (r, best, c) -> "it has refused to be promoted"),
           new Preference<>(
-              ReplicaData::isSuperseded,
+              (r, c) -> !isSuccessor(r, c),
               (r, best, c) -> "a replica that was already promoted has all its data"),
           // Zone and priority come after this row, so they decide only among current replicas.
           new Preference<>(
@@ -285,6 +285,12 @@ public final class ReplicaSelection {
         || (lineage == Lineage.UNKNOWN
             && r.info().wasNeverSynced()
             && r.data().history().isPresent());
+  }
+
+  /** Whether it was promoted already, and has all the data of the eligible replicas. */
+  private static boolean isSuccessor(NodeSnapshot r, SelectionContext c) {
+    return ReplicaData.continuesGroup(r, c)
+        && c.replicas().stream().noneMatch(o -> ReplicaData.hasMoreThan(o, r) && isEligible(o, c));
   }
 
   /** The policy must not make a failover discard better data that is in another zone. */

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
@@ -35,7 +36,8 @@ public final class RoleReconciler {
         master.isDown() && !current.info().isReplica() && master.topology.hasLostData();
     if (hasLostData && isBeingReplaced(ctx, master)) {
       pause(ctx, master, current);
-    } else if (!hasLostData && master.isIdle()) {
+    } else if (!hasLostData
+        && (master.isIdle() || master.failover() instanceof Failover.Electing)) {
       resume(master, current);
     }
     for (DataNode node : master.replicas()) {

@@ -99,7 +99,9 @@ public final class SelectionContextFactory {
     NodeData seen = hasLostData ? group.node().restartTracker.before() : master.data();
     Stream<NodeSnapshot> others =
         replicas.stream()
-            .filter(r -> !r.isDown() && !r.isUnrelated() && r.data().history().isPresent());
+            .filter(r -> !r.isDown() && r.data().history().isPresent())
+            .filter(
+                r -> group.replica(r.address()).filter(group.topology::hasUnrelatedData).isEmpty());
     if (seen.history().isEmpty()) {
       // The replicas are the only witnesses. One that has synced from an emptied master is none.
       return others

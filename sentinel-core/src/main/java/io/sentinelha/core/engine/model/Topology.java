@@ -224,7 +224,21 @@ public final class Topology {
             && hasJustLoaded
             && node.data().mayBeReloadOf(before.data()))
         || (node.info().isReplica() && node.followsMaster())
-        || node.data().sharesIdWith(master.data());
+        || (node.data().sharesIdWith(master.data()) && !isUnrelatedSource(node, master));
+  }
+
+  /** Whether a node has copied an unrelated server. Their common ID then proves no membership. */
+  private static boolean isUnrelatedSource(DataNode source, DataNode copy) {
+    return source.affiliation == Affiliation.UNRELATED
+        && !source.info().isReplica()
+        && (source.data().hasIdOf(copy.data()) || source.data().continuesIn(copy.data()));
+  }
+
+  /**
+   * Whether a node's data is that of an unrelated server, and so says nothing about the group's.
+   */
+  public boolean hasUnrelatedData(DataNode node) {
+    return isUnrelated(node) || replicas().stream().anyMatch(r -> isUnrelatedSource(r, node));
   }
 
   private boolean isLinkedOutside(DataNode node) {
