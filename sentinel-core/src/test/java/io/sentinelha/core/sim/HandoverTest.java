@@ -84,7 +84,7 @@ final class HandoverTest {
 
     assertThat(world.supervisor(1).notices.stream().map(Notice::event))
         .contains("-failover-abort-master-timeout")
-        .doesNotContain("+try-failover");
+        .doesNotContain("+selected-slave");
     int before = acknowledged.size();
     world.run(2_000);
     assertThat(world.data(1).isMaster()).isTrue();
@@ -136,7 +136,7 @@ final class HandoverTest {
     world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
     world.run(350);
     assertThat(world.supervisor(1).notices.stream().map(Notice::event))
-        .doesNotContain("+try-failover");
+        .doesNotContain("+selected-slave");
     world.data(1).resume();
     world.run(5_000);
 

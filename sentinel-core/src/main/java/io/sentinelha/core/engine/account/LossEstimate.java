@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -59,7 +58,7 @@ record LossEstimate(
       MonitoredMaster master, Endpoint successor, MasterProgressTracker tracker, long now) {
     DataNode former = master.node();
     MasterProgress progress = tracker.endedFor(master, successor);
-    boolean isHeld = progress.isPaused() && master.drain() instanceof WriteDrain.Promoting;
+    boolean isHeld = progress.isPaused() && master.hasDrained();
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : EngineTime.NEVER;
     End end = new End(false, isHeld, isHeld ? progress.at() : gone);
     return of(master, former, successor, progress, tracker.caughtUpAt(successor), end);

@@ -3,8 +3,8 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -34,7 +34,9 @@ record MasterProgress(
         node.info().receivedAt(),
         node.infoRequestedAt(),
         node.info().keys(),
-        master.drain().pauses(node) && !(master.drain() instanceof WriteDrain.Pausing));
+        node.isDrained()
+            && !(master.failover() instanceof Failover.Draining d
+                && d.step() == Failover.Draining.Step.PAUSE));
   }
 
   /** Applies a later INFO of the same process. */

@@ -49,7 +49,9 @@ final class Candidacy {
       throw new AssertionError("cannot start an election in " + master.failover());
     }
     List<Effect> effects = new ArrayList<>();
-    boolean alone = reason instanceof FailoverReason.Forced && !master.needsVotesWhenForced();
+    boolean isOrdered =
+        reason instanceof FailoverReason.Forced || reason instanceof FailoverReason.Coordinated;
+    boolean alone = isOrdered && !master.needsVotesWhenForced();
     Epoch epoch = chooseEpoch(ctx, master, alone, effects);
     effects.add(new Effect.Announce(master.events.notice(EventName.TRY_FAILOVER, "")));
     master.candidacy.started();

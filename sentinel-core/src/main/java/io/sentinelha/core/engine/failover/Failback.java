@@ -112,7 +112,6 @@ public final class Failback {
         master.candidacy.votedFor().isPresent()
             && ctx.now < master.votedAt + master.settings.failoverTimeoutMillis();
     return master.isIdle()
-        && !master.isDraining()
         && !awaitsLeader
         && FailoverInhibitors.of(ctx, master).isEmpty()
         && !master.isDown()

@@ -4,23 +4,24 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import java.util.Optional;
 
 /** Ends an attempt that has failed, resumes writes, and tells the client that waits for it. */
-final class FailoverAbort {
+public final class FailoverAbort {
 
   private FailoverAbort() {}
 
   static void abort(EngineContext ctx, MonitoredMaster master, EventName event, String why) {
     master.events.publish(event);
     master.nodes().forEach(node -> node.beingPromoted(false));
-    Optional<SwitchoverRequest> switchover = master.abortFailover();
+    FailoverReason reason = master.abortFailover();
     master.observer.aborted(why);
     master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
-    switchoverFailed(ctx, master, switchover, why);
+    report(ctx, master, reason, why);
   }
 
   static void abortAsUnsafe(EngineContext ctx, MonitoredMaster master, String why) {
@@ -28,7 +29,7 @@ final class FailoverAbort {
     master.candidacy.lackedReplica(ctx.now);
   }
 
-  /** Aborts a switchover whose pause has expired, and undoes the promotion. */
+  /** Aborts a failover whose pause has expired, and undoes the promotion. */
   static void undo(EngineContext ctx, MonitoredMaster master) {
     if (master.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
       RoleCommands.replicaOf(ctx, master, a.chosen(), master.node());
@@ -40,27 +41,56 @@ final class FailoverAbort {
         "the pause of writes expired before the promotion was confirmed");
   }
 
-  /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
-  static void switchoverFailed(
-      EngineContext ctx, MonitoredMaster master, Optional<SwitchoverRequest> ended, String why) {
-    if (ended.isPresent()) {
-      long requestId = ended.get().requestId();
-      WritePause.stop(ctx, master);
+  /** Resumes writes after an attempt has failed, and tells the client that waits for it. */
+  static void report(EngineContext ctx, MonitoredMaster master, FailoverReason reason, String why) {
+    WritePause.lift(master);
+    if (reason.mustCatchUp()) {
       master.candidacy.reset(); // No backoff if the master fails now.
-      if (requestId != 0) {
-        String since =
-            isUnreachable(master)
-                ? "the master does not answer"
-                : ServerViews.awaitsTerm(master)
-                    ? "the master confirms no write until it is elected again"
-                    : "the master still accepts writes";
-        ctx.answer(requestId, new EngineReply.Refused("ABORTED " + why + "; " + since));
-      }
-      announceSwitchoverAbort(ctx, master, why);
+    }
+    if (reason.requestId() != FailoverReason.NO_CLIENT) {
+      ctx.answer(
+          reason.requestId(),
+          reason instanceof SwitchoverRequest
+              ? new EngineReply.Refused("ABORTED " + why + "; " + outlook(master))
+              : cannotPause(why));
+    }
+    if (reason instanceof SwitchoverRequest) {
+      announceSwitchoverAbort(master, why);
     }
   }
 
-  static void announceSwitchoverAbort(EngineContext ctx, MonitoredMaster master, String why) {
+  private static String outlook(MonitoredMaster master) {
+    if (isUnreachable(master)) {
+      return "the master does not answer";
+    }
+    return ServerViews.awaitsTerm(master)
+        ? "the master confirms no write until it is elected again"
+        : "the master still accepts writes";
+  }
+
+  /** The reply to a coordinated failover that has failed. */
+  static EngineReply cannotPause(String why) {
+    return new EngineReply.Refused("NOGOODPRIMARY Primary cannot pause writes: " + why);
+  }
+
+  /** Reports an attempt that a newer configuration or a reset has ended, before anything starts. */
+  public static void reportInterruption(EngineContext ctx, MonitoredMaster master) {
+    if (master.failover() instanceof Failover.Idle idle && idle.interrupted().isPresent()) {
+      master.advance(idle.reported());
+      report(ctx, master, idle.interrupted().get(), "another failover or a reset interrupted it");
+    }
+  }
+
+  /** The master is being removed. */
+  public static void cancel(EngineContext ctx, MonitoredMaster master) {
+    reportInterruption(ctx, master);
+    master
+        .activeFailover()
+        .ifPresent(
+            stage -> report(ctx, master, stage.reason(), "the master is no longer monitored"));
+  }
+
+  static void announceSwitchoverAbort(MonitoredMaster master, String why) {
     master.events.publish(EventName.SWITCHOVER_ABORT, " reason=" + TextValidator.quoted(why));
   }
 

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.Failover.Draining;
 import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
@@ -27,7 +28,11 @@ public final class FailoverStages {
   }
 
   private static void step(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (master.failover() instanceof Selecting selecting) {
+    if (WritePause.hasExpired(ctx, master)) {
+      FailoverAbort.undo(ctx, master);
+    } else if (master.failover() instanceof Draining draining) {
+      MasterDrain.run(ctx, master, draining, deadline);
+    } else if (master.failover() instanceof Selecting selecting) {
       if (selecting.planned().isEmpty()) {
         ReplicaChoice.select(ctx, master, selecting, deadline);
       } else {

@@ -11,7 +11,6 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.FailoverReason;
-import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Ballot;
@@ -108,10 +107,9 @@ public final class LeaderElection {
       case WON -> win(ctx, master, electing);
       case LOST -> {
         String winner = ballot.winner().orElseThrow();
-        Optional<SwitchoverRequest> switchover = giveUp(master);
+        FailoverReason reason = giveUp(master);
         master.observer.lostTo(winner);
-        FailoverAbort.switchoverFailed(
-            ctx, master, switchover, "another supervisor leads a failover");
+        FailoverAbort.report(ctx, master, reason, "another supervisor leads a failover");
         master.candidacy.deferTo(winner, ctx.now);
       }
       case SPLIT -> {
@@ -182,12 +180,12 @@ public final class LeaderElection {
   }
 
   private static void notElected(EngineContext ctx, MonitoredMaster master, String why) {
-    Optional<SwitchoverRequest> switchover = giveUp(master);
+    FailoverReason reason = giveUp(master);
     master.observer.aborted(why);
-    FailoverAbort.switchoverFailed(ctx, master, switchover, why);
+    FailoverAbort.report(ctx, master, reason, why);
   }
 
-  private static Optional<SwitchoverRequest> giveUp(MonitoredMaster master) {
+  private static FailoverReason giveUp(MonitoredMaster master) {
     master.events.publish(EventName.ABORT_NOT_ELECTED);
     return master.abortFailover();
   }
@@ -200,7 +198,11 @@ public final class LeaderElection {
       return;
     }
     master.events.publish(EventName.STATE_SELECT_SLAVE);
-    master.advance(electing.toSelecting(ctx.now));
+    if (electing.forced()) {
+      master.advance(electing.toDraining(ctx.now));
+    } else {
+      master.advance(electing.toSelecting(ctx.now));
+    }
   }
 
   /** Counts a peer's vote. */
@@ -225,10 +227,8 @@ public final class LeaderElection {
             ? awaiting.lead().isPresent()
             : master.failover() instanceof Failover.Abortable;
     if (reversible) {
-      if (master.failover().planned().isPresent()) {
-        // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
-        master.endDrain();
-      }
+      // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
+      master.node().drainedAt = EngineTime.NEVER;
       notElected(ctx, master, "this supervisor voted for another candidate in epoch " + later);
     }
     master.candidacy.deferTo(candidate, ctx.now);

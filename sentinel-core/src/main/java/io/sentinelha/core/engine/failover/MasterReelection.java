@@ -29,8 +29,7 @@ final class MasterReelection {
     master.events.publish(EventName.MASTER_AFFIRMED);
     master.advance(stage.abort());
     master.observer.kept();
-    FailoverAbort.switchoverFailed(
-        ctx, master, stage.switchover(), "the replica could not take over");
+    FailoverAbort.report(ctx, master, stage.reason(), "the replica could not take over");
     master.candidacy.reset();
   }
 }

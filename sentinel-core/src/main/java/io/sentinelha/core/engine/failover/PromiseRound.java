@@ -12,8 +12,8 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Promising;
-import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -83,9 +83,14 @@ public final class PromiseRound {
    * down may have been silent for most of down-after-milliseconds.
    */
   static boolean mayInterruptMaster(
-      EngineContext ctx, MonitoredMaster master, Selecting stage, NextDeadline deadline) {
-    if (ServerViews.mode(master) == Mode.NONE
-        || ServerViews.hasQuorumSince(master, stage.began())) {
+      EngineContext ctx,
+      MonitoredMaster master,
+      Failover.Active stage,
+      long began,
+      NextDeadline deadline) {
+    if (stage.switchover().isEmpty()
+        || ServerViews.mode(master) == Mode.NONE
+        || ServerViews.hasQuorumSince(master, began)) {
       return true;
     }
     if (deadline.due(ctx.now, stage.since() + Candidacy.leaderTimeout(master))) {
@@ -141,7 +146,7 @@ public final class PromiseRound {
 
   /** SENTINEL FAILOVER is carried out even without a quorum; a switchover is not. */
   private boolean mayLoseWrites() {
-    return stage.attempt().reason() instanceof FailoverReason.Forced;
+    return stage.reason() instanceof FailoverReason.Forced;
   }
 
   private boolean promisedOtherLeader(DataNode node) {

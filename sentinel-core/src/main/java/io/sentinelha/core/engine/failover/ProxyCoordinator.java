@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.ProxyState.Status;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.ProxyHold;
 import io.sentinelha.core.engine.model.ProxyHold.Stage;
@@ -130,8 +131,11 @@ public final class ProxyCoordinator {
 
   /** Whether the switch can be tried again: an operator's or a failback, but not a handover. */
   private static boolean isOptional(MonitoredMaster master) {
-    return master.failover() instanceof Failover.Selecting selecting
-        && selecting.switchover().filter(s -> s.requestId() != 0 || s.to().isPresent()).isPresent();
+    return master.failover() instanceof Failover.Draining draining
+        && draining
+            .switchover()
+            .filter(s -> s.requestId() != FailoverReason.NO_CLIENT || s.to().isPresent())
+            .isPresent();
   }
 
   /** The proxies for which the hold's current stage waits. */
@@ -161,7 +165,7 @@ public final class ProxyCoordinator {
     }
     if (master.configEpoch.value() != hold.fromEpoch()) {
       move(ctx, master, hold, deadline);
-    } else if (master.isIdle() && !master.isDraining()) {
+    } else if (master.isIdle()) {
       release(ctx, master, hold);
     }
   }

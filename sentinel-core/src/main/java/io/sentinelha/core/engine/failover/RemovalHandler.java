@@ -50,7 +50,7 @@ public final class RemovalHandler {
         Endpoint.parse(command.subject())
             .map(master.topology::canonicalAddress)
             .orElse(Endpoint.NOWHERE);
-    if (!master.isIdle() || master.isDraining()) {
+    if (!master.isIdle()) {
       return Optional.of("INPROG Failover already in progress");
     }
     if (address.equals(master.node().address)) {

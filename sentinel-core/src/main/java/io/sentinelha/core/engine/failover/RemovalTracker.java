@@ -102,7 +102,7 @@ public final class RemovalTracker {
       }
     }
     // A failover may be about to promote the replica, or to copy from it.
-    if (master.isIdle() && !master.isDraining()) {
+    if (master.isIdle()) {
       for (DataNode replica : List.copyOf(master.replicas())) {
         if (excludes(ctx, master, replica.address)) {
           master.events.publish(EventName.SLAVE_REMOVED, replica);

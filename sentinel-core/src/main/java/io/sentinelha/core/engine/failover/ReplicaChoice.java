@@ -18,16 +18,10 @@ final class ReplicaChoice {
 
   static void switchOver(
       EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
+    if (!PromiseRound.mayInterruptMaster(ctx, master, selecting, selecting.began(), deadline)) {
+      return;
+    }
     boolean keepsMaster = selecting.isReelection();
-    if (!keepsMaster
-        && !(PromiseRound.mayInterruptMaster(ctx, master, selecting, deadline)
-            && PlannedFailover.isComplete(ctx, master))) {
-      return;
-    }
-    // A promise interrupts the writes of a master that is serving, even if it stays the master.
-    if (keepsMaster && isServing(master) && !ProxyCoordinator.areDrained(ctx, master)) {
-      return;
-    }
     Optional<DataNode> target =
         keepsMaster
             ? Optional.of(master.node()).filter(node -> node.role().reported() == Role.PRIMARY)
@@ -40,10 +34,6 @@ final class ReplicaChoice {
     } else {
       ReplicaPromotion.promote(ctx, master, selecting, target);
     }
-  }
-
-  private static boolean isServing(MonitoredMaster master) {
-    return !master.isDown() && ServerViews.ledBy(master, master.node()).isPresent();
   }
 
   private static void askForPromises(

@@ -12,11 +12,10 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
-import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 
 /** The last stage of a failover: makes the other nodes replicas of the new master. */
@@ -91,7 +90,7 @@ public final class ReplicaReconfiguration {
    */
   private static boolean awaitsPeers(
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage, NextDeadline deadline) {
-    return master.drain() instanceof WriteDrain.Promoting
+    return master.hasDrained()
         && !master.peerStates().stream().allMatch(o -> knowsNewMaster(ctx, o, stage, deadline))
         && !deadline.due(ctx.now, stage.since() + Timings.PROPAGATION);
   }
@@ -209,7 +208,9 @@ public final class ReplicaReconfiguration {
     Endpoint to = stage.promoted().address;
     master.events.switched(from, to);
     master.observer.switched(to);
-    answerSwitchover(ctx, stage);
+    if (stage.reason().requestId() != FailoverReason.NO_CLIENT) {
+      ctx.answer(stage.reason().requestId(), EngineReply.OK); // With few replicas, it is still due.
+    }
     master.advance(stage.finish());
     master.moveTo(to);
     master.node().confirmedAsMaster(); // It reported the role when it was promoted.
@@ -229,14 +230,6 @@ public final class ReplicaReconfiguration {
       replica.reconfigure(Reconfiguration.DONE, ctx.now);
       master.events.publish(EventName.SLAVE_RECONF_DONE, replica);
       master.observer.noteNode(What.REPLICA_LINKED, replica);
-    }
-  }
-
-  /** Replies to the client if that is still due: with few replicas, the failover ends first. */
-  private static void answerSwitchover(EngineContext ctx, Reconfiguring stage) {
-    long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
-    if (requestId != 0) {
-      ctx.answer(requestId, EngineReply.OK);
     }
   }
 

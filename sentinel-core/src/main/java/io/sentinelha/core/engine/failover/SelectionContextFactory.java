@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -159,11 +158,9 @@ public final class SelectionContextFactory {
 
   /** Whether the usual choice in a planned failover lacks writes that it can no longer receive. */
   private static boolean wouldLoseWrites(MonitoredMaster master, SelectionContext usual) {
-    return master.isDraining()
+    return master.node().isDrained()
         && ReplicaSelection.best(usual.replicas(), usual)
-            .filter(
-                best ->
-                    !best.info().replicationUp() || master.drain() instanceof WriteDrain.Promoting)
+            .filter(best -> !best.info().replicationUp() || master.hasDrained())
             .filter(
                 best ->
                     usual.replicas().stream()

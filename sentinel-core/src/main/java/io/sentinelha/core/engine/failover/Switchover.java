@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
@@ -45,14 +46,14 @@ public final class Switchover {
             ? Optional.of("failovers are paused, so it stays the master")
             : refusal(ctx, master, Optional.empty());
     if (refusal.isPresent()) {
-      FailoverAbort.announceSwitchoverAbort(ctx, master, refusal.get());
+      FailoverAbort.announceSwitchoverAbort(master, refusal.get());
       return;
     }
     master.node().hello.sendNow(); // Without a hello, the master asks the next supervisor.
     begin(
         ctx,
         master,
-        0,
+        FailoverReason.NO_CLIENT,
         Optional.empty(),
         Timings.UNATTENDED_SWITCH,
         " reason=\"the master is stopping\"");
@@ -61,7 +62,13 @@ public final class Switchover {
   /** Starts the switchover of a {@link Failback}, which has already checked the target. */
   static void failBack(EngineContext ctx, MonitoredMaster master, DataNode to) {
     String details = " to " + master.events.words(to.address) + " reason=\"failback\"";
-    begin(ctx, master, 0, Optional.of(to.address), Timings.UNATTENDED_SWITCH, details);
+    begin(
+        ctx,
+        master,
+        FailoverReason.NO_CLIENT,
+        Optional.of(to.address),
+        Timings.UNATTENDED_SWITCH,
+        details);
   }
 
   private static void begin(
@@ -111,23 +118,13 @@ public final class Switchover {
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 
-  /**
-   * Reports a switchover that a newer configuration or a reset has ended, before anything starts.
-   */
-  public static void reportInterruption(EngineContext ctx, MonitoredMaster master) {
-    if (master.failover() instanceof Failover.Idle idle && idle.switchover().isPresent()) {
-      master.advance(idle.withoutSwitchover());
-      FailoverAbort.switchoverFailed(
-          ctx, master, idle.switchover(), "another failover or a reset interrupted it");
-    }
-  }
-
   /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
     Failover stage = master.failover();
-    long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
-    if (stage instanceof Reconfiguring r && r.formerDemoted() && requestId != 0) {
-      ctx.answer(requestId, EngineReply.OK);
+    if (stage instanceof Reconfiguring r
+        && r.formerDemoted()
+        && r.reason().requestId() != FailoverReason.NO_CLIENT) {
+      ctx.answer(r.reason().requestId(), EngineReply.OK);
       master.advance(r.withSwitchoverAnswered());
     } else if (isAbortable(stage)
         && stage.planned().filter(p -> deadline.due(ctx.now, p.until())).isPresent()) {
@@ -143,6 +140,7 @@ public final class Switchover {
 
   private static boolean isAbortable(Failover stage) {
     return stage instanceof Electing
+        || stage instanceof Failover.Draining
         || stage instanceof Selecting
         || stage instanceof SendingPromotion;
   }

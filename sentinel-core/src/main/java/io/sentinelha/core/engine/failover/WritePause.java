@@ -3,15 +3,15 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.WriteDrain.CatchingUp;
-import io.sentinelha.core.engine.model.WriteDrain.Pausing;
-import io.sentinelha.core.engine.model.WriteDrain.Promoting;
 
-/** Sends and lifts the pause of the master's writes in a planned failover. */
-final class WritePause {
+/** Keeps the master of a planned failover paused until it is demoted, or the attempt ends. */
+public final class WritePause {
 
   private WritePause() {}
 
@@ -19,45 +19,48 @@ final class WritePause {
     return PrimarySettings.writePauseMillis(master.settings.downAfterMillis());
   }
 
-  static void pause(EngineContext ctx, MonitoredMaster master, DataNode node, long millis) {
-    if (node.link.canSend(1)) {
-      boolean mustFollow =
-          master.drain() instanceof Pausing pausing && mustLoseNothing(master, pausing);
-      master.send(node, new LinkRequest.PauseWrites(millis, false, mustFollow));
+  /** Lifts a pause that no attempt needs any more, and renews the one that an attempt does. */
+  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+    if (master.isIdle() || (master.failover() instanceof Reconfiguring r && r.formerDemoted())) {
+      lift(master);
+    } else if (master.hasDrained()
+        && !hasExpired(ctx, master)
+        && deadline.due(ctx.now, master.node().drainedAt + millis(master) / 2)) {
+      send(ctx, master, false);
     }
   }
 
-  static boolean mustLoseNothing(MonitoredMaster master, Pausing pausing) {
-    return pausing.requestId() != 0 || master.failover().planned().isPresent();
+  /** With {@code mustFollow}, the request fails if the master would reject REPLICAOF later. */
+  static void send(EngineContext ctx, MonitoredMaster master, boolean mustFollow) {
+    DataNode node = master.node();
+    node.drainedAt = ctx.now;
+    if (node.link.canSend(1)) {
+      master.send(node, new LinkRequest.PauseWrites(millis(master), false, mustFollow));
+    }
   }
 
   /**
-   * Whether a switchover's pause expired while this supervisor was stalled, and the promotion can
-   * still be undone. The master may have accepted writes that the replica lacks.
+   * Whether the pause expired while this supervisor was stalled, and the promotion can still be
+   * undone. The master may have accepted writes that the replica lacks.
    */
   static boolean hasExpired(EngineContext ctx, MonitoredMaster master) {
-    return master.failover().planned().isPresent()
+    return master.failover() instanceof Failover.Abortable stage
+        && stage.reason().mustCatchUp()
+        && master.hasDrained()
         && ServerViews.mode(master) == ServerViews.Mode.NONE
-        && !(master.failover() instanceof Reconfiguring)
-        && master.drain() instanceof Promoting promoting
-        && ctx.now >= promoting.pausedAt() + millis(master);
+        && ctx.now >= master.node().drainedAt + millis(master);
   }
 
-  /** Resumes writes, in any stage. */
-  static void stop(EngineContext ctx, MonitoredMaster master) {
-    if (master.drain() instanceof Pausing pausing) {
-      end(ctx, master, pausing.from());
-    } else if (master.drain() instanceof CatchingUp waiting) {
-      end(ctx, master, waiting.from());
-    } else if (master.drain() instanceof Promoting promoting) {
-      end(ctx, master, promoting.from());
-    } else {
-      master.endDrain();
+  /** Resumes writes, also on a node that a peer has replaced meanwhile. */
+  static void lift(MonitoredMaster master) {
+    lift(master, master.node());
+    master.replicas().forEach(replica -> lift(master, replica));
+  }
+
+  private static void lift(MonitoredMaster master, DataNode node) {
+    if (node.isDrained() && node.link.canSend(1)) {
+      master.send(node, new LinkRequest.PauseWrites(0, false));
     }
-  }
-
-  static void end(EngineContext ctx, MonitoredMaster master, DataNode from) {
-    master.endDrain();
-    pause(ctx, master, from, 0);
+    node.drainedAt = EngineTime.NEVER;
   }
 }

@@ -8,7 +8,7 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.FailoverPauses;
-import io.sentinelha.core.engine.failover.PlannedFailover;
+import io.sentinelha.core.engine.failover.MasterDrain;
 import io.sentinelha.core.engine.failover.PromiseRound;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
@@ -219,7 +219,7 @@ final class LinkEvents {
   private void onInfo(MonitoredMaster master, DataNode node, Optional<NodeInfo> reply) {
     node.infoAnswered();
     reply.ifPresent(info -> InfoReplyHandler.process(ctx, master, node, info));
-    PlannedFailover.infoReceived(master, node);
+    MasterDrain.infoReceived(master, node);
     master.scheduleEvaluation();
   }
 
@@ -254,7 +254,7 @@ final class LinkEvents {
 
   private void onWritesPaused(MonitoredMaster master, DataNode node, Event.WritesPaused e) {
     node.writesPaused(e.error(), ctx.now);
-    PlannedFailover.answered(ctx, master, node, e.error());
+    MasterDrain.answered(ctx, master, node, e.error());
   }
 
   private void published(LinkId link, long attempt, BiConsumer<MonitoredMaster, DataNode> then) {

@@ -15,16 +15,15 @@ import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.failover.DemotedMaster;
+import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
+import io.sentinelha.core.engine.failover.ForcedFailover;
 import io.sentinelha.core.engine.failover.LeaderElection;
-import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
-import io.sentinelha.core.engine.failover.SelectionContextFactory;
-import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
@@ -102,7 +101,7 @@ final class OperatorCommands {
     master.ifPresent(
         p -> {
           p.events.publish(EventName.UNMONITOR);
-          PlannedFailover.cancel(ctx, p);
+          FailoverAbort.cancel(ctx, p);
           FailoverPauses.answer(ctx, p);
           RemovalHandler.answer(ctx, p, new EngineReply.Refused(NO_SUCH_MASTER));
           directory.remove(p);
@@ -170,27 +169,9 @@ final class OperatorCommands {
     }
   }
 
-  /** With {@code lossless}, the failover is aborted if it would lose a write. */
-  void forceFailover(long requestId, String name, boolean lossless) {
-    Optional<MonitoredMaster> found = findIdle(requestId, name);
-    if (found.isEmpty()) {
-      return;
-    }
-    MonitoredMaster master = found.get();
-    boolean isRestorable =
-        ServerViews.mode(master) == ServerViews.Mode.NONE
-            && DemotedMaster.runsAsReplica(ctx, master);
-    if (SelectionContextFactory.bestIfForced(ctx, master).isEmpty() && !isRestorable) {
-      ctx.answer(requestId, new EngineReply.Refused("NOGOODSLAVE No suitable replica to promote"));
-      return;
-    }
-    master.scheduleEvaluation();
-    if (lossless) {
-      PlannedFailover.begin(ctx, master, requestId);
-      return;
-    }
-    PlannedFailover.attempt(ctx, master);
-    ctx.answer(requestId, EngineReply.OK);
+  void forceFailover(long requestId, String name, boolean isCoordinated) {
+    findIdle(requestId, name)
+        .ifPresent(master -> ForcedFailover.begin(ctx, master, requestId, isCoordinated));
   }
 
   void switchover(Event.Switchover command) {
@@ -210,7 +191,7 @@ final class OperatorCommands {
   }
 
   private static boolean isBusy(MonitoredMaster master) {
-    return !master.isIdle() || master.failover().switchover().isPresent() || master.isDraining();
+    return !master.failover().equals(Failover.idle()); // An interrupted attempt is reported first.
   }
 
   void pauseFailovers(Event.PauseFailovers command) {

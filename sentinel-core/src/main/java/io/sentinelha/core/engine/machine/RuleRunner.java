@@ -5,12 +5,12 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Failback;
+import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.FailoverStages;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
-import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RedisFences;
 import io.sentinelha.core.engine.failover.RemovalHandler;
@@ -19,6 +19,7 @@ import io.sentinelha.core.engine.failover.ReplicatedWrites;
 import io.sentinelha.core.engine.failover.RoleReconciler;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.SwitchoverRecovery;
+import io.sentinelha.core.engine.failover.WritePause;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
@@ -58,7 +59,7 @@ final class RuleRunner {
   private void evaluate(MonitoredMaster master, NextDeadline deadline) {
     master.evaluated();
     hellos.review(master, deadline);
-    Switchover.reportInterruption(ctx, master);
+    FailoverAbort.reportInterruption(ctx, master);
     RemovalTracker.run(ctx, directory, master, deadline);
     RemovalHandler.run(ctx, master, deadline);
     FailoverPauses.run(ctx, master, deadline);
@@ -67,7 +68,8 @@ final class RuleRunner {
       IsolatedMaster.run(ctx, master, deadline);
       DownDetection.run(ctx, master, deadline);
       ReplicatedWrites.run(ctx, master, deadline);
-      PlannedFailover.run(ctx, master, deadline);
+
+      WritePause.run(ctx, master, deadline);
       LosslessMaintenance.run(ctx, master, deadline);
       RedisFences.run(ctx, master, deadline);
       Failback.run(ctx, master, deadline);

@@ -66,6 +66,12 @@ public final class DataNode {
   /** Whether it holds data of the group that the master has never received. */
   boolean holdsOnlyCopy;
 
+  /**
+   * When this supervisor last sent the pause of a planned failover, until it lifts that; otherwise
+   * {@link EngineTime#NEVER}. The pause expires on the server if this supervisor fails.
+   */
+  public long drainedAt = EngineTime.NEVER;
+
   private Optional<LeftAlone> leftAlone = Optional.empty();
   private NodeHealth health = NodeHealth.UNKNOWN;
   private ObservedRole role;
@@ -267,6 +273,11 @@ public final class DataNode {
     return writePause.until;
   }
 
+  /** Whether it was sent the pause of a planned failover. */
+  public boolean isDrained() {
+    return drainedAt != EngineTime.NEVER;
+  }
+
   public void pauseUntil(long moment) {
     writePause = new WritePause(moment, writePause.confirmedAt);
   }
@@ -430,6 +441,7 @@ public final class DataNode {
     infoPoll = archive.value(InfoPoll.class, infoPoll);
     guardPoll = archive.value(GuardPoll.class, guardPoll);
     writePause = archive.value(WritePause.class, writePause);
+    drainedAt = archive.number(drainedAt);
     awaitsRepointing = archive.flag(awaitsRepointing);
     affiliation = archive.value(Affiliation.class, affiliation);
     hasBeenMaster = archive.flag(hasBeenMaster);

@@ -19,7 +19,9 @@ import java.util.stream.Stream;
  * <pre>
  * from               to                 when
  * Idle               Electing           a {@link FailoverReason} arises
- * Electing           Selecting          the votes suffice
+ * Electing           Selecting          the votes suffice, and the master is down
+ * Electing           Draining           the votes suffice, and the master may take writes
+ * Draining           Selecting          a replica has all writes, or the reason does not need that
  * Selecting          SendingPromotion   a stock replica is chosen
  * Selecting          Promising          a lossless group begins a view change
  * SendingPromotion   AwaitingPromotion  the command is sent
@@ -47,7 +49,9 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
   long since();
 
   /** Present if this is a switchover. */
-  Optional<SwitchoverRequest> switchover();
+  default Optional<SwitchoverRequest> switchover() {
+    return Optional.empty();
+  }
 
   /** Present if this is a switchover or a re-election. */
   default Optional<Planned> planned() {
@@ -59,14 +63,19 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
    *
    * @param epoch also the version of the configuration that the failover will produce
    */
-  record Attempt(Epoch epoch, FailoverReason reason) {}
+  record Attempt(Epoch epoch, FailoverReason reason) {
+
+    Attempt answered() {
+      return new Attempt(epoch, reason.answered());
+    }
+  }
 
   /**
    * No failover is in progress.
    *
-   * @param switchover one that was interrupted, until its failure has been reported
+   * @param interrupted the reason of an attempt that was, until its failure has been reported
    */
-  record Idle(Optional<SwitchoverRequest> switchover) implements Failover {
+  record Idle(Optional<FailoverReason> interrupted) implements Failover {
     @Override
     public String wireName() {
       return "none";
@@ -81,7 +90,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       return new Transition<>(this, new Electing(attempt, now, ballot, ownVote, EngineTime.NEVER));
     }
 
-    public Transition<Idle> withoutSwitchover() {
+    public Transition<Idle> reported() {
       return new Transition<>(this, idle());
     }
   }
@@ -94,29 +103,33 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       return attempt().epoch();
     }
 
+    default FailoverReason reason() {
+      return attempt().reason();
+    }
+
     /** Whether the master need not be down. */
     default boolean forced() {
-      return !(attempt().reason() instanceof FailoverReason.Outage);
+      return !(reason() instanceof FailoverReason.Outage);
     }
 
     default boolean isReelection() {
-      return attempt().reason() instanceof FailoverReason.Reelection;
+      return reason() instanceof FailoverReason.Reelection;
     }
 
     @Override
     default Optional<Planned> planned() {
-      return attempt().reason() instanceof Planned p ? Optional.of(p) : Optional.empty();
+      return reason() instanceof Planned p ? Optional.of(p) : Optional.empty();
     }
 
     @Override
     default Optional<SwitchoverRequest> switchover() {
-      return attempt().reason() instanceof SwitchoverRequest s ? Optional.of(s) : Optional.empty();
+      return reason() instanceof SwitchoverRequest s ? Optional.of(s) : Optional.empty();
     }
   }
 
   /** A stage before the promotion is confirmed. */
   sealed interface Abortable extends Active
-      permits Electing, Selecting, Promising, SendingPromotion, AwaitingPromotion {
+      permits Electing, Draining, Selecting, Promising, SendingPromotion, AwaitingPromotion {
     default Transition<Idle> abort() {
       return new Transition<>(this, idle());
     }
@@ -152,6 +165,55 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     public Transition<Selecting> toSelecting(long now) {
       return new Transition<>(this, new Selecting(attempt, now, since));
+    }
+
+    public Transition<Draining> toDraining(long now) {
+      return new Transition<>(
+          this, new Draining(attempt, now, since, Draining.Step.PROXIES, Draining.UNKNOWN));
+    }
+  }
+
+  /**
+   * Elected, and stopping the writes of a working master, so that a replica can get them all. Its
+   * pause outlasts this stage; see {@link DataNode#drainedAt}.
+   *
+   * @param since when the proxies were asked to hold, and then when the master was asked to pause
+   * @param began when the failover began, which is when INFO was requested
+   * @param finalOffset of the master, from its first INFO after the pause
+   */
+  record Draining(Attempt attempt, long since, long began, Step step, long finalOffset)
+      implements Abortable {
+
+    public static final long UNKNOWN = Long.MAX_VALUE;
+
+    /** What the stage waits for. */
+    public enum Step {
+      PROXIES,
+      PAUSE,
+      REPLICA
+    }
+
+    @Override
+    public String wireName() {
+      return "select_slave";
+    }
+
+    public Transition<Draining> pausing(long now) {
+      return new Transition<>(this, new Draining(attempt, now, began, Step.PAUSE, UNKNOWN));
+    }
+
+    /** The master has confirmed the pause, which is the reply to a coordinated failover. */
+    public Transition<Draining> paused() {
+      Attempt next = reason() instanceof FailoverReason.Coordinated ? attempt.answered() : attempt;
+      return new Transition<>(this, new Draining(next, since, began, Step.REPLICA, UNKNOWN));
+    }
+
+    public Transition<Draining> withFinalOffset(long offset) {
+      return new Transition<>(this, new Draining(attempt, since, began, step, offset));
+    }
+
+    public Transition<Selecting> toSelecting(long now) {
+      return new Transition<>(this, new Selecting(attempt, now, began));
     }
   }
 
@@ -274,9 +336,8 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     /** The client that requested the switchover has its reply. */
     public Transition<Reconfiguring> withSwitchoverAnswered() {
-      Attempt answered = new Attempt(epoch(), switchover().orElseThrow().answered());
       return new Transition<>(
-          this, new Reconfiguring(answered, since, promoted, moved, formerDemoted));
+          this, new Reconfiguring(attempt.answered(), since, promoted, moved, formerDemoted));
     }
 
     public Transition<Idle> finish() {

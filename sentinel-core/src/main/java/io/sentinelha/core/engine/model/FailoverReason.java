@@ -5,13 +5,43 @@ import java.util.Optional;
 
 /** Why this supervisor runs a failover. */
 public sealed interface FailoverReason
-    permits FailoverReason.Outage, FailoverReason.Forced, FailoverReason.Planned {
+    permits FailoverReason.Outage,
+        FailoverReason.Forced,
+        FailoverReason.Coordinated,
+        FailoverReason.Planned {
+
+  /** The request id if no client waits for a reply. */
+  long NO_CLIENT = 0;
+
+  /** The client that waits for a reply. */
+  default long requestId() {
+    return NO_CLIENT;
+  }
+
+  /** The same reason after the client has had its reply. */
+  default FailoverReason answered() {
+    return this;
+  }
+
+  /** Whether the attempt is aborted unless a replica gets all writes of the paused master. */
+  default boolean mustCatchUp() {
+    return this instanceof Coordinated || this instanceof SwitchoverRequest;
+  }
 
   /** The quorum has marked the master as down. */
   record Outage() implements FailoverReason {}
 
   /** An operator sent SENTINEL FAILOVER. It needs other votes only in a lossless group. */
   record Forced() implements FailoverReason {}
+
+  /** The same with COORDINATED, whose reply waits until writes are paused. */
+  record Coordinated(long requestId) implements FailoverReason {
+
+    @Override
+    public Coordinated answered() {
+      return new Coordinated(NO_CLIENT);
+    }
+  }
 
   /** The master need not be down, but a majority must vote, and no write may be lost. */
   sealed interface Planned extends FailoverReason permits SwitchoverRequest, Reelection {
@@ -26,14 +56,14 @@ public sealed interface FailoverReason
   /**
    * Another node is to take over.
    *
-   * @param requestId the client that waits for the result; 0 if none does
    * @param to the requested replica; empty for the best one
    */
   record SwitchoverRequest(long requestId, Optional<Endpoint> to, long until, long millis)
       implements Planned {
 
-    SwitchoverRequest answered() {
-      return new SwitchoverRequest(0, to, until, millis);
+    @Override
+    public SwitchoverRequest answered() {
+      return new SwitchoverRequest(NO_CLIENT, to, until, millis);
     }
   }
 

@@ -16,7 +16,6 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
-import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
@@ -62,7 +61,6 @@ public final class MonitoredMaster extends Schedulable {
   private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
   private Failover failover = Failover.idle();
 
-  private WriteDrain drain = new WriteDrain.None();
   private Optional<SwitchoverVote> switchoverVote = Optional.empty();
 
   public FailoverPause pause = FailoverPause.NONE;
@@ -145,8 +143,7 @@ public final class MonitoredMaster extends Schedulable {
     writeRefusal = archive.value(WriteRefusal.class, writeRefusal);
     durable = archive.optional(DurableState.Primary.class, durable);
     observer.checkpoint(archive);
-    WriteDrain planned = archive.value(WriteDrain.class, drain);
-    drain = planned;
+
     quietUntil = archive.number(quietUntil);
     evaluatedAt = archive.number(evaluatedAt);
     lastLeader = archive.optional(String.class, lastLeader);
@@ -239,12 +236,11 @@ public final class MonitoredMaster extends Schedulable {
     return failover instanceof Failover.Idle;
   }
 
-  public boolean isDraining() {
-    return !(drain instanceof WriteDrain.None);
-  }
-
-  public WriteDrain drain() {
-    return drain;
+  /**
+   * Whether this supervisor's failover has paused the master, and no longer waits for a replica.
+   */
+  public boolean hasDrained() {
+    return node().isDrained() && !(failover instanceof Failover.Draining);
   }
 
   /** This supervisor's vote for a peer's switchover, until the outcome is known. */
@@ -289,7 +285,7 @@ public final class MonitoredMaster extends Schedulable {
   public boolean isUnusable() {
     // During a planned failover, the pause itself can silence the master.
     boolean hangs =
-        !isDraining()
+        !node().isDrained()
             && node().link.silence(ctx.now)
                 > PrimarySettings.writePauseMillis(settings.downAfterMillis()) / 2;
     return isDown()
@@ -329,32 +325,13 @@ public final class MonitoredMaster extends Schedulable {
     return next;
   }
 
-  /** Aborts the failover; returns the switchover, if it was one, for the caller to report. */
-  public Optional<SwitchoverRequest> abortFailover() {
+  /** Aborts the failover; returns its reason, for the caller to report the failure. */
+  public FailoverReason abortFailover() {
     if (!(failover instanceof Failover.Abortable stage)) {
       throw new AssertionError("cannot abort " + failover);
     }
     advance(stage.abort());
-    return stage.switchover();
-  }
-
-  /** Begins to pause the master's writes; {@code requestId} is 0 if no client waits for that. */
-  public void beginDrain(long requestId) {
-    advanceDrain(
-        new Transition<>(
-            new WriteDrain.None(), new WriteDrain.Pausing(node(), requestId, ctx.now)));
-  }
-
-  public void awaitProxies(long requestId) {
-    drain = new WriteDrain.AwaitingProxies(node(), requestId);
-  }
-
-  public void advanceDrain(Transition<? extends WriteDrain> transition) {
-    drain = transition.applyTo(drain);
-  }
-
-  public void endDrain() {
-    drain = new WriteDrain.None();
+    return stage.reason();
   }
 
   public void beginSwitchoverVote(String leader, Epoch epoch) {
@@ -482,7 +459,9 @@ public final class MonitoredMaster extends Schedulable {
   private void resetFailureState() {
     nodes().forEach(n -> n.clearTasks(ctx.now));
     peerStates.values().forEach(PeerState::masterMoved);
-    failover = new Failover.Idle(failover.switchover());
+    if (failover instanceof Failover.Active active) {
+      failover = new Failover.Idle(Optional.of(active.reason()));
+    }
     objectivelyDownSince = EngineTime.NEVER;
     heldBackSince = EngineTime.NEVER;
     guardUnsatisfied = false;

@@ -1,20 +1,20 @@
 package io.sentinelha.core.engine.model;
 
 /**
- * A legal change of state. Only the stages of {@link Failover} and {@link WriteDrain} create one,
- * and {@link MonitoredMaster} applies it only while its origin is the current stage.
+ * A legal change of state. Only the stages of {@link Failover} create one, and {@link
+ * MonitoredMaster} applies it only while its origin is the current stage.
  */
-public final class Transition<T> {
+public final class Transition<T extends Failover> {
 
-  private final Object from;
+  private final Failover from;
   private final T to;
 
-  Transition(Object from, T to) {
+  Transition(Failover from, T to) {
     this.from = from;
     this.to = to;
   }
 
-  T applyTo(Object current) {
+  T applyTo(Failover current) {
     if (!from.equals(current)) {
       throw new AssertionError("transition from " + from + " to " + to + " while in " + current);
     }

@@ -47,7 +47,7 @@ final class DuplicateNodes {
 
   /** If two addresses lead to one process, keeps the one that the master has or lists. */
   static void removeByRunId(EngineContext ctx, MonitoredMaster primary, DataNode reporting) {
-    if (primary.activeFailover().isPresent() || primary.isDraining()) {
+    if (primary.activeFailover().isPresent()) {
       return;
     }
     DataNode master = primary.node();

@@ -16,7 +16,6 @@ import io.sentinelha.core.engine.model.NodeIndex;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.PollIntervals;
-import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +76,7 @@ public final class Heartbeats {
       // INFO goes before PING, because a decision may be waiting for it.
       node.pollInfo(ctx, infoPeriod(master, node), settings, deadline);
       boolean blocksHellos =
-          master.drain().pauses(node) || node.pausedUntil() > ctx.now || node.blocksHellos();
+          node.isDrained() || node.pausedUntil() > ctx.now || node.blocksHellos();
       if (!isQuiet && !blocksHellos) {
         hello.ifPresent(h -> sendHello(master, node, h, pingPeriod, deadline));
       }
@@ -124,7 +123,8 @@ public final class Heartbeats {
 
   private long infoPeriod(MonitoredMaster master, DataNode node) {
     long usual = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
-    if (master.drain() instanceof WriteDrain.CatchingUp) {
+    if (master.failover() instanceof Failover.Draining d
+        && d.step() == Failover.Draining.Step.REPLICA) {
       return Timings.PROMOTION_POLL; // Writes are paused meanwhile.
     }
     if (master.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {

@@ -159,7 +159,7 @@ public final class HelloHandler {
             master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
       }
     }
-    if (newer || !known || master.isDraining()) {
+    if (newer || !known || master.hasDrained()) {
       master.scheduleEvaluation();
     } else {
       master.viewChanged();

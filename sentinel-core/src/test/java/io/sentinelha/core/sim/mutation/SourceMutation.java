@@ -213,13 +213,13 @@ record SourceMutation(
               "a pause is not ended",
               "a switchover that is given up ends its pause",
               "failover.WritePause",
-              "    pause(ctx, master, from, 0);\n",
+              "master.send(node, new LinkRequest.PauseWrites(0, false));",
               ""),
           engine(
               "a pause outlives its switchover",
               "a switchover that is given up ends its pause",
               "failover.FailoverAbort",
-              "      WritePause.stop(ctx, master);\n",
+              "WritePause.lift(master);",
               ""),
           engine(
               "dead voters ignored",
