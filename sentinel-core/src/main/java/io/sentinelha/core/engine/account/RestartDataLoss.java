@@ -12,7 +12,7 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.failover.ServerViews;
+import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
@@ -109,7 +109,7 @@ final class RestartDataLoss {
 
   private void recordIfLost(MasterProgress had) {
     // In a lossless group, the record of the next view change says whether writes were lost.
-    if (!lacks(had) || ServerViews.isManaged(master)) {
+    if (!lacks(had) || Fencing.isManaged(master)) {
       return;
     }
     DataNode node = master.node();

@@ -34,9 +34,7 @@ final class Candidacy {
   /** How long a leader may take for one stage. */
   static long leaderTimeout(MonitoredMaster master) {
     long timeout = master.settings.failoverTimeoutMillis();
-    return ServerViews.mode(master) == ServerViews.Mode.NONE
-        ? timeout
-        : master.candidacy.viewChangeMillis(timeout);
+    return Fencing.changesViews(master) ? master.candidacy.viewChangeMillis(timeout) : timeout;
   }
 
   private static boolean isLeaderDown(MonitoredMaster master) {

@@ -85,7 +85,7 @@ public final class FailoverPauses {
       announceEnd(master, "the pause has expired");
     }
     // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
-    if (master.pause.isActive(ctx.now) && ServerViews.mode(master) == ServerViews.Mode.NONE) {
+    if (master.pause.isActive(ctx.now) && !Fencing.changesViews(master)) {
       master.node().restartTracker.expectRestart(true);
     } else if (master.node().link.isRefused()
         && !FailoverInhibitors.mayNotHaveReconnected(ctx, master)) {

@@ -33,11 +33,7 @@ public final class FailoverStages {
     } else if (master.failover() instanceof Draining draining) {
       MasterDrain.run(ctx, master, draining, deadline);
     } else if (master.failover() instanceof Selecting selecting) {
-      if (selecting.planned().isEmpty()) {
-        ReplicaChoice.select(ctx, master, selecting, deadline);
-      } else {
-        ReplicaChoice.switchOver(ctx, master, selecting, deadline);
-      }
+      ReplicaChoice.run(ctx, master, selecting, deadline);
     } else if (master.failover() instanceof Promising promising) {
       PromiseRound.run(ctx, master, promising, deadline);
     } else if (master.failover() instanceof SendingPromotion sending) {

@@ -16,8 +16,7 @@ public final class ForcedFailover {
   public static void begin(
       EngineContext ctx, MonitoredMaster master, long requestId, boolean isCoordinated) {
     boolean isRestorable =
-        ServerViews.mode(master) == ServerViews.Mode.NONE
-            && DemotedMaster.runsAsReplica(ctx, master);
+        !Fencing.changesViews(master) && DemotedMaster.runsAsReplica(ctx, master);
     if (SelectionContextFactory.bestIfForced(ctx, master).isEmpty() && !isRestorable) {
       ctx.answer(requestId, new EngineReply.Refused("NOGOODSLAVE No suitable replica to promote"));
     } else if (!isCoordinated) {

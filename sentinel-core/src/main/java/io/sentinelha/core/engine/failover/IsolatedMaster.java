@@ -72,7 +72,7 @@ public final class IsolatedMaster {
     return master.writeRefusal.isActive()
         && master.settings.enforcedGuard().isOn()
         && master.node().role().reported() == Role.PRIMARY
-        && (ServerViews.mode(master) == ServerViews.Mode.NONE
+        && (!Fencing.changesViews(master)
             || master.node().info().report().filter(Report::leading).isPresent());
   }
 

@@ -37,8 +37,8 @@ public final class LeaderElection {
       long timeout = master.settings.failoverTimeoutMillis();
       boolean hopeless =
           master.candidacy.lacksReplica(ctx.now, timeout, deadline)
-              && !ReplicaChoice.isPossible(ctx, master);
-      if (hopeless && ServerViews.mode(master) != ServerViews.Mode.NONE) {
+              && !ReplicaChoice.strategy(master).isPossible(ctx, master);
+      if (hopeless && Fencing.changesViews(master)) {
         master.candidacy.blocked();
       } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0, deadline)) {
         Candidacy.start(ctx, master, new FailoverReason.Outage());

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.Ballot;
@@ -33,8 +32,7 @@ public final class LosslessMaintenance {
   private LosslessMaintenance() {}
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    Mode mode = ServerViews.mode(master);
-    if (mode == Mode.NONE || !master.isIdle()) {
+    if (!Fencing.changesViews(master) || !master.isIdle()) {
       return;
     }
     if (master.nodes().stream().allMatch(node -> isInPlace(master, node)) && !master.isDown()) {
@@ -51,9 +49,9 @@ public final class LosslessMaintenance {
     long epoch = Math.max(master.configEpoch.value(), led.map(v -> v.term().epoch()).orElse(0L));
     boolean needsViewChange =
         reachable.stream().anyMatch(node -> node.info().fencedIn() > epoch)
-            || (ServerViews.isManaged(master)
+            || (Fencing.isManaged(master)
                 ? led.isEmpty()
-                : mode == Mode.PROMISES && isReadyForFirstView(master, reachable));
+                : Fencing.of(master) == Fencing.PROMISES && isReadyForFirstView(master, reachable));
     if (needsViewChange) {
       reelect(ctx, master, reachable, deadline);
       return;

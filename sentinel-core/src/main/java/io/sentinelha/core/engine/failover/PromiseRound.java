@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Promising;
@@ -52,7 +51,7 @@ public final class PromiseRound {
   private final MonitoredMaster master;
   private final Promising stage;
   private final NextDeadline deadline;
-  private final Mode mode;
+  private final Fencing fencing;
   private final List<DataNode> servers;
   private ViewChange change;
 
@@ -62,7 +61,7 @@ public final class PromiseRound {
     this.master = master;
     this.stage = stage;
     this.deadline = deadline;
-    this.mode = ServerViews.mode(master);
+    this.fencing = Fencing.of(master);
     // An isolated master's promise would force its successor to copy from it, which cannot succeed.
     boolean withoutMaster = stage.planned().isEmpty() && master.isIsolated();
     this.servers =
@@ -89,7 +88,7 @@ public final class PromiseRound {
       long began,
       NextDeadline deadline) {
     if (stage.switchover().isEmpty()
-        || ServerViews.mode(master) == Mode.NONE
+        || !Fencing.changesViews(master)
         || ServerViews.hasQuorumSince(master, began)) {
       return true;
     }
@@ -104,7 +103,7 @@ public final class PromiseRound {
   }
 
   private boolean hasPromised(DataNode node) {
-    return mode == Mode.FENCES
+    return fencing == Fencing.FENCE_COMMAND
         ? node.info().fencedIn() == stage.epoch().value()
             && !node.info().isLoading()
             && node.info().report().isPresent()
@@ -155,7 +154,7 @@ public final class PromiseRound {
 
   private void askForPromise(DataNode node) {
     long epoch = stage.epoch().value();
-    if (mode != Mode.FENCES) {
+    if (fencing != Fencing.FENCE_COMMAND) {
       repeat(node, new LinkRequest.Promise(stage.term()));
     } else if (node.role().reported() == Role.REPLICA) {
       repeat(node, new LinkRequest.FenceReplica(epoch, true));
@@ -329,7 +328,7 @@ public final class PromiseRound {
         RoleCommands.replicaOf(ctx, master, node, from);
       }
     }
-    String history = mode == Mode.FENCES ? "" : source.position().history();
+    String history = fencing == Fencing.FENCE_COMMAND ? "" : source.position().history();
     repeat(
         node,
         new LinkRequest.FetchStream(
@@ -353,7 +352,7 @@ public final class PromiseRound {
       master.observer.assessed("acknowledged writes may be lost: too many servers had lost data");
     }
     ReplicaPromotion.promote(
-        ctx, master, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
+        ctx, master, stage, chosen, Optional.of(view).filter(v -> fencing == Fencing.PROMISES));
   }
 
   private Witnesses witnesses(ReplicaSet set) {

@@ -29,7 +29,7 @@ public final class RedisFences {
 
   /** Whether the node is fenced, so that only an elected leader may give it a master. */
   public static boolean holds(MonitoredMaster master, DataNode node) {
-    return ServerViews.usesRedisFences(master) && NodeSnapshot.of(master, node).isFenced();
+    return Fencing.of(master) == Fencing.REDIS && NodeSnapshot.of(master, node).isFenced();
   }
 
   /** Whether the replica has reported, since the election, that it acknowledges nothing. */
@@ -76,7 +76,7 @@ public final class RedisFences {
    * saved a promotion, which must be superseded before this master confirms writes again.
    */
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (!ServerViews.usesRedisFences(master) || !master.isIdle() || master.isDown()) {
+    if (Fencing.of(master) != Fencing.REDIS || !master.isIdle() || master.isDown()) {
       return;
     }
     if (RedisQuorum.answering(master).stream().noneMatch(r -> isLeftBehind(master, r))) {

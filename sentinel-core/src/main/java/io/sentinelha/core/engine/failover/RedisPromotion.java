@@ -11,13 +11,46 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
-/** The leader's replica selection for Redis and Valkey, which lack the lossless protocol. */
-final class RedisPromotion {
+/** The strategy for asynchronous replication, as with Redis Sentinel. */
+class RedisPromotion implements PromotionStrategy {
 
-  private RedisPromotion() {}
+  @Override
+  public boolean isPossible(EngineContext ctx, MonitoredMaster master) {
+    return DemotedMaster.canBeRestored(ctx, master)
+        || SelectionContextFactory.bestReplica(ctx, master)
+            .filter(best -> isSafe(master, best))
+            .isPresent();
+  }
+
+  /** Whether promoting this replica would keep the guarantee of the group's write-safety. */
+  boolean isSafe(MonitoredMaster master, DataNode best) {
+    return true;
+  }
+
+  /** Whether to promote the best replica now. If not, the attempt waits or has been aborted. */
+  boolean prepare(
+      EngineContext ctx,
+      MonitoredMaster master,
+      Selecting stage,
+      DataNode best,
+      NextDeadline deadline) {
+    return true;
+  }
+
+  @Override
+  public void switchTo(
+      EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode target) {
+    ReplicaPromotion.promote(ctx, master, stage, target);
+  }
+
+  @Override
+  public void keep(EngineContext ctx, MonitoredMaster master, Selecting stage) {
+    MasterReelection.won(ctx, master, stage);
+  }
 
   /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
-  static void select(
+  @Override
+  public void replace(
       EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
     SelectionContext selection = SelectionContextFactory.of(ctx, master);
     if (SelectionDelay.awaitsFreshInfo(selecting, selection, deadline)) {
@@ -36,33 +69,13 @@ final class RedisPromotion {
       FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, wait.get().reason());
       return;
     }
-    Optional<String> risk = best.flatMap(replica -> RedisQuorum.risk(master, replica, any -> true));
-    if (ServerViews.usesRedisFences(master)
-        && !selecting.forced()
-        && best.isPresent()
-        && risk.isEmpty()) {
-      if (RedisFences.await(ctx, master, selecting, deadline)) {
-        return;
-      }
-      risk =
-          RedisQuorum.risk(
-              master, best.get(), replica -> RedisFences.hasStopped(master, replica, selecting));
-    }
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
-    if (risk.isPresent() && !selecting.forced()) {
-      FailoverAbort.abortAsUnsafe(ctx, master, risk.get());
-      return;
+    if (best.isEmpty()) {
+      ReplicaPromotion.abortWithoutReplica(ctx, master, selecting.forced());
+    } else if (prepare(ctx, master, selecting, best.get(), deadline)) {
+      announceRisk(ctx, master, selecting, best.get(), selection);
+      ReplicaPromotion.promote(ctx, master, selecting, best.get());
     }
-    if (risk.isPresent()) {
-      ReplicaPromotion.warnUnsafe(
-          ctx,
-          master,
-          best.orElseThrow(),
-          RedisQuorum.answering(master).size(),
-          RedisQuorum.needed(master));
-    }
-    best.ifPresent(chosen -> announceRisk(ctx, master, selecting, chosen, selection));
-    ReplicaPromotion.promote(ctx, master, selecting, best);
   }
 
   /** Whether the master was demoted by mistake, and has better data than any replica. */
@@ -105,13 +118,5 @@ final class RedisPromotion {
                   EventName.FAILOVER_OVERRIDES,
                   " by=" + TextValidator.quoted(by) + " reason=" + TextValidator.quoted(why));
             });
-  }
-
-  /** Whether a leader could restore the master or promote a replica now. */
-  static boolean isPossible(EngineContext ctx, MonitoredMaster master) {
-    return DemotedMaster.canBeRestored(ctx, master)
-        || SelectionContextFactory.bestReplica(ctx, master)
-            .filter(best -> RedisQuorum.risk(master, best, any -> true).isEmpty())
-            .isPresent();
   }
 }

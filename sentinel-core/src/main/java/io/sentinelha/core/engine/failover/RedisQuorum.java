@@ -25,15 +25,13 @@ final class RedisQuorum {
   }
 
   /**
-   * Why promoting this replica may lose confirmed writes; empty if it cannot, or below lossless.
+   * Why promoting this replica may lose confirmed writes; empty if it cannot.
    *
    * @param hasStopped whether a replica's offset is final
    */
   static Optional<String> risk(
       MonitoredMaster master, DataNode best, Predicate<DataNode> hasStopped) {
-    if (!master.settings.isLossless()) {
-      return Optional.empty();
-    }
+
     List<DataNode> up = answering(master);
     List<DataNode> stopped = up.stream().filter(hasStopped).toList();
     // When every server answers, waiting cannot bring back more data.

@@ -73,7 +73,7 @@ public final class RemovalHandler {
         && !RemovalTracker.excludes(ctx, master, address)) {
       return unknown("replica", master, command);
     }
-    if (ServerViews.isManaged(master) && (view.isEmpty() || !master.node().link.canSend(2))) {
+    if (Fencing.isManaged(master) && (view.isEmpty() || !master.node().link.canSend(2))) {
       return Optional.of(
           "NOTLEADING Only a working master can change the replica set of a lossless group: see"
               + " 'sentinel status'");

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Promising;
@@ -38,13 +37,9 @@ public final class ReplicaPromotion {
   }
 
   static void promote(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, Optional<DataNode> best) {
-    if (best.isEmpty()) {
-      abortWithoutReplica(ctx, master, selecting.forced());
-      return;
-    }
-    announceChoice(master, best.get());
-    master.advance(selecting.toSendingPromotion(best.get(), ctx.now));
+      EngineContext ctx, MonitoredMaster master, Selecting selecting, DataNode chosen) {
+    announceChoice(master, chosen);
+    master.advance(selecting.toSendingPromotion(chosen, ctx.now));
   }
 
   /** Makes the winner of a view change the master; it may be the master already. */
@@ -74,8 +69,7 @@ public final class ReplicaPromotion {
    * Aborts for lack of an eligible replica. A running master that was made a replica gets its role
    * back, since the group would otherwise have no master.
    */
-  private static void abortWithoutReplica(
-      EngineContext ctx, MonitoredMaster master, boolean isForced) {
+  static void abortWithoutReplica(EngineContext ctx, MonitoredMaster master, boolean isForced) {
     String why = "no replica is eligible for promotion";
     boolean runsAsReplica = DemotedMaster.runsAsReplica(ctx, master);
     if (DemotedMaster.canBeRestored(ctx, master) || (isForced && runsAsReplica)) {
@@ -173,7 +167,7 @@ public final class ReplicaPromotion {
       AwaitingPromotion awaiting,
       NextDeadline deadline) {
     if (isLost(ctx, master, awaiting.chosen(), awaiting.since(), deadline)) {
-      if (ServerViews.mode(master) != Mode.NONE) {
+      if (Fencing.changesViews(master)) {
         master.candidacy.timedOut();
       } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, awaiting.chosen(), master.node());

@@ -30,7 +30,7 @@ public final class ReplicaReconfiguration {
     }
     boolean timedOut =
         deadline.due(ctx.now, stage.since() + master.settings.failoverTimeoutMillis() + 1);
-    boolean isManaged = ServerViews.isManaged(master);
+    boolean isManaged = Fencing.isManaged(master);
     if (isManaged
         && (stage.promoted().isDown() || ServerViews.ledBy(master, stage.promoted()).isEmpty())) {
       master.observer.saved();
@@ -153,8 +153,8 @@ public final class ReplicaReconfiguration {
     // After a switchover none needs a full sync, and in a lossless group writes wait for them.
     boolean allAtOnce =
         stage.planned().isPresent()
-            || ServerViews.isManaged(master)
-            || ServerViews.usesRedisFences(master);
+            || Fencing.isManaged(master)
+            || Fencing.of(master) == Fencing.REDIS;
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE
@@ -244,7 +244,7 @@ public final class ReplicaReconfiguration {
             && ctx.now <= master.votedAt + WritePause.millis(master) / 2;
     // At lossless any leader waits: the new master must not confirm writes that a majority could
     // undo.
-    if (!ServerViews.usesRedisFences(master)
+    if (Fencing.of(master) != Fencing.REDIS
         && (master.failover().planned().isEmpty() || isInTime)) {
       return false;
     }

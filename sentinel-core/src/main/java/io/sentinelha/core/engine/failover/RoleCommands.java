@@ -21,7 +21,7 @@ public final class RoleCommands {
   /** Why a node must not be made a replica of another; empty if it may. */
   public static Optional<LeftAlone> whyLeftAlone(
       MonitoredMaster master, DataNode node, DataNode target) {
-    if (ServerViews.mode(master) != ServerViews.Mode.NONE) {
+    if (Fencing.changesViews(master)) {
       // A view change knows whose data counts.
       return Optional.of(LeftAlone.UNRELATED)
           .filter(any -> master.topology.isAddressReassigned(node));
@@ -66,9 +66,9 @@ public final class RoleCommands {
       return false;
     }
     OptionalLong epoch =
-        ServerViews.mode(master) == ServerViews.Mode.NONE
-            ? OptionalLong.empty()
-            : OptionalLong.of(epochOf(master, target));
+        Fencing.changesViews(master)
+            ? OptionalLong.of(epochOf(master, target))
+            : OptionalLong.empty();
     master.send(
         node,
         new LinkRequest.ChangeRole(
@@ -94,7 +94,7 @@ public final class RoleCommands {
    */
   private static boolean answersWithError(
       EngineContext ctx, MonitoredMaster master, DataNode node) {
-    return ServerViews.mode(master) == ServerViews.Mode.NONE
+    return !Fencing.changesViews(master)
         && node.role().reported() == Role.PRIMARY
         && node.link.view().isRefusing(ctx.now);
   }

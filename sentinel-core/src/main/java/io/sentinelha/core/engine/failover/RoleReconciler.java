@@ -28,7 +28,7 @@ public final class RoleReconciler {
   private RoleReconciler() {}
 
   public static void run(EngineContext ctx, MonitoredMaster master) {
-    if (ServerViews.isManaged(master)) {
+    if (Fencing.isManaged(master)) {
       return;
     }
     DataNode current = master.node();

@@ -72,7 +72,7 @@ public final class SelectionContextFactory {
     NodeSnapshot master = NodeSnapshot.of(group, group.node());
     List<NodeSnapshot> replicas =
         group.replicas().stream().map(node -> NodeSnapshot.of(group, node)).toList();
-    boolean byRank = ServerViews.mode(group) != ServerViews.Mode.NONE;
+    boolean byRank = Fencing.changesViews(group);
     return new SelectionContext(
         ctx.now,
         occasion,

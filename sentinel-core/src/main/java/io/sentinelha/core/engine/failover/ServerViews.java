@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Member;
@@ -30,50 +29,10 @@ import java.util.stream.Stream;
 /** The state of a group in the lossless failover protocol, as its servers last reported it. */
 public final class ServerViews {
 
-  /** How a failover stops the old master from confirming writes. */
-  public enum Mode {
-    /** It does not: the group is not lossless, or includes a Redis or Valkey server. */
-    NONE,
-    /** By REPLICATION FENCE, because some servers are of a release without promises. */
-    FENCES,
-    PROMISES
-  }
-
   private static final Comparator<View> NEWEST_FIRST =
       Comparator.comparing(View::term).thenComparing(View::version).reversed();
 
   private ServerViews() {}
-
-  public static Mode mode(MonitoredMaster master) {
-    if (!master.settings.isLossless()) {
-      return hasPromised(master.node()) ? Mode.PROMISES : Mode.NONE;
-    }
-    if (isManaged(master)) {
-      return Mode.PROMISES;
-    }
-    List<Optional<Report>> reports =
-        master.nodes().stream()
-            .filter(
-                node -> node.info().receivedAt() != EngineTime.NEVER && !node.info().isLoading())
-            .map(node -> node.info().report())
-            .toList();
-    if (reports.isEmpty() || reports.contains(Optional.<Report>empty())) {
-      return Mode.NONE;
-    }
-    boolean allPromise = reports.stream().noneMatch(r -> r.orElseThrow().id().isEmpty());
-    return allPromise ? Mode.PROMISES : Mode.FENCES;
-  }
-
-  /** Whether the servers follow the protocol, so that only a view change makes a master. */
-  public static boolean isManaged(MonitoredMaster master) {
-    return hasPromised(master.node())
-        || (master.settings.isLossless()
-            && master.replicas().stream().anyMatch(ServerViews::hasPromised));
-  }
-
-  private static boolean hasPromised(DataNode node) {
-    return !promised(node).equals(Term.NONE);
-  }
 
   public static Term promised(DataNode node) {
     return node.info().report().map(Report::promised).orElse(Term.NONE);
@@ -100,7 +59,7 @@ public final class ServerViews {
 
   /** Whether the master needs a view change before it confirms writes again. */
   static boolean awaitsTerm(MonitoredMaster master) {
-    return isManaged(master) && ledBy(master, master.node()).isEmpty();
+    return Fencing.isManaged(master) && ledBy(master, master.node()).isEmpty();
   }
 
   /**
@@ -209,7 +168,7 @@ public final class ServerViews {
                     asMember(master, node, known).address(), promise(master, node, term, known)));
     // A master with a rank has confirmed all writes so far: absent servers can be added later.
     boolean withMaster = hasPromised.test(master.node()) && !rank(master.node()).equals(Rank.NONE);
-    boolean isFirstView = mode(master) == Mode.PROMISES && withMaster && known.isEmpty();
+    boolean isFirstView = Fencing.of(master) == Fencing.PROMISES && withMaster && known.isEmpty();
     Stream<Member> initial =
         known.isEmpty()
             ? servers.stream()
@@ -227,7 +186,7 @@ public final class ServerViews {
   static Report promise(MonitoredMaster master, DataNode node, Term term, List<Member> known) {
     Report last = node.info().report().orElseThrow();
     boolean witness =
-        hasPromised(node)
+        Fencing.hasPromised(node)
             ? last.witness()
             : !last.rank().equals(Rank.NONE)
                 || (node.info().keys().orElse(0) > 0
@@ -259,9 +218,5 @@ public final class ServerViews {
             node ->
                 isReachable(node) && node.info().report().isPresent() && !node.info().isLoading());
     return viewChange(master, Term.NONE, members(master), answers).setWithoutQuorum().isEmpty();
-  }
-
-  static boolean usesRedisFences(MonitoredMaster master) {
-    return master.settings.isLossless() && mode(master) == ServerViews.Mode.NONE;
   }
 }

@@ -91,7 +91,7 @@ public final class Switchover {
           "TILT This supervisor is in tilt mode after a stall: send the command to"
               + " another one");
     }
-    if (ServerViews.mode(master) != ServerViews.Mode.NONE
+    if (Fencing.changesViews(master)
         && !FailoverAbort.isUnreachable(master)
         && !ServerViews.hasQuorum(master)) {
       return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");

@@ -30,7 +30,7 @@ public final class SwitchoverRecovery {
 
   /** This supervisor voted for the failover of a master that it sees as up. */
   static void begin(MonitoredMaster master, String leader, Epoch epoch) {
-    if (ServerViews.mode(master) == ServerViews.Mode.NONE) {
+    if (!Fencing.changesViews(master)) {
       master.beginSwitchoverVote(leader, epoch);
     }
   }

@@ -68,8 +68,7 @@ public final class VoteHandler {
     if (!query.ordered() && FailoverInhibitors.of(ctx, master).isPresent()) {
       return false;
     }
-    if (master.failover() instanceof Failover.Reconfiguring
-        && ServerViews.mode(master) != ServerViews.Mode.NONE) {
+    if (master.failover() instanceof Failover.Reconfiguring && Fencing.changesViews(master)) {
       return false; // The candidate asks about the former master, so it would only cause an outage.
     }
     return ctx.electorate

@@ -47,7 +47,7 @@ public final class WritePause {
     return master.failover() instanceof Failover.Abortable stage
         && stage.reason().mustCatchUp()
         && master.hasDrained()
-        && ServerViews.mode(master) == ServerViews.Mode.NONE
+        && !Fencing.changesViews(master)
         && ctx.now >= master.node().drainedAt + millis(master);
   }
 

@@ -8,8 +8,8 @@ import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.IgnoredHello.Reason;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalTracker;
-import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -237,8 +237,7 @@ public final class HelloHandler {
         master.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
       boolean endsViewChange =
-          ServerViews.mode(master) != ServerViews.Mode.NONE
-              && !master.votes.epoch().isAfter(config);
+          Fencing.changesViews(master) && !master.votes.epoch().isAfter(config);
       if (master.isIdle() && endsViewChange) {
         master.observer.kept();
         master.candidacy.reset();

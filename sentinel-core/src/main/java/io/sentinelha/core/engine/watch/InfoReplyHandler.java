@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ServerViews;
@@ -46,7 +47,7 @@ public final class InfoReplyHandler {
       node.logOffset(ctx.tuning.of(TunablePeriod.INFO_PERIOD), master.settings);
       GuardEnforcer.infoReceived(ctx, master);
     }
-    if (ServerViews.isManaged(master)
+    if (Fencing.isManaged(master)
         && (master.isDown() || ServerViews.ledBy(master, master.node()).isEmpty())) {
       discoverMembers(ctx, master);
     }

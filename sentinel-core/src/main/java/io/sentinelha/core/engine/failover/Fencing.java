@@ -1,0 +1,60 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.LastInfo;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
+import java.util.List;
+import java.util.Optional;
+
+/** How a group's failover stops the old master from confirming writes. */
+public enum Fencing {
+  /** It does not, because replication is asynchronous. */
+  NONE,
+  /** The replicas of a lossless group with Redis or Valkey servers are detached. */
+  REDIS,
+  /** By REPLICATION FENCE, because some bundled servers are of a release without promises. */
+  FENCE_COMMAND,
+  PROMISES;
+
+  /** By the configuration and the servers' last reports. */
+  public static Fencing of(MonitoredMaster master) {
+    if (isManaged(master)) {
+      return PROMISES;
+    }
+    if (!master.settings.isLossless()) {
+      return NONE;
+    }
+    List<Optional<Report>> reports =
+        master.nodes().stream()
+            .map(DataNode::info)
+            .filter(info -> info.receivedAt() != EngineTime.NEVER && !info.isLoading())
+            .map(LastInfo::report)
+            .toList();
+    if (reports.isEmpty() || reports.contains(Optional.<Report>empty())) {
+      return REDIS;
+    }
+    return reports.stream().anyMatch(r -> r.orElseThrow().id().isEmpty())
+        ? FENCE_COMMAND
+        : PROMISES;
+  }
+
+  /** Whether the group's failovers are view changes, in which the servers' ranks decide. */
+  public static boolean changesViews(MonitoredMaster master) {
+    Fencing fencing = of(master);
+    return fencing == FENCE_COMMAND || fencing == PROMISES;
+  }
+
+  /** Whether the servers have made promises, so that only a view change makes a master. */
+  public static boolean isManaged(MonitoredMaster master) {
+    return hasPromised(master.node())
+        || (master.settings.isLossless()
+            && master.replicas().stream().anyMatch(Fencing::hasPromised));
+  }
+
+  static boolean hasPromised(DataNode node) {
+    return node.info().report().filter(report -> !report.promised().equals(Term.NONE)).isPresent();
+  }
+}
