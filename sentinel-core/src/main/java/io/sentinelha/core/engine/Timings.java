@@ -9,8 +9,8 @@ public final class Timings {
 
   // How often a node or a peer is asked.
 
-  /** While clients wait for a promotion, or for a replica to catch up. */
-  public static final long PROMOTION_POLL = 15;
+  /** At most, as while clients wait for a promotion or for a replica to catch up. */
+  public static final long FASTEST_POLL = 15;
 
   /** While a decision waits for the reply. */
   public static final long DECISION_POLL = 100;
@@ -18,15 +18,12 @@ public final class Timings {
   /** While a node is in an unusual state, and for a guarded master. */
   public static final long WATCH_POLL = 1_000;
 
-  /** After this long without agreement, peers are asked at the usual period again. */
-  public static final long URGENCY = 10 * WATCH_POLL;
-
   // What follows from watching a node.
 
-  /** A leader's hello reflects a promotion by then, and every supervisor has seen the new role. */
+  /** Every supervisor has seen a change of its role by then, and the leader's hello about that. */
   public static final long ROLE_SEEN = 3 * WATCH_POLL / 2;
 
-  /** One late reply does not make a watched node's INFO too old. */
+  /** One late reply does not make its INFO too old. */
   public static final long WATCHED_INFO_VALID = 5 * WATCH_POLL / 2;
 
   /** Longer than an INFO is valid, so that a dead replica does not count as cut off. */
@@ -35,13 +32,10 @@ public final class Timings {
   /** The pause of a master whose writes would be discarded. It is renewed when half has passed. */
   public static final long STALE_MASTER_PAUSE = 2 * ROLE_SEEN;
 
-  // The election.
+  // The election and the choice.
 
   /** A peer's turn to be the candidate. It covers a first election, which still loads classes. */
   public static final long TURN = 250;
-
-  /** The turn of a peer that will probably not become a candidate now. */
-  public static final long SHORT_TURN = 15;
 
   /** All turns together. */
   public static final long LONGEST_STAGGER = 16 * TURN;
@@ -49,15 +43,16 @@ public final class Timings {
   /** The wait for a connected peer's vote. It doubles with each failure, for slow disks. */
   public static final long VOTE_TIMEOUT = 4 * TURN;
 
-  /** The first delay after a failed attempt. It doubles up to {@link #LONGEST_RETRY}. */
+  /** The first delay after a failed attempt. */
   public static final long FIRST_RETRY = 2 * TURN;
 
+  /** The limit of every backoff. */
   public static final long LONGEST_RETRY = 30_000;
-
-  // The choice and the switch.
 
   /** How long a busy replica may need to apply a dead master's last writes. */
   public static final long STREAM_END = 5 * DECISION_POLL;
+
+  // Only for a master that still works.
 
   /** How long the peers get to learn of the new master before the former one drops its clients. */
   public static final long PROPAGATION = 150;
@@ -74,12 +69,10 @@ public final class Timings {
   /** A voter takes a switchover without a result for aborted after this time. */
   public static final long SWITCH_FORGOTTEN = 6 * UNATTENDED_SWITCH;
 
-  // Corrections of a role.
-
-  /** The first delay before one is repeated, by when its effect has been seen. It doubles. */
-  public static final long FIRST_CORRECTION_RETRY = 2 * WATCH_POLL;
-
-  public static final long LONGEST_CORRECTION_RETRY = 60_000;
-
   private Timings() {}
+
+  /** The delay before the next try: it doubles with each one that has failed. */
+  public static long backoff(long first, int failures) {
+    return Math.min(LONGEST_RETRY, first << Math.min(failures, Integer.SIZE));
+  }
 }

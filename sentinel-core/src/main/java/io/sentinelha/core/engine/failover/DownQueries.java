@@ -16,9 +16,6 @@ import java.util.Optional;
 /** Sends SENTINEL IS-MASTER-DOWN-BY-ADDR to the peers, to collect down reports and votes. */
 public final class DownQueries {
 
-  /** The minimum time between queries when a peer's query triggers one. */
-  private static final long ASK_BACK_MILLIS = 30;
-
   private DownQueries() {}
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
@@ -43,10 +40,14 @@ public final class DownQueries {
     long usual = ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     boolean undecided = !master.isObjectivelyDown() || master.failover() instanceof Electing;
     long since = master.isDown() ? master.node().health().downSince() : master.failover().since();
-    boolean young = ctx.now - since < Timings.URGENCY;
-    return undecided && young
+    return undecided && isUrgent(ctx, since)
         ? Math.min(usual, ctx.throttle.stretch(Timings.DECISION_POLL))
         : usual;
+  }
+
+  /** After an election's time without agreement, peers are asked at the usual period again. */
+  private static boolean isUrgent(EngineContext ctx, long since) {
+    return ctx.now - since < ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT);
   }
 
   private static LinkRequest.IsDown query(
@@ -85,11 +86,11 @@ public final class DownQueries {
     boolean useful =
         master.isDown()
             && !master.isObjectivelyDown()
-            && ctx.now - master.node().health().downSince() < Timings.URGENCY;
+            && isUrgent(ctx, master.node().health().downSince());
     if (useful) {
       master.peerStates().stream()
           .filter(o -> !o.reportedDown())
-          .forEach(o -> o.scheduleQuery(ctx.now, ASK_BACK_MILLIS));
+          .forEach(o -> o.scheduleQuery(ctx.now, Timings.FASTEST_POLL));
       master.scheduleEvaluation();
     }
   }

@@ -24,7 +24,7 @@ final class ElectionStagger {
   static long delayMillis(EngineContext ctx, MonitoredMaster master) {
     Comparator<String> order = order(master.name);
     long underLoad = Math.max(ctx.throttle.voteMillis(), BATCHES_IN_TURN * master.batchMillis());
-    long shortTurn = Math.max(Timings.SHORT_TURN, underLoad);
+    long shortTurn = Math.max(Timings.FASTEST_POLL, underLoad);
     long turn = Math.max(turnMillis(ctx, master), underLoad);
     long turns =
         master.peerStates().stream()

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
@@ -25,7 +26,6 @@ import java.util.Optional;
 public final class VoteHandler {
 
   private static final String NO_VOTE = "*";
-  private static final long REPORT_RECENT_MILLIS = 500;
 
   private final EngineContext ctx;
   private final MasterRegistry directory;
@@ -57,7 +57,7 @@ public final class VoteHandler {
 
   /** A peer sees the master as down though it answers here; its INFO may show why. */
   private void refreshInfo(MonitoredMaster master) {
-    if (!master.node().hasInfoSince(ctx.now, REPORT_RECENT_MILLIS)) {
+    if (!master.node().hasInfoSince(ctx.now, Timings.WATCH_POLL)) {
       master.node().scheduleInfo();
       master.scheduleEvaluation();
     }

@@ -130,8 +130,7 @@ public final class CandidacySchedule {
 
   /** Backs off after a failed attempt. */
   public void failed(EngineContext ctx, long failoverTimeout) {
-    long longest = Math.min(failoverTimeout, Timings.LONGEST_RETRY);
-    long delay = Math.min(longest, Timings.FIRST_RETRY << Math.min(failures, 10));
+    long delay = Math.min(failoverTimeout, Timings.backoff(Timings.FIRST_RETRY, failures));
     failures++;
     notBefore = ctx.now + delay + ctx.random.nextLong(delay / 2 + 1);
   }

@@ -10,15 +10,12 @@ import io.sentinelha.core.engine.context.EngineTime;
  */
 public final class RetryBackoff {
 
-  private static final int DOUBLINGS = 5;
-
   private long neededAt = EngineTime.NEVER;
   private long sentAt = EngineTime.NEVER;
   private int attempts;
 
   public boolean isDue(long now) {
-    long pause = Timings.FIRST_CORRECTION_RETRY << Math.min(Math.max(0, attempts - 1), DOUBLINGS);
-    return EngineTime.passed(now, sentAt, Math.min(Timings.LONGEST_CORRECTION_RETRY, pause));
+    return attempts == 0 || now - sentAt >= Timings.backoff(Timings.ROLE_SEEN, attempts - 1);
   }
 
   /** Since when the correction has been needed; the first call starts the timer. */

@@ -23,9 +23,6 @@ import java.util.Optional;
 /** Maintains the connections to nodes and peers, and sends the periodic PING, INFO and hellos. */
 public final class Heartbeats {
 
-  /** How long a newly announced master may still be unknown to some supervisors. */
-  private static final long PROPAGATION_MILLIS = 1_000;
-
   private final EngineContext ctx;
   private final NodeIndex nodes;
 
@@ -125,14 +122,14 @@ public final class Heartbeats {
     long usual = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     if (master.failover() instanceof Failover.Draining d
         && d.step() == Failover.Draining.Step.REPLICA) {
-      return Timings.PROMOTION_POLL; // Writes are paused meanwhile.
+      return Timings.FASTEST_POLL; // Writes are paused meanwhile.
     }
     if (master.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
-      return Timings.PROMOTION_POLL;
+      return Timings.FASTEST_POLL;
     }
     if (node == master.node()) {
       boolean wasJustAnnounced =
-          master.quietUntil != EngineTime.NEVER && ctx.now < master.quietUntil + PROPAGATION_MILLIS;
+          master.quietUntil != EngineTime.NEVER && ctx.now < master.quietUntil + Timings.ROLE_SEEN;
       if (wasJustAnnounced) {
         // A redis-sentinel may undo a switch that it has not seen.
         return Timings.DECISION_POLL;

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.IgnoredHello.Reason;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.Fencing;
@@ -30,9 +31,6 @@ public final class HelloHandler {
 
   /** A limit is needed because any client that may publish can make up senders. */
   private static final int MAX_IGNORED = 16;
-
-  /** How long the nodes have to reply to INFO before a hello is logged as ignored. */
-  private static final long INFO_MILLIS = 1_000;
 
   /** How long the status shows an ignored hello. */
   private static final long SHOWN_MILLIS = 300_000;
@@ -101,7 +99,7 @@ public final class HelloHandler {
           hello.runId(), new IgnoredHello(hello, reasonToIgnore.get(), since, ctx.now, isLogged));
       // The nodes may replicate from that server by now.
       master.nodes().stream()
-          .filter(node -> earlier.isEmpty() || !node.hasInfoSince(ctx.now, INFO_MILLIS))
+          .filter(node -> earlier.isEmpty() || !node.hasInfoSince(ctx.now, Timings.WATCH_POLL))
           .forEach(DataNode::scheduleInfo);
       master.scheduleEvaluation();
     }
@@ -126,7 +124,9 @@ public final class HelloHandler {
         if (hello.configEpoch() > master.configEpoch.value()) {
           apply(master, hello, true);
         }
-      } else if (!ignored.isLogged() && deadline.due(ctx.now, ignored.since() + INFO_MILLIS)) {
+      } else if (!ignored.isLogged()
+          && deadline.due(ctx.now, ignored.since() + Timings.WATCH_POLL)) {
+        // The nodes have had time to reply to INFO.
         master.ignoredHellos.put(hello.runId(), ignored.logged());
         String details =
             " from %s names %s reason=\"%s\""

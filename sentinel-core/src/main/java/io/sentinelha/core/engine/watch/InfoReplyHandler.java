@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -23,9 +24,6 @@ import java.util.Optional;
 
 /** Records what an INFO reply shows: restarts, roles and new replicas. The rules act on it. */
 public final class InfoReplyHandler {
-
-  /** An INFO this soon after an outage shows the role in which the node came back. */
-  private static final long RETURNED_MILLIS = 1_000;
 
   private InfoReplyHandler() {}
 
@@ -152,10 +150,11 @@ public final class InfoReplyHandler {
     if (role == node.role().reported()) {
       return;
     }
+    // An INFO this soon after an outage shows the role in which the node came back.
     boolean returned =
         node.isDown()
-            || !node.noDownFor(ctx.now, RETURNED_MILLIS)
-            || !EngineTime.passed(ctx.now, node.health().upSince(), RETURNED_MILLIS);
+            || !node.noDownFor(ctx.now, Timings.ROLE_SEEN)
+            || !EngineTime.passed(ctx.now, node.health().upSince(), Timings.ROLE_SEEN);
     node.changedRole(role, returned, ctx.now);
     Role assumed = node == master.node() ? Role.PRIMARY : Role.REPLICA;
     EventName event = role == assumed ? EventName.ROLE_CHANGE : EventName.UNEXPECTED_ROLE_CHANGE;
