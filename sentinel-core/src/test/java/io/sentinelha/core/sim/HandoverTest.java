@@ -144,4 +144,28 @@ final class HandoverTest {
     assertThat(acknowledged)
         .allMatch(world.data(world.data(2).isMaster() ? 2 : 3).data()::contains);
   }
+
+  @Test
+  void aForcedFailoverOutwaitsAReplicaThatStallsOnItsPromotion() {
+    SimulationRun world = busy(1);
+    world.data(3).kill();
+    world.run(2_000);
+    world
+        .supervisor(1)
+        .onNotice(
+            (who, notice) -> {
+              if (notice.event().equals("+selected-slave")) {
+                world.data(2).pause();
+              }
+            });
+
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
+    world.run(2_000);
+    int before = acknowledged.size();
+    world.run(2_000);
+    assertThat(acknowledged).as("writes go on meanwhile").hasSizeGreaterThan(before);
+    world.data(2).resume();
+
+    world.runUntil("it is the master", () -> world.allAgreeOn(world.data(2)), 1_000);
+  }
 }

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
@@ -166,7 +167,11 @@ public final class ReplicaPromotion {
       MonitoredMaster master,
       AwaitingPromotion awaiting,
       NextDeadline deadline) {
-    if (isLost(ctx, master, awaiting.chosen(), awaiting.since(), deadline)) {
+    if (mayStillObey(master, awaiting) && !isLate(ctx, master, awaiting.since(), deadline)) {
+      if (awaiting.chosen().isDown()) {
+        WritePause.lift(master); // The wait is too long to hold the clients.
+      }
+    } else if (isLost(ctx, master, awaiting.chosen(), awaiting.since(), deadline)) {
       if (Fencing.changesViews(master)) {
         master.candidacy.timedOut();
       } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
@@ -182,6 +187,17 @@ public final class ReplicaPromotion {
     }
   }
 
+  /**
+   * A replica that hangs executes the command when it resumes. No other attempt would follow a
+   * forced one to take that into account, so it waits, as in Redis Sentinel.
+   */
+  private static boolean mayStillObey(MonitoredMaster master, AwaitingPromotion awaiting) {
+    return awaiting.reason() instanceof FailoverReason.Forced
+        && Fencing.of(master) == Fencing.NONE
+        && !master.isDown()
+        && !awaiting.chosen().link.isRefused();
+  }
+
   /** Whether the chosen replica went down or has timed out. */
   private static boolean isLost(
       EngineContext ctx,
@@ -189,10 +205,14 @@ public final class ReplicaPromotion {
       DataNode chosen,
       long since,
       NextDeadline deadline) {
+    return isLate(ctx, master, since, deadline) || (chosen.isDown() && chosen.link.isSilent());
+  }
+
+  private static boolean isLate(
+      EngineContext ctx, MonitoredMaster master, long since, NextDeadline deadline) {
     long timeout = Candidacy.leaderTimeout(master);
     long most = master.failover().planned().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
-    boolean tooLong = deadline.due(ctx.now, since + most + 1);
-    return (chosen.isDown() && chosen.link.isSilent()) || tooLong;
+    return deadline.due(ctx.now, since + most + 1);
   }
 
   /** Advances a failover in progress by a node's INFO. */

@@ -280,7 +280,7 @@ record SourceMutation(
               "no abort on timeout",
               "a leader does not wait for ever",
               "failover.ReplicaPromotion",
-              "return (chosen.isDown() && chosen.link.isSilent()) || tooLong;",
+              "return isLate(ctx, master, since, deadline) || (chosen.isDown() && chosen.link.isSilent());",
               "return false;"),
           engine(
               "no wait for the master",
