@@ -52,7 +52,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   private static final int MAX_RETAINED_REPLY_BYTES = 4 << 10;
 
   /** One read of this size per iteration, so that a pipelining client does not delay others. */
-  private static final int READ_BYTES = 16 << 10;
+  static final int READ_BYTES = 16 << 10;
 
   private static final int READS_OF_LARGE_REQUEST = 16;
 
@@ -80,12 +80,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   private boolean overLimit;
 
   private final QueryBuffer queryBuffer = new QueryBuffer();
-  private final InputReservation reservation = new InputReservation();
+  private final InputReservation reservation;
   private long softSinceMillis;
 
   ClientConnection(NetServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
+    this.reservation = new InputReservation(server.input(), this);
     channel.config().setRecvByteBufAllocator(reads);
   }
 
@@ -173,7 +174,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     queryBuffer.moveTo(shared, buffers());
     in.readBytes(shared, before, length);
     int rest = run(from, shared, 0, end);
-    boolean mayGrow = reservation.update(rest > 0, end - rest);
+    boolean mayGrow = reserveInput(rest > 0, end - rest);
     if (rest < end) {
       int capacity = mayGrow ? Math.min(reader.expectedBytes(), NetServer.READ_BUFFER_BYTES) : 0;
       queryBuffer.copyFrom(shared, rest, end, capacity, buffers());
@@ -181,67 +182,36 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
   }
 
-  /** This connection's part in the {@link InputBudget}. */
-  private final class InputReservation implements InputBudget.Holder {
+  /** The bytes that a disconnection would free now. */
+  long heldInputBytes() {
+    return isInTask ? 0 : queryBuffer.length(); // A script may be running from that buffer.
+  }
 
-    private boolean isKnown;
-    private boolean isWaiting;
-
-    /**
-     * Reserves what the buffer holds and its next request needs; returns whether it may read on.
-     * After each request that has run, a client queues again, behind the others.
-     */
-    boolean update(boolean hasRunRequests, int buffered) {
-      if (hasRunRequests || buffered == 0) {
-        release();
-      }
-      int needed = buffered == 0 ? 0 : Math.max(buffered, reader.expectedBytes());
-      if (needed > READ_BYTES) {
-        isKnown = true;
-        isWaiting = !server.input().reserve(this, needed);
-        if (isWaiting) {
-          channel.config().setAutoRead(false);
-        }
-      }
-      return !isWaiting;
-    }
-
-    void release() {
-      if (isKnown) {
-        isKnown = false;
-        server.input().release(this);
-      }
-    }
-
-    @Override
-    public long heldBytes() {
-      return isInTask ? 0 : queryBuffer.length(); // A script may be running from that buffer.
-    }
-
-    @Override
-    public void resumeReading() {
-      isWaiting = false;
-      readIfAllowed();
-    }
-
-    @Override
-    public void evict() {
-      if (client != null) {
-        rejectForMemory(client);
-      }
+  void evictForInput() {
+    if (client != null) {
+      rejectForMemory(client);
     }
   }
 
-  private void readIfAllowed() {
+  /** Returns whether the client may read on. */
+  private boolean reserveInput(boolean hasRunRequests, int buffered) {
+    boolean mayRead = reservation.update(hasRunRequests, buffered, reader.expectedBytes());
+    if (!mayRead) {
+      channel.config().setAutoRead(false);
+    }
+    return mayRead;
+  }
+
+  void readIfAllowed() {
     if (client != null && !client.isClosing()) {
       channel
           .config()
-          .setAutoRead(!reservation.isWaiting && (!congested || server.settings().readsAhead));
+          .setAutoRead(!reservation.isWaiting() && (!congested || server.settings().readsAhead));
     }
   }
 
   boolean awaitsMemory() {
-    return reservation.isWaiting;
+    return reservation.isWaiting();
   }
 
   private void rejectForMemory(ServerClient from) {
@@ -265,7 +235,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     int start = queryBuffer.from();
     int ranTo = run(from, queryBuffer.bytes(), start, queryBuffer.to());
     queryBuffer.consumeTo(ranTo, buffers());
-    reservation.update(ranTo > start, queryBuffer.length());
+    reserveInput(ranTo > start, queryBuffer.length());
   }
 
   private BufferPool buffers() {
@@ -369,7 +339,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     if (congested && channel.isWritable()) {
       congested = false;
-      channel.config().setAutoRead(!reservation.isWaiting);
+      channel.config().setAutoRead(!reservation.isWaiting());
       resume();
     }
   }
