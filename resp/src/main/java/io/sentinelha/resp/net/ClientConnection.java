@@ -79,13 +79,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Whether it has exceeded its output buffer limit and is being closed. */
   private boolean overLimit;
 
-  private final QueryBuffer queryBuffer = new QueryBuffer();
+  private final QueryBuffer queryBuffer;
   private final InputReservation reservation;
   private long softSinceMillis;
 
   ClientConnection(NetServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
+    this.queryBuffer = new QueryBuffer(server.input());
     this.reservation = new InputReservation(server.input(), this);
     channel.config().setRecvByteBufAllocator(reads);
   }
@@ -210,8 +211,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
   }
 
-  boolean awaitsMemory() {
-    return reservation.isWaiting();
+  InputReservation reservation() {
+    return reservation;
   }
 
   private void rejectForMemory(ServerClient from) {

@@ -6,11 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Bounds the sum of the clients' large query buffers. A client reserves its request before the
- * server reads it. One that does not fit waits, in order of arrival, and its request stays in the
+ * Bounds the sum of the clients' query buffers. A client reserves a large request before the server
+ * reads it. One that does not fit waits, in order of arrival, and its request stays in the
  * socket. Only if the heap is full nevertheless is the client that holds most disconnected.
  */
 final class InputBudget {
@@ -30,6 +31,7 @@ final class InputBudget {
 
   private final long limit;
   private final BooleanSupplier isHeapFull;
+  private final Supplier<Stream<? extends Holder>> holders;
   private final Map<Holder, Long> reserved = new LinkedHashMap<>();
   private final Map<Holder, Long> waiting = new LinkedHashMap<>();
 
@@ -37,9 +39,14 @@ final class InputBudget {
   private final Set<Holder> stalled = new HashSet<>();
 
   private long total;
+
+  /** The heap that all query buffers take, including the small ones that need no reservation. */
+  private long allocated;
+
   private int checksWithoutProgress;
 
-  InputBudget(long limit, BooleanSupplier isHeapFull) {
+  InputBudget(long limit, BooleanSupplier isHeapFull, Supplier<Stream<? extends Holder>> holders) {
+    this.holders = holders;
     this.limit = limit;
     this.isHeapFull = isHeapFull;
   }
@@ -71,12 +78,16 @@ final class InputBudget {
     total += bytes - (before == null ? 0 : before);
   }
 
+  /** Records that a query buffer has grown or, if negative, shrunk by this many bytes. */
+  void resized(long bytes) {
+    allocated += bytes;
+  }
+
   /** Call after a buffer has grown. Any holder may be evicted, including that one. */
   void enforce() {
-    boolean isOverLimit = total > limit || !waiting.isEmpty() || !stalled.isEmpty();
+    boolean isOverLimit = allocated > limit || !waiting.isEmpty() || !stalled.isEmpty();
     if (isOverLimit && isHeapFull.getAsBoolean()) {
-      Stream.of(reserved.keySet(), waiting.keySet(), stalled)
-          .flatMap(Set::stream)
+      holders.get()
           .filter(holder -> holder.heldBytes() > 0)
           .max(Comparator.comparingLong(Holder::heldBytes))
           .ifPresent(Holder::evict);

@@ -24,7 +24,7 @@ final class InputReservation implements InputBudget.Holder {
     int needed = buffered == 0 ? 0 : Math.max(buffered, expected);
     if (needed > ClientConnection.READ_BYTES) {
       isKnown = true;
-      isWaiting = !budget.reserve(this, needed);
+      isWaiting = !budget.reserve(this, QueryBuffer.footprint(needed));
     }
     return !isWaiting;
   }

@@ -59,7 +59,8 @@ public final class NetServer {
   private final RequestPrefetcher prefetcher;
   private final InputBudget input =
       new InputBudget(
-          MemoryShares.OF_PROCESS.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP));
+          MemoryShares.OF_PROCESS.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),
+          () -> connections.values().stream().map(ClientConnection::reservation));
   private final OutputBudget output =
       new OutputBudget(MemoryShares.OF_PROCESS, connections.values());
   private byte[] readBuffer = new byte[READ_BUFFER_BYTES];
@@ -341,7 +342,7 @@ public final class NetServer {
     if (server.now() - client.lastMillis() > idle
         && !client.isBlocked()
         && !client.isPaused()
-        && !connection.awaitsMemory()
+        && !connection.reservation().isWaiting()
         && client.subscriptions() == 0
         && !client.isMonitor()
         && client.attachment(LinkRole.class) == null) {

@@ -11,11 +11,24 @@ final class QueryBuffer {
 
   private static final byte[] NONE = new byte[0];
 
+  /** In a small heap, ZGC and G1 give a larger array whole regions of up to that size. */
+  private static final int UNPADDED_BYTES = 256 << 10;
+
+  private static final long REGION_BYTES = 2 << 20;
+
+  private final InputBudget budget;
   private byte[] bytes = NONE;
   private int from;
   private int to;
 
-  QueryBuffer() {}
+  QueryBuffer(InputBudget budget) {
+    this.budget = budget;
+  }
+
+  /** The heap that an array of this length may take. */
+  static long footprint(int length) {
+    return length <= UNPADDED_BYTES ? length : (length / REGION_BYTES + 1) * REGION_BYTES;
+  }
 
   int length() {
     return to - from;
@@ -40,7 +53,7 @@ final class QueryBuffer {
 
   /** Copies the unprocessed part of a shared array. This buffer must be empty. */
   void copyFrom(byte[] others, int start, int end, int minCapacity, BufferPool buffers) {
-    bytes = buffers.acquire(Math.max(end - start, minCapacity));
+    replace(buffers.acquire(Math.max(end - start, minCapacity)), buffers);
     System.arraycopy(others, start, bytes, 0, end - start);
     to = end - start;
   }
@@ -66,8 +79,7 @@ final class QueryBuffer {
       long enough = Math.min(Math.max(grown, hoped), Integer.MAX_VALUE - 8L);
       byte[] larger = buffers.acquire((int) enough);
       System.arraycopy(bytes, from, larger, 0, size);
-      buffers.release(bytes);
-      bytes = larger;
+      replace(larger, buffers);
       from = 0;
       to = size;
     }
@@ -84,9 +96,16 @@ final class QueryBuffer {
   }
 
   void clear(BufferPool buffers) {
-    buffers.release(bytes);
-    bytes = NONE;
+    if (bytes.length > 0) {
+      replace(NONE, buffers);
+    }
     from = 0;
     to = 0;
+  }
+
+  private void replace(byte[] other, BufferPool buffers) {
+    budget.resized(footprint(other.length) - footprint(bytes.length));
+    buffers.release(bytes);
+    bytes = other;
   }
 }

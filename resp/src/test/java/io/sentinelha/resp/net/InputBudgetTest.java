@@ -11,7 +11,8 @@ final class InputBudgetTest {
 
   private final List<String> events = new ArrayList<>();
   private boolean isHeapFull;
-  private final InputBudget budget = new InputBudget(100, () -> isHeapFull);
+  private final List<Client> clients = new ArrayList<>();
+  private final InputBudget budget = new InputBudget(100, () -> isHeapFull, clients::stream);
 
   private final class Client implements InputBudget.Holder {
 
@@ -41,7 +42,9 @@ final class InputBudgetTest {
   }
 
   private Client arrive(String name, long bytes) {
-    return new Client(name, bytes);
+    Client client = new Client(name, bytes);
+    clients.add(client);
+    return client;
   }
 
   @Test
