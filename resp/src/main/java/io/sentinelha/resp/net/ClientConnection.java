@@ -48,9 +48,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Further output bypasses Netty's pool, which would keep memory that the data needs later. */
   private static final long MAX_POOLED_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
-  /** A larger reply buffer is returned to the pool after each flush. */
-  private static final int MAX_RETAINED_REPLY_BYTES = 4 << 10;
-
   /** One read of this size per iteration, so that a pipelining client does not delay others. */
   static final int READ_BYTES = 16 << 10;
 
@@ -137,6 +134,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     } finally {
       in.release();
     }
+    server.flushIfIterationIsFull();
   }
 
   private void receive(ServerClient from, ByteBuf in) {
@@ -227,7 +225,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       server.closeLater(this);
     } else {
       from.reply().error(CommandError.HEAP_EXHAUSTED.bytes());
-      scheduleFlush();
+      flushLater();
     }
     from.closeAfterReply();
   }
@@ -283,8 +281,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       at = end;
     }
     reader.releaseBuffer();
+    server.countUnflushed((long) at - start + from.reply().pending());
     if (from.reply().pending() > 0) {
-      scheduleFlush();
+      flushLater();
     }
     server.scheduleEndOfIteration(); // A command without a reply may still have written data.
     return from.isClosing() ? end : at;
@@ -376,7 +375,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       return;
     }
     pendingBytes += length;
-    scheduleFlush();
+    flushLater();
     checkLimit();
   }
 
@@ -399,6 +398,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void scheduleFlush() {
+    flushLater();
+    // One command can send a message to every client. The output budget counts what is drained.
+    ServerClient to = client;
+    if (to != null && server.hasManyToFlush() && to.reply().capacity() > server.maxIdleReplyBytes()) {
+      to.reply().drain();
+      to.reply().release();
+    }
+  }
+
+  private void flushLater() {
     if (!flushScheduled) {
       flushScheduled = true;
       server.scheduleFlush(this);
@@ -462,7 +471,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     ReplyBuffer reply = to.reply();
     reply.drain();
     flushScheduled = false;
-    if (reply.capacity() > MAX_RETAINED_REPLY_BYTES) {
+    if (reply.capacity() > server.maxIdleReplyBytes()) {
       reply.release();
     }
     if (!pending.isEmpty()) {
@@ -545,7 +554,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void closeAfterReply() {
-    scheduleFlush();
+    flushLater();
   }
 
   @Override

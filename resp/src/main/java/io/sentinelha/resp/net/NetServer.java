@@ -10,6 +10,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ListenException;
@@ -42,6 +43,7 @@ public final class NetServer {
   static final int READ_BUFFER_BYTES = 64 << 10;
 
   private static final int CRON_MILLIS = 100;
+  private static final int MAX_IDLE_REPLY_BYTES = 4 << 10;
 
   /** More than a connection reads in one iteration. */
   private static final long MIN_FREE_HEAP = 1 << 20;
@@ -57,14 +59,19 @@ public final class NetServer {
   private final ArrayDeque<ClientConnection> toFlush = new ArrayDeque<>();
   private final ArrayDeque<ClientConnection> resumed = new ArrayDeque<>();
   private final RequestPrefetcher prefetcher;
+  private final MemoryShares shares = MemoryShares.OF_PROCESS;
   private final InputBudget input =
       new InputBudget(
-          MemoryShares.OF_PROCESS.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),
+          shares.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),
           () -> connections.values().stream().map(ClientConnection::reservation));
   private final OutputBudget output =
-      new OutputBudget(MemoryShares.OF_PROCESS, connections.values());
+      new OutputBudget(shares, connections.values());
   private byte[] readBuffer = new byte[READ_BUFFER_BYTES];
   private boolean endOfIterationScheduled;
+
+  /** The requests run and the replies buffered since the last flush. */
+  private long unflushedBytes;
+
   private final BusyScriptPump busyScriptPump = new BusyScriptPump();
   private volatile boolean isClosing;
 
@@ -287,11 +294,41 @@ public final class NetServer {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The task ends with the loop.
   private void endIteration() {
     endOfIterationScheduled = false;
-    for (ClientConnection next = resumed.poll(); next != null; next = resumed.poll()) {
-      next.resumed();
+    while (!resumed.isEmpty() && unflushedBytes <= shares.iteration()) {
+      resumed.remove().resumed();
     }
+    if (!resumed.isEmpty()) {
+      loop.schedule(this::scheduleEndOfIteration, 0, TimeUnit.NANOSECONDS);
+    }
+    flush();
+  }
+
+  void countUnflushed(long bytes) {
+    unflushedBytes += bytes;
+  }
+
+  /** Call between the reads of two clients, because any number of them can be ready at once. */
+  void flushIfIterationIsFull() {
+    if (unflushedBytes > shares.iteration() && !busyScriptPump.isPolling()) {
+      flush();
+    }
+  }
+
+  /** Whether so many clients await a flush that their reply buffers could exceed their share. */
+  boolean hasManyToFlush() {
+    return toFlush.size() > shares.iteration() / ReplyBuffer.CHUNK;
+  }
+
+  /** A larger reply buffer is returned to the pool after each flush. */
+  long maxIdleReplyBytes() {
+    return Math.min(MAX_IDLE_REPLY_BYTES, shares.idleReplyBuffers() / (connections.size() + 1));
+  }
+
+  private void flush() {
+    unflushedBytes = 0;
     server.endIteration();
     for (ClientConnection next = toFlush.poll(); next != null; next = toFlush.poll()) {
       next.flush();

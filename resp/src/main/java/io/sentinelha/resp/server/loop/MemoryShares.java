@@ -15,6 +15,9 @@ public record MemoryShares(long heap, long direct) {
   /** As much as one replica may lag by default. */
   private static final long AMPLE_OUTPUT_BYTES = 256 << 20;
 
+  /** Enough to share one fsync among many clients. */
+  private static final long MAX_ITERATION_BYTES = 8 << 20;
+
   /** The largest data set. The garbage collector, snapshots and requests need the rest. */
   public long dataset() {
     return heap / 4 * 3;
@@ -33,5 +36,18 @@ public record MemoryShares(long heap, long direct) {
   /** Large requests that may be received at the same time. */
   public long input() {
     return heap / 8;
+  }
+
+  /**
+   * The requests and replies of one event loop iteration. Their copies for the AOF, the replicas and
+   * the clients stay on the heap until it ends.
+   */
+  public long iteration() {
+    return Math.min(heap / 64, MAX_ITERATION_BYTES);
+  }
+
+  /** The reply buffers that idle clients keep. */
+  public long idleReplyBuffers() {
+    return heap / 32;
   }
 }
