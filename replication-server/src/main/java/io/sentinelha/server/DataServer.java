@@ -107,6 +107,7 @@ public final class DataServer implements AutoCloseable {
       }
       open(engine);
       NetServer net = new NetServer(group, engine, sockets, prefetcher());
+      net.shareDirectMemoryWith(engine.memory().pages()::allocatedBytes);
       engine.onShutdown(
           status -> {
             if (status == 0) {

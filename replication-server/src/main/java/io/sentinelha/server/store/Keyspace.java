@@ -171,12 +171,8 @@ public final class Keyspace extends BucketTable {
     if (record == null) {
       return;
     }
-    try {
-      readdress(one.hash(), one.address(), store(record));
-      free(one.address());
-    } catch (OutOfMemoryError noPage) {
-      open.clear(); // They work unpacked too, and the command that just ran must not fail.
-    }
+    readdress(one.hash(), one.address(), store(record));
+    free(one.address());
   }
 
   /** Releases the memory once no snapshot needs it. Do not use the keyspace afterwards. */

@@ -3,8 +3,6 @@ package io.sentinelha.resp.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -44,9 +42,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   /** Producers that can wait, such as replication, pause while this much output is pending. */
   private static final int HIGH_WATER_BYTES = 1 << 20;
-
-  /** Further output bypasses Netty's pool, which would keep memory that the data needs later. */
-  private static final long MAX_POOLED_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
   /** One read of this size per iteration, so that a pipelining client does not delay others. */
   static final int READ_BYTES = 16 << 10;
@@ -359,24 +354,20 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void write(byte[] bytes, int from, int length) {
-    server.output().beforeOutput(length);
-    if (!channel.isOpen() || overLimit) {
+    if (acceptsOutput()) {
+      server.output().beforeOutput(this, length);
+    }
+    if (!acceptsOutput()) {
       return; // A single reply may exceed the limit; do not buffer the rest.
     }
-    try {
-      ByteBufAllocator allocator =
-          pendingBytes + length > MAX_POOLED_BYTES
-              ? UnpooledByteBufAllocator.DEFAULT
-              : channel.alloc();
-      pending.add(allocator.directBuffer(length).writeBytes(bytes, from, length));
-    } catch (OutOfMemoryError noDirectMemory) {
-      // Messages cannot be refused as replies can, and the command that sends one must finish.
-      closeForMemory();
-      return;
-    }
+    pending.add(server.output().allocate(length, pendingBytes).writeBytes(bytes, from, length));
     pendingBytes += length;
     flushLater();
     checkLimit();
+  }
+
+  private boolean acceptsOutput() {
+    return channel.isOpen() && !overLimit;
   }
 
   @Override
@@ -526,21 +517,26 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
   }
 
+  /** Frees the output at once. Netty reports the end of the connection in a later task. */
   void closeForMemory() {
+    if (overLimit && !channel.isOpen()) {
+      return;
+    }
     log.warn(
         "closing client {}: its unread output does not fit in memory; give the server more",
         remote());
     closeOverLimit();
+    channel.unsafe().close(channel.newPromise()); // A TLS handler would first wait for a flush.
   }
 
   boolean isReplica() {
     return client != null && client.replicaFeed() != null;
   }
 
-  /** The output in direct memory; 0 once the connection is being closed for its size. */
+  /** The output in direct memory. */
   long queuedOutputBytes() {
     ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
-    return overLimit ? 0 : pendingBytes + (queued == null ? 0 : queued.totalPendingWriteBytes());
+    return pendingBytes + (queued == null ? 0 : queued.totalPendingWriteBytes());
   }
 
   private void closeOverLimit() {

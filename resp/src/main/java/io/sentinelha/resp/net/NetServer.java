@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -210,6 +211,11 @@ public final class NetServer {
 
   public NetworkSettings settings() {
     return settings;
+  }
+
+  /** Makes the clients' output leave room for the direct memory that the data takes. */
+  public void shareDirectMemoryWith(LongSupplier pageBytes) {
+    output.pageBytes(pageBytes);
   }
 
   InputBudget input() {

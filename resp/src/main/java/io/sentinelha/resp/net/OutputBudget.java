@@ -1,49 +1,103 @@
 package io.sentinelha.resp.net;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.sentinelha.resp.server.loop.MemoryShares;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
- * Bounds the sum of the clients' unsent output. Replies are refused before they reach this limit,
- * but messages to subscribers cannot be, so the clients that hold most are disconnected. Otherwise
- * no direct memory would be left to read any client's request.
+ * Allocates the direct memory for unsent output, and bounds its sum. Replies are refused before
+ * they reach this limit, but messages to subscribers cannot be, so the clients that hold most are
+ * disconnected. Otherwise no direct memory would be left to read any client's request.
  */
 final class OutputBudget {
+
+  private static final ByteBufAllocator POOL = ByteBufAllocator.DEFAULT;
+  private static final ByteBufAllocator UNPOOLED = UnpooledByteBufAllocator.DEFAULT;
+
+  /** The memory is measured again after this much output. */
+  private static final long STEP_BYTES = 256 << 10;
+
+  /** A short reply, such as a supervisor gets. */
+  private static final int SMALL_BYTES = 4 << 10;
 
   private final Collection<ClientConnection> connections;
   private final long limit;
 
-  /** Output that needs no check, because measuring all clients takes time. */
+  /** Further output bypasses the pool, which would keep memory that is needed later. */
+  private final long poolLimit;
+
+  private final long poolLimitOfClient;
+  private LongSupplier pageBytes = () -> 0;
   private long credit;
+  private boolean isPoolFull;
 
   OutputBudget(MemoryShares shares, Collection<ClientConnection> connections) {
     this.connections = connections;
-    this.limit = (shares.pagesAndOutput() + shares.direct()) / 2;
+    this.limit = shares.allocatedDirect();
+    this.poolLimit = Math.min(shares.heap() / 16, shares.direct() / 4);
+    this.poolLimitOfClient = shares.heap() / 32;
   }
 
-  /** Call before this many bytes are queued. Any client may be disconnected. */
-  void beforeOutput(int bytes) {
+  void pageBytes(LongSupplier bytes) {
+    pageBytes = bytes;
+  }
+
+  /** Makes room for this many bytes of a connection. It may disconnect any client, or that one. */
+  void beforeOutput(ClientConnection writer, int bytes) {
     credit -= bytes;
     if (credit >= 0) {
       return;
     }
-    long used = bytes + connections.stream().mapToLong(ClientConnection::queuedOutputBytes).sum();
-    if (used > limit) {
-      List<ClientConnection> largestFirst = new ArrayList<>(connections);
-      largestFirst.sort(
-          Comparator.comparing(ClientConnection::isReplica)
-              .thenComparing(
-                  Comparator.comparingLong(ClientConnection::queuedOutputBytes).reversed()));
-      for (ClientConnection next : largestFirst) {
-        if (used > limit - limit / 8 && next.queuedOutputBytes() > 0) {
-          used -= next.queuedOutputBytes();
-          next.closeForMemory();
-        }
+    if (used() + bytes > limit) {
+      disconnectLargest(writer, bytes);
+    }
+    credit = Math.min(limit - used() - bytes, STEP_BYTES);
+    isPoolFull = allocatedBy(POOL) > poolLimit;
+  }
+
+  private void disconnectLargest(ClientConnection writer, int bytes) {
+    List<ClientConnection> largestFirst =
+        connections.stream()
+            .filter(connection -> connection.queuedOutputBytes() > 0)
+            .sorted(
+                Comparator.comparing(ClientConnection::isReplica)
+                    .thenComparing(
+                        Comparator.comparingLong(ClientConnection::queuedOutputBytes).reversed()))
+            .toList();
+    for (ClientConnection next : largestFirst) {
+      // Freeing more than is needed spares the next message this search.
+      boolean isLarge = !next.isReplica() && next.queuedOutputBytes() > SMALL_BYTES;
+      if (used() + bytes > (isLarge ? limit - limit / 8 : limit)) {
+        next.closeForMemory();
       }
     }
-    credit = Math.max(limit - used, 0);
+    if (bytes > STEP_BYTES && used() + bytes > limit) {
+      writer.closeForMemory();
+    }
+  }
+
+  /**
+   * Allocates a buffer, after {@link #beforeOutput}.
+   *
+   * @param unflushed the client's other output since its last flush
+   */
+  ByteBuf allocate(int bytes, long unflushed) {
+    boolean isPooled = isPoolFull ? bytes <= SMALL_BYTES : unflushed + bytes <= poolLimitOfClient;
+    return (isPooled ? POOL : UNPOOLED).directBuffer(bytes);
+  }
+
+  /** What the allocators have taken from the JVM, which is more than the buffers' content. */
+  private long used() {
+    return allocatedBy(POOL) + allocatedBy(UNPOOLED) + pageBytes.getAsLong();
+  }
+
+  private static long allocatedBy(ByteBufAllocator allocator) {
+    return ((ByteBufAllocatorMetricProvider) allocator).metric().usedDirectMemory();
   }
 }

@@ -12,6 +12,7 @@ import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.rdb.RdbValueReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -112,8 +113,8 @@ public final class FullSyncLoad {
       complete = true;
     } catch (IOException e) {
       failure = e;
-    } catch (OutOfMemoryError e) {
-      failure = new IOException(NO_MEMORY, e);
+    } catch (UncheckedIOException e) {
+      failure = e.getCause();
     } catch (RuntimeException e) {
       failure = new IOException(e);
     } finally {
@@ -124,7 +125,7 @@ public final class FullSyncLoad {
   /** Fails the load before the heap runs out, which would end the process. */
   private static void requireHeap(long bytes) {
     if (!HeapHeadroom.OF_PROCESS.fitsBeforeReserve(bytes)) {
-      throw new OutOfMemoryError("no heap for " + bytes + " more bytes");
+      throw new UncheckedIOException(new IOException(NO_MEMORY));
     }
   }
 

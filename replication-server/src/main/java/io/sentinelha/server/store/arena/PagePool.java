@@ -1,5 +1,8 @@
 package io.sentinelha.server.store.arena;
 
+import io.sentinelha.resp.server.loop.MemoryShares;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -19,6 +22,12 @@ public final class PagePool {
 
   private static final Consumer<ByteBuffer> FREE = freeing();
 
+  private static final BufferPoolMXBean DIRECT =
+      ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+          .filter(pool -> pool.getName().equals("direct"))
+          .findFirst()
+          .orElseThrow();
+
   private final ArrayDeque<ByteBuffer> spare = new ArrayDeque<>();
   private final long directLimit;
   private long allocatedBytes;
@@ -32,16 +41,22 @@ public final class PagePool {
     return allocatedBytes;
   }
 
-  /** The page may hold old data. Throws {@link OutOfMemoryError} at the direct memory limit. */
+  /** The page may hold old data. */
   ByteBuffer take(int bytes) {
     ByteBuffer page = bytes == BYTES ? nextSpare() : null;
-    if (page == null && allocatedBytes() + bytes > directLimit) {
+    if (page == null && !fitsOffHeap(bytes)) {
       page = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     } else if (page == null) {
       page = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
       count(bytes);
     }
     return page;
+  }
+
+  /** Unsent output can take the part of direct memory that the pages have not used yet. */
+  private boolean fitsOffHeap(int bytes) {
+    return allocatedBytes() + bytes <= directLimit
+        && DIRECT.getMemoryUsed() + bytes <= MemoryShares.OF_PROCESS.pagesAndOutput();
   }
 
   /** The caller must drop its reference: reading a freed page crashes the JVM. */

@@ -33,6 +33,11 @@ public record MemoryShares(long heap, long direct) {
     return direct - direct / 16 - (4 << 20);
   }
 
+  /** As {@link #pagesAndOutput}, but with the read buffers and the unused part of Netty's pool. */
+  public long allocatedDirect() {
+    return direct - direct / 64 - (3 << 20);
+  }
+
   /** Large requests that may be received at the same time. */
   public long input() {
     return heap / 8;
