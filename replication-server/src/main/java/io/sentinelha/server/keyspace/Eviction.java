@@ -19,6 +19,7 @@ import io.sentinelha.server.store.Items;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ public final class Eviction {
   private long measured;
 
   private boolean isHeapNearlyFull;
+  private BooleanSupplier abandonSnapshot = () -> false;
 
   private final CommandGuard.Switch guard;
   private final MemoryAccounting memory;
@@ -166,10 +168,27 @@ public final class Eviction {
     if (oomError == null
         && isHeapNearlyFull
         && growsMemory(client, command)
-        && HeapHeadroom.OF_PROCESS.isExhausted()) {
+        && isHeapExhausted()) {
       return HEAP_FULL;
     }
     return oomError != null && growsMemory(client, command) ? oomError : null;
+  }
+
+  private boolean isHeapExhausted() {
+    HeapHeadroom heap = HeapHeadroom.OF_PROCESS;
+    if (!heap.isExhausted()) {
+      return false;
+    }
+    if (!abandonSnapshot.getAsBoolean()) {
+      return true;
+    }
+    heap.released(Long.MAX_VALUE);
+    return heap.isExhausted();
+  }
+
+  /** Sets what to try before a full heap refuses a write. It returns whether it freed memory. */
+  public void beforeRefusal(BooleanSupplier abandonSnapshot) {
+    this.abandonSnapshot = abandonSnapshot;
   }
 
   /** Throws an OOM error if memory was full when the running command began. */

@@ -6,6 +6,7 @@ import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownTask;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
+import io.sentinelha.server.persist.snapshot.SnapshotAbandonedException;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ final class RdbSaver {
   private boolean scheduled;
   private boolean replicaSnapshotRunning;
   private boolean failed;
+  private boolean diskFailed;
   private Runnable onChange = () -> {};
 
   RdbSaver(
@@ -145,7 +147,11 @@ final class RdbSaver {
       saved(changes);
       log.info("Background saving terminated with success");
     } else {
-      failed(true);
+      if (failure instanceof SnapshotAbandonedException) {
+        failed = true; // It gave way to the writes, so it must not stop them.
+      } else {
+        failed(true);
+      }
       log.error("Background saving error: {}", failure.toString());
     }
   }
@@ -228,11 +234,12 @@ final class RdbSaver {
 
   /** Whether {@code stop-writes-on-bgsave-error} currently blocks writes. */
   boolean refusesWrites() {
-    return failed && settings.stopOnError.value() && !settings.save.points().isEmpty();
+    return diskFailed && settings.stopOnError.value() && !settings.save.points().isEmpty();
   }
 
   private void failed(boolean yes) {
     failed = yes;
+    diskFailed = yes;
     onChange.run();
   }
 

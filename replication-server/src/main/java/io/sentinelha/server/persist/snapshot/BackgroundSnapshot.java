@@ -99,9 +99,10 @@ final class BackgroundSnapshot {
       batches.add(full);
       helper.execute(
           () -> {
-            Object[] next = batches.poll();
+            Object[] next = batches.peek(); // It stays queued, so that it can be dropped too.
             if (next != null) {
               encode(() -> items(database, next));
+              batches.remove(next);
             }
             pending.decrementAndGet();
           });
@@ -131,6 +132,9 @@ final class BackgroundSnapshot {
       encodedDatabase = database;
     }
     for (Object item : items) {
+      if (item == null) {
+        return; // The batch was dropped.
+      }
       encoder.item(item);
     }
     KeyDelay.sleep(delayMicros * items.length, () -> cancelled || failure != null);
@@ -198,18 +202,23 @@ final class BackgroundSnapshot {
   }
 
   /** Fails the snapshot if items wait to be written, which frees their old values. */
-  void abandon(IOException cause) {
+  boolean abandon() {
     synchronized (completionLock) {
       if (batches.isEmpty() || failure != null) {
-        return;
+        return false;
       }
-      failure = cause;
+      failure = new SnapshotAbandonedException();
     }
     release();
+    return true;
   }
 
   private void release() {
+    batches.forEach(batch -> Arrays.fill(batch, null));
     batches.clear();
+    for (Collector collector : collectors) {
+      Arrays.fill(collector.batch, null);
+    }
     databases.forEach(cut -> cut.keys().endSnapshot());
     scanIndex = databases.size();
     helper.execute(

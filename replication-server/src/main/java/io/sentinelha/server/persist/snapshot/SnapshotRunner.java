@@ -30,10 +30,17 @@ public final class SnapshotRunner {
   private @Nullable BackgroundSnapshot active;
   private @Nullable Listener listener;
   private boolean scheduled;
+  private boolean wasLastAbandoned;
 
   public SnapshotRunner(DataEngine engine, Executor helper) {
     this.engine = engine;
     this.helper = helper;
+    engine.eviction().beforeRefusal(this::giveWay);
+  }
+
+  /** The snapshot after an abandoned one is kept, or a busy master would never complete any. */
+  private boolean giveWay() {
+    return active != null && !wasLastAbandoned && active.abandon();
   }
 
   public boolean isActive() {
@@ -64,12 +71,9 @@ public final class SnapshotRunner {
     if (running == null) {
       return;
     }
-    // A master refuses writes instead, but a replica must apply them.
+    // A replica applies its master's writes without a check.
     if (engine.isReplica() && HeapHeadroom.OF_PROCESS.isExhausted()) {
-      running.abandon(
-          new IOException(
-              "the values that were overwritten during the snapshot do not fit in memory;"
-                  + " give this replica more memory or a faster disk"));
+      running.abandon();
     }
     if (!running.step(SLICE_NANOS)) {
       schedule();
@@ -78,6 +82,7 @@ public final class SnapshotRunner {
     Listener current = listener;
     active = null;
     running.close();
+    wasLastAbandoned = running.failure() instanceof SnapshotAbandonedException;
     listener = null;
     if (current != null) {
       current.ended(running.failure());

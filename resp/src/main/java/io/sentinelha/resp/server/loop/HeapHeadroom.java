@@ -123,6 +123,7 @@ public final class HeapHeadroom {
   public void released(long bytes) {
     if (bytes >= LARGE_BYTES) {
       gcBackoffUntilNanos = heap.nanoTime();
+      exhaustedUntilNanos = gcBackoffUntilNanos;
     }
   }
 
