@@ -1,14 +1,16 @@
 package io.sentinelha.server;
 
 import io.sentinelha.resp.config.BoolSetting;
+import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.ShutdownTask;
 import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * The directives that concern the process: logging, daemonizing, the PID file and shutdown on a
+ * The directives that concern the process: its memory, logging, daemonizing, the PID file and shutdown on a
  * signal. The launcher applies most of them; this class validates them and exposes them to CONFIG.
  */
 final class ProcessSettings {
@@ -43,6 +45,7 @@ final class ProcessSettings {
 
   void register(DataCommandRegistry registry) {
     registry.setting(shutdown);
+    registry.setting(LongSetting.memory(MemoryShares.DIRECTIVE, 0, 0, Long.MAX_VALUE).fixed());
     registry.setting(interrupt);
     registry.setting(logLevel.onChange(() -> onLogLevel.accept(logLevel.value())));
     registry.setting(TextSetting.of("logfile", "").fixed());

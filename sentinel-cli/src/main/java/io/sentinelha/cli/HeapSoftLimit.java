@@ -1,6 +1,7 @@
 package io.sentinelha.cli;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.Timer;
@@ -40,7 +41,7 @@ final class HeapSoftLimit {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals("ZGC Old Generation")) {
         long live = pool.getCollectionUsage().getUsed();
-        long goal = Math.min(live + live / 4 + HEADROOM_BYTES, Runtime.getRuntime().maxMemory());
+        long goal = Math.min(live + live / 4 + HEADROOM_BYTES, MemoryShares.ofProcess().heap());
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
             .setVMOption("SoftMaxHeapSize", Long.toString(goal));
       }

@@ -4,6 +4,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.Supervision;
+import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.DataServer;
@@ -60,6 +61,7 @@ final class ServerCommand implements Callable<Integer> {
     }
     Path directory = Path.of(config.word("dir").orElse(""));
     LoggingSetup.configure(logging(config), directory);
+    config.word(MemoryShares.DIRECTIVE).ifPresent(ServerCommand::lowerMemoryLimit);
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger status = new AtomicInteger();
     try (DataServer server = start(config, end, status);
@@ -69,12 +71,7 @@ final class ServerCommand implements Callable<Integer> {
           Version.text(),
           ProcessHandle.current().pid(),
           server.port());
-      MemoryShares shares = MemoryShares.OF_PROCESS;
-      log.info(
-          "Memory: at most {} MB of data, in a heap of {} MB and {} MB of direct memory",
-          shares.dataset() >> 20,
-          shares.heap() >> 20,
-          shares.direct() >> 20);
+      logMemory();
       pidFile.path().ifPresent(path -> log.debug("The process id is in {}", path));
 
       SystemdNotifier systemd = SystemdNotifier.of(supervision(config));
@@ -88,6 +85,38 @@ final class ServerCommand implements Callable<Integer> {
     }
     log.info("ready to exit, bye bye...");
     return status.get();
+  }
+
+  private static void lowerMemoryLimit(String text) {
+    long bytes;
+    try {
+      bytes = LongSetting.bytes(text);
+    } catch (IllegalArgumentException e) {
+      return; // The server rejects it when it starts, and names the line.
+    }
+    if (bytes >= MemoryShares.MIN_LIMIT_BYTES) {
+      MemoryShares.lowerProcessLimit(bytes);
+    } else if (bytes > 0) {
+      throw new CommandFailedException(
+          CommandFailedException.FAILED,
+          "*** The configuration cannot be used ***\nmemory-limit must be 0 or at least 250mb."
+              + " To limit only the data, set maxmemory");
+    }
+  }
+
+  private static void logMemory() {
+    MemoryShares shares = MemoryShares.ofProcess();
+    log.info(
+        "Memory: at most {} MB of data, in a heap of {} MB and {} MB of direct memory",
+        shares.dataset() >> 20,
+        shares.heap() >> 20,
+        shares.direct() >> 20);
+    if (!MemoryShares.isSumBounded()) {
+      log.info(
+          "Their sum is not fitted to the container or the machine, because the JVM was sized by"
+              + " hand, or the memory limit is unknown or below 250 MB. Leave room for both and"
+              + " 90 MB more");
+    }
   }
 
   /** Installs signal handlers first: a reader of the pid file may send a signal at once. */

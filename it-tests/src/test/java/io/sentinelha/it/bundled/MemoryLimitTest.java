@@ -54,7 +54,23 @@ final class MemoryLimitTest {
       Matcher shares = SHARES.matcher(server.output());
       assertThat(shares.find()).isTrue();
       assertThat(Integer.parseInt(shares.group(1)) + Integer.parseInt(shares.group(2)))
-          .isLessThan(256);
+          .isLessThan(256 - 88);
+    }
+  }
+
+  @Test
+  void theDirectiveLowersTheShares() throws IOException {
+    int port = Ports.free(1).get(0);
+    List<String> command =
+        List.of(Product.launcher(), "server", "--port", "" + port, "--memory-limit", "288mb");
+    try (ServerProcess server = ServerProcess.start(command, directory, "server", port)) {
+      Await.until("the shares are logged", 60_000, () -> SHARES.matcher(server.output()).find());
+
+      assertThat(server.output()).contains("120 MB of data, in a heap of 160 MB and 34 MB");
+      try (RespClient client = new RespClient(port, GroupWorkload.WAIT_MILLIS)) {
+        assertThat(RespClient.info(client.call("INFO", "memory")))
+            .containsEntry("java_dataset_max", Long.toString(120 << 20));
+      }
     }
   }
 }

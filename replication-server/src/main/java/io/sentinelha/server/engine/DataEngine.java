@@ -102,7 +102,7 @@ public final class DataEngine extends CommandServer {
     super(clock, random, scheduler, stats);
     this.stats = stats;
     this.encodingLimits = new EncodingLimits(random);
-    PagePool pages = new PagePool(MemoryShares.OF_PROCESS.directPages());
+    PagePool pages = new PagePool(MemoryShares.ofProcess().directPages());
     this.databases = new Databases(pages, encodingLimits, random);
     clients().onClose(this::releaseClient);
     DataCommandRegistry registry = new DataCommandRegistry(this, registry());

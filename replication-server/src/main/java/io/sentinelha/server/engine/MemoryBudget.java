@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoryBudget {
 
-  private static final MemoryShares SHARES = MemoryShares.OF_PROCESS;
-
   /** An argument's framing, and its share of the objects that a command makes of it. */
   private static final long ARGUMENT_BYTES = 40;
 
@@ -39,6 +37,7 @@ final class MemoryBudget {
   private static final long LARGE_VALUE_BYTES = 64 << 10;
 
   private final DataEngine engine;
+  private final MemoryShares shares = MemoryShares.ofProcess();
   private final HeapHeadroom heap = HeapHeadroom.OF_PROCESS;
   private final LongConsumer onAllocation = this::beforeAllocation;
   private final ReplyBuffer.Limit onOutput = this::beforeOutput;
@@ -211,7 +210,7 @@ final class MemoryBudget {
     outputCredit -= bytes;
     if (outputCredit < 0) {
       long used = engine.memory().pages().allocatedBytes() + engine.clients().outputBytes();
-      outputCredit = Math.min(SHARES.pagesAndOutput() - used - bytes, SHARES.direct() / 64);
+      outputCredit = Math.min(shares.pagesAndOutput() - used - bytes, shares.direct() / 64);
     }
     return outputCredit >= 0;
   }

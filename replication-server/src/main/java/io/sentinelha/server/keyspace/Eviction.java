@@ -54,7 +54,7 @@ public final class Eviction {
   private final BlockedClients blocking;
   private final LatencyMonitor latency;
 
-  private final long heapBytes = MemoryShares.OF_PROCESS.dataset();
+  private final long heapBytes = MemoryShares.ofProcess().dataset();
 
   /** The OOM error for the running command; null if memory is sufficient. */
   private @Nullable CommandError oomError;

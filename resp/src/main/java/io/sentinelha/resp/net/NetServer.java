@@ -60,7 +60,7 @@ public final class NetServer {
   private final ArrayDeque<ClientConnection> toFlush = new ArrayDeque<>();
   private final ArrayDeque<ClientConnection> resumed = new ArrayDeque<>();
   private final RequestPrefetcher prefetcher;
-  private final MemoryShares shares = MemoryShares.OF_PROCESS;
+  private final MemoryShares shares = MemoryShares.ofProcess();
   private final InputBudget input =
       new InputBudget(
           shares.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),

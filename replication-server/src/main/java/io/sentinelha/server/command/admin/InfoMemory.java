@@ -66,7 +66,7 @@ final class InfoMemory implements InfoFieldProvider {
     line.accept("mem_cluster_links", 0);
     line.accept("mem_allocator", "jvm");
     line.accept("java_heap_max", heap.maxMemory());
-    line.accept("java_dataset_max", MemoryShares.OF_PROCESS.dataset());
+    line.accept("java_dataset_max", MemoryShares.ofProcess().dataset());
     line.constants(
         """
         active_defrag_running:0

@@ -56,7 +56,7 @@ public final class PagePool {
   /** Unsent output can take the part of direct memory that the pages have not used yet. */
   private boolean fitsOffHeap(int bytes) {
     return allocatedBytes() + bytes <= directLimit
-        && DIRECT.getMemoryUsed() + bytes <= MemoryShares.OF_PROCESS.pagesAndOutput();
+        && DIRECT.getMemoryUsed() + bytes <= MemoryShares.ofProcess().pagesAndOutput();
   }
 
   /** The caller must drop its reference: reading a freed page crashes the JVM. */

@@ -8,15 +8,45 @@ public record MemoryShares(long heap, long direct) {
 
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
+  /** The directive that lowers the shares of the process. */
+  public static final String DIRECTIVE = "memory-limit";
+
+  /** The smallest limit that the shares are designed for. */
+  public static final long MIN_LIMIT_BYTES = 250 << 20;
+
+  /** What the JVM needs for itself at any size. The launcher divides a limit in the same way. */
+  private static final long JVM_BYTES = 88 << 20;
+
   /** The launcher repeats -XX:MaxDirectMemorySize in a property; its default is the heap's size. */
-  public static final MemoryShares OF_PROCESS =
-      new MemoryShares(HEAP_BYTES, Long.getLong("sentinel.direct-memory", HEAP_BYTES));
+  private static final String DIRECT_PROPERTY = "sentinel.direct-memory";
+
+  private static volatile MemoryShares ofProcess =
+      new MemoryShares(HEAP_BYTES, Long.getLong(DIRECT_PROPERTY, HEAP_BYTES));
 
   /** As much as one replica may lag by default. */
   private static final long AMPLE_OUTPUT_BYTES = 256 << 20;
 
   /** Enough to share one fsync among many clients. */
   private static final long MAX_ITERATION_BYTES = 8 << 20;
+
+  public static MemoryShares ofProcess() {
+    return ofProcess;
+  }
+
+  /** Call before the first server is created. The JVM's own limits stay as they are. */
+  public static void lowerProcessLimit(long bytes) {
+    ofProcess = ofProcess.within(bytes);
+  }
+
+  /** Whether the launcher has sized the JVM so that it fits in the container or the machine. */
+  public static boolean isSumBounded() {
+    return System.getProperty(DIRECT_PROPERTY) != null;
+  }
+
+  private MemoryShares within(long limit) {
+    long lowerHeap = Math.min(heap, (limit - JVM_BYTES) / 5 * 4);
+    return new MemoryShares(lowerHeap, Math.min(direct, (limit - JVM_BYTES) / 15 * 2 + (8 << 20)));
+  }
 
   /** The largest data set. The garbage collector, snapshots and requests need the rest. */
   public long dataset() {
