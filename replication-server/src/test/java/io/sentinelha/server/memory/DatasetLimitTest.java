@@ -42,6 +42,48 @@ final class DatasetLimitTest {
   }
 
   @Test
+  void aMasterAbandonsASnapshotBeforeItRefusesWritesButNotTwiceInARow() throws IOException {
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory);
+        SummaryClient client = new SummaryClient(server.port())) {
+      client.call(List.of("CONFIG", "SET", "save", "3600 1", "rdb-key-save-delay", "1000000"));
+      write(client, 36);
+      assertThat(client.call("BGSAVE")).startsWith("+Background");
+
+      write(client, 36);
+      await().atMost(TIMEOUT).until(() -> client.info("rdb_last_bgsave_status").equals("err"));
+      assertThat(client.call("SET after failure")).isEqualTo("+OK");
+
+      assertThat(client.call("BGSAVE")).startsWith("+Background");
+      String reply = "+OK";
+      for (int i = 0; i < 50 * 36 && reply.equals("+OK"); i++) {
+        reply = client.call(List.of("SET", "key" + i, VALUE));
+      }
+      assertThat(reply).startsWith("-OOM");
+      assertThat(client.info("rdb_bgsave_in_progress")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void theReplicationStreamCountsAsUsedMemoryButEvictsNoKeys() throws IOException {
+    String[] options = {
+      "--repl-backlog-size", "8mb", "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru"
+    };
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory, options);
+        SummaryClient client = new SummaryClient(server.port())) {
+      try (SummaryClient replica = new SummaryClient(server.port())) {
+        assertThat(replica.call("PSYNC ? -1")).startsWith("+FULLRESYNC");
+      }
+      for (int i = 0; i < 500; i++) {
+        assertThat(client.call(List.of("SET", "key", VALUE))).isEqualTo("+OK");
+      }
+
+      assertThat(Long.parseLong(client.info("mem_not_counted_for_evict"))).isGreaterThan(7 << 20);
+      assertThat(Long.parseLong(client.info("used_memory"))).isGreaterThan(8 << 20);
+      assertThat(client.info("evicted_keys")).isEqualTo("0");
+    }
+  }
+
+  @Test
   void aReplicaAbandonsASnapshotWhoseOldValuesDoNotFit() throws IOException {
     try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
         ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));

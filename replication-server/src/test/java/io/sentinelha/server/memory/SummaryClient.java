@@ -22,11 +22,15 @@ final class SummaryClient implements AutoCloseable {
   private final OutputStream out;
 
   SummaryClient(int port) throws IOException {
+    this(port, 64 << 10);
+  }
+
+  SummaryClient(int port, int bufferBytes) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(300_000);
     socket.setTcpNoDelay(true);
-    in = new BufferedInputStream(socket.getInputStream(), 64 << 10);
-    out = new BufferedOutputStream(socket.getOutputStream(), 64 << 10);
+    in = new BufferedInputStream(socket.getInputStream(), bufferBytes);
+    out = new BufferedOutputStream(socket.getOutputStream(), bufferBytes);
   }
 
   String call(String line) throws IOException {
@@ -48,6 +52,10 @@ final class SummaryClient implements AutoCloseable {
     for (String word : words) {
       out.write(("$" + word.length() + "\r\n" + word + "\r\n").getBytes(ISO_8859_1));
     }
+  }
+
+  void flush() throws IOException {
+    out.flush();
   }
 
   String receive() throws IOException {
