@@ -171,6 +171,7 @@ public final class NetServer {
     return new ServerBootstrap()
         .group(group)
         .option(ChannelOption.SO_BACKLOG, (int) settings.backlog.value())
+        .option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatch())
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(
             ChannelOption.WRITE_BUFFER_WATER_MARK,

@@ -15,7 +15,11 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import io.sentinelha.resp.RespValue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +40,26 @@ final class ListenTest {
     assertThatExceptionOfType(ListenException.class)
         .isThrownBy(() -> new SocketTestServer(Map.of("bind", bind)))
         .withMessage(message);
+  }
+
+  @Test
+  void oneIterationAcceptsAllWaitingClients() throws Exception {
+    List<SocketTestClient> waiting = new ArrayList<>();
+    try (SocketTestServer server = new SocketTestServer();
+        SocketTestClient busy = server.client()) {
+      busy.request("hold");
+      server.whileHeld(
+          () -> {
+            Stream.generate(server::client).limit(100).forEach(waiting::add);
+            busy.request("hold");
+          });
+      server.whileHeld(() -> busy.request("client", "list"));
+
+      RespValue list = busy.expect("+OK\r\n+OK\r\n").read();
+      assertThat(((RespValue.Bulk) list).text().lines()).hasSize(101);
+    } finally {
+      waiting.forEach(SocketTestClient::close);
+    }
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** A test server with commands that fail, defer their replies, or send large replies. */
@@ -25,6 +26,8 @@ final class SocketTestServer implements AutoCloseable {
   private final IoEventLoopGroup group = EventLoops.create(1, "test");
   private final BlockingQueue<DeferredReply> promises = new LinkedBlockingQueue<>();
   private final BlockingQueue<PipelinedReply> open = new LinkedBlockingQueue<>();
+  private final Semaphore held = new Semaphore(0);
+  private final Semaphore released = new Semaphore(0);
   private final StandIn server;
 
   SocketTestServer() throws ListenException {
@@ -47,6 +50,14 @@ final class SocketTestServer implements AutoCloseable {
         .line("soon|-1||0 0 0||||connection|1.0.0||Answers later, and lets the next ones run")
         .line("last|-1||0 0 0||||connection|1.0.0||Answers like later, and ends the connection")
         .line("fail|-1||0 0 0||||connection|1.0.0||Fails")
+        .line("hold|-1||0 0 0||||connection|1.0.0||Blocks the event loop")
+        .on(
+            "hold",
+            call -> {
+              held.release();
+              released.acquireUninterruptibly();
+              call.reply().ok();
+            })
         .on("echo", call -> call.reply().bulk(call.args().bytes(1)))
         .on("later", call -> promises.add(call.defer()))
         .on("soon", call -> open.add(call.deferPipelined()))
@@ -61,6 +72,18 @@ final class SocketTestServer implements AutoCloseable {
             call -> {
               throw new IllegalStateException("choked on " + call.args().text(1));
             });
+  }
+
+  /** Waits until HOLD blocks the event loop, runs the action, and lets the loop continue. */
+  void whileHeld(Runnable action) throws InterruptedException {
+    try {
+      if (!held.tryAcquire(10, TimeUnit.SECONDS)) {
+        throw new AssertionError("HOLD was not run");
+      }
+      action.run();
+    } finally {
+      released.release();
+    }
   }
 
   /** The next reply that blocks its client. */
