@@ -10,8 +10,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * The directives that concern the process: its memory, logging, daemonizing, the PID file and shutdown on a
- * signal. The launcher applies most of them; this class validates them and exposes them to CONFIG.
+ * The directives that concern the process: its memory, logging, daemonizing, the PID file and
+ * shutdown on a signal. The launcher applies most of them; this class validates them and exposes
+ * them to CONFIG.
  */
 final class ProcessSettings {
 

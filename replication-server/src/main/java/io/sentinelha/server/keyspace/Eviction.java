@@ -165,10 +165,7 @@ public final class Eviction {
     if (!executor.isInScript()) {
       oomError = !evictToLimit() ? OOM : memory.used() > heapBytes ? HEAP_FULL : null;
     }
-    if (oomError == null
-        && isHeapNearlyFull
-        && growsMemory(client, command)
-        && isHeapExhausted()) {
+    if (oomError == null && isHeapNearlyFull && growsMemory(client, command) && isHeapExhausted()) {
       return HEAP_FULL;
     }
     return oomError != null && growsMemory(client, command) ? oomError : null;

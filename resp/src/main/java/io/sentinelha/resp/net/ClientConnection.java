@@ -392,7 +392,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     flushLater();
     // One command can send a message to every client. The output budget counts what is drained.
     ServerClient to = client;
-    if (to != null && server.hasManyToFlush() && to.reply().capacity() > server.maxIdleReplyBytes()) {
+    if (to != null
+        && server.hasManyToFlush()
+        && to.reply().capacity() > server.maxIdleReplyBytes()) {
       to.reply().drain();
       to.reply().release();
     }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Bounds the sum of the clients' query buffers. A client reserves a large request before the server
- * reads it. One that does not fit waits, in order of arrival, and its request stays in the
- * socket. Only if the heap is full nevertheless is the client that holds most disconnected.
+ * reads it. One that does not fit waits, in order of arrival, and its request stays in the socket.
+ * Only if the heap is full nevertheless is the client that holds most disconnected.
  */
 final class InputBudget {
 
@@ -87,7 +87,8 @@ final class InputBudget {
   void enforce() {
     boolean isOverLimit = allocated > limit || !waiting.isEmpty() || !stalled.isEmpty();
     if (isOverLimit && isHeapFull.getAsBoolean()) {
-      holders.get()
+      holders
+          .get()
           .filter(holder -> holder.heldBytes() > 0)
           .max(Comparator.comparingLong(Holder::heldBytes))
           .ifPresent(Holder::evict);

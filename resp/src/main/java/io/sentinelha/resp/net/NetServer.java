@@ -63,10 +63,10 @@ public final class NetServer {
   private final MemoryShares shares = MemoryShares.ofProcess();
   private final InputBudget input =
       new InputBudget(
-          shares.input(), () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),
+          shares.input(),
+          () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),
           () -> connections.values().stream().map(ClientConnection::reservation));
-  private final OutputBudget output =
-      new OutputBudget(shares, connections.values());
+  private final OutputBudget output = new OutputBudget(shares, connections.values());
   private byte[] readBuffer = new byte[READ_BUFFER_BYTES];
   private boolean endOfIterationScheduled;
 

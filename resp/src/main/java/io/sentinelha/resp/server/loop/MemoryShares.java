@@ -74,8 +74,8 @@ public record MemoryShares(long heap, long direct) {
   }
 
   /**
-   * The requests and replies of one event loop iteration. Their copies for the AOF, the replicas and
-   * the clients stay on the heap until it ends.
+   * The requests and replies of one event loop iteration. Their copies for the AOF, the replicas
+   * and the clients stay on the heap until it ends.
    */
   public long iteration() {
     return Math.min(heap / 64, MAX_ITERATION_BYTES);
