@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
-	sync-faults check-protocol dist chaos docs clean
+	sync-faults check-protocol dist chaos memory-stress docs clean
 .PHONY: history-check upgrade-check combined-check server-upgrade-check compare
 
 MVN ?= mvn -B
@@ -62,6 +62,10 @@ check-protocol: ## model-check the failover protocol with larger bounds than the
 chaos: ## inject random faults into containers for MINUTES (default 30) from SEED (default 1)
 	.ci/ensure-docker
 	$(MVN) package -pl it-tests -am -Dtest=SeededChaosTest -Dchaos.minutes=$(or $(MINUTES),30) -Dchaos.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false
+
+memory-stress: ## load two bundled servers in containers of MB (256) for MINUTES (15) from SEED (1); IMAGE (this build's)
+	.ci/ensure-docker
+	$(MVN) package -pl it-tests -am -Dtest=MemoryStress -Dstress.mb=$(or $(MB),256) -Dstress.seconds=$$((60 * $(or $(MINUTES),15))) -Dstress.seed=$(or $(SEED),1) -Dstress.image=$(IMAGE) -Dsurefire.failIfNoSpecifiedTests=false
 
 history-check: ## check client histories under faults; MINUTES (30), SEED (1), LEVEL (lossless), ARGS
 	bin/checker history --minutes $(or $(MINUTES),30) --seed $(or $(SEED),1) --level $(or $(LEVEL),lossless) $(ARGS)
