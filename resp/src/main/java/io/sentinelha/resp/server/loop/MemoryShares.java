@@ -1,5 +1,7 @@
 package io.sentinelha.resp.server.loop;
 
+import java.util.concurrent.atomic.AtomicReference;
+
 /**
  * How a server divides the JVM's two limits, in bytes. The launcher chooses those so that they and
  * the JVM's own overhead fit in the container or the machine.
@@ -20,8 +22,10 @@ public record MemoryShares(long heap, long direct) {
   /** The launcher repeats -XX:MaxDirectMemorySize in a property; its default is the heap's size. */
   private static final String DIRECT_PROPERTY = "sentinel.direct-memory";
 
-  private static volatile MemoryShares ofProcess =
-      new MemoryShares(HEAP_BYTES, Long.getLong(DIRECT_PROPERTY, HEAP_BYTES));
+  /** Shared by all servers of a process, as the heap is. */
+  private static final AtomicReference<MemoryShares> OF_PROCESS =
+      new AtomicReference<>(
+          new MemoryShares(HEAP_BYTES, Long.getLong(DIRECT_PROPERTY, HEAP_BYTES)));
 
   /** As much as one replica may lag by default. */
   private static final long AMPLE_OUTPUT_BYTES = 256 << 20;
@@ -30,12 +34,12 @@ public record MemoryShares(long heap, long direct) {
   private static final long MAX_ITERATION_BYTES = 8 << 20;
 
   public static MemoryShares ofProcess() {
-    return ofProcess;
+    return OF_PROCESS.get();
   }
 
   /** Call before the first server is created. The JVM's own limits stay as they are. */
   public static void lowerProcessLimit(long bytes) {
-    ofProcess = ofProcess.within(bytes);
+    OF_PROCESS.updateAndGet(shares -> shares.within(bytes));
   }
 
   /** Whether the launcher has sized the JVM so that it fits in the container or the machine. */
