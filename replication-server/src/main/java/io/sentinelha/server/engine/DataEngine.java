@@ -102,7 +102,8 @@ public final class DataEngine extends CommandServer {
     super(clock, random, scheduler, stats);
     this.stats = stats;
     this.encodingLimits = new EncodingLimits(random);
-    PagePool pages = new PagePool(MemoryShares.ofProcess().directPages());
+    MemoryShares shares = MemoryShares.ofProcess();
+    PagePool pages = new PagePool(shares.directPages(), shares.pagesAndOutput());
     this.databases = new Databases(pages, encodingLimits, random);
     clients().onClose(this::releaseClient);
     DataCommandRegistry registry = new DataCommandRegistry(this, registry());

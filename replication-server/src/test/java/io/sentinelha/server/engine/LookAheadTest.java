@@ -113,7 +113,7 @@ final class LookAheadTest {
   private static Keyspace empty() {
     return new Keyspace(
         SipHash.seeded(new SplittableRandom(1)),
-        new PagePool(Long.MAX_VALUE),
+        new PagePool(Long.MAX_VALUE, Long.MAX_VALUE),
         new EncodingLimits(new SplittableRandom(1)));
   }
 }

@@ -26,7 +26,7 @@ final class BucketTableTest {
   private final Keyspace table =
       new Keyspace(
           SipHash.seeded(new SplittableRandom(1)),
-          new PagePool(Long.MAX_VALUE),
+          new PagePool(Long.MAX_VALUE, Long.MAX_VALUE),
           new EncodingLimits(new SplittableRandom(1)));
 
   private @Nullable Object find(String key) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that arena memory tracks the dataset, and that moving or packing preserves values. */
 final class KeyspaceMemoryTest {
   private final SplittableRandom random = new SplittableRandom(1);
-  private final PagePool pages = new PagePool(Long.MAX_VALUE);
+  private final PagePool pages = new PagePool(Long.MAX_VALUE, Long.MAX_VALUE);
   private final EncodingLimits forms = new EncodingLimits(random);
   private final Keyspace keys = new Keyspace(SipHash.seeded(random), pages, forms);
 

@@ -16,7 +16,7 @@ final class PrefetchBatchTest {
   private final Keyspace keys =
       new Keyspace(
           SipHash.seeded(new SplittableRandom(1)),
-          new PagePool(Long.MAX_VALUE),
+          new PagePool(Long.MAX_VALUE, Long.MAX_VALUE),
           new EncodingLimits(new SplittableRandom(1)));
 
   @Test

@@ -1,6 +1,5 @@
 package io.sentinelha.server.store.arena;
 
-import io.sentinelha.resp.server.loop.MemoryShares;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
@@ -30,10 +29,18 @@ public final class PagePool {
 
   private final ArrayDeque<ByteBuffer> spare = new ArrayDeque<>();
   private final long directLimit;
+  private final long processLimit;
   private long allocatedBytes;
 
-  public PagePool(long directLimit) {
+  /**
+   * Creates an empty pool.
+   *
+   * @param directLimit the direct memory that the pages may take
+   * @param processLimit the direct memory of the process above which they take no more
+   */
+  public PagePool(long directLimit, long processLimit) {
     this.directLimit = directLimit;
+    this.processLimit = processLimit;
   }
 
   /** Bytes of off-heap pages, spare pages included. */
@@ -56,7 +63,7 @@ public final class PagePool {
   /** Unsent output can take the part of direct memory that the pages have not used yet. */
   private boolean fitsOffHeap(int bytes) {
     return allocatedBytes() + bytes <= directLimit
-        && DIRECT.getMemoryUsed() + bytes <= MemoryShares.ofProcess().pagesAndOutput();
+        && DIRECT.getMemoryUsed() + bytes <= processLimit;
   }
 
   /** The caller must drop its reference: reading a freed page crashes the JVM. */
