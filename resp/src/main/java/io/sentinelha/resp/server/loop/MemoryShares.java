@@ -1,5 +1,6 @@
 package io.sentinelha.resp.server.loop;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -34,7 +35,7 @@ public record MemoryShares(long heap, long direct) {
   private static final long MAX_ITERATION_BYTES = 8 << 20;
 
   public static MemoryShares ofProcess() {
-    return OF_PROCESS.get();
+    return Objects.requireNonNull(OF_PROCESS.get());
   }
 
   /** Call before the first server is created. The JVM's own limits stay as they are. */
