@@ -3,8 +3,6 @@ package io.sentinelha.resp.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -45,14 +43,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Producers that can wait, such as replication, pause while this much output is pending. */
   private static final int HIGH_WATER_BYTES = 1 << 20;
 
-  /** Further output bypasses Netty's pool, which would keep memory that the data needs later. */
-  private static final long MAX_POOLED_BYTES = Runtime.getRuntime().maxMemory() / 32;
-
-  /** A larger reply buffer is returned to the pool after each flush. */
-  private static final int MAX_RETAINED_REPLY_BYTES = 4 << 10;
-
   /** One read of this size per iteration, so that a pipelining client does not delay others. */
-  private static final int READ_BYTES = 16 << 10;
+  static final int READ_BYTES = 16 << 10;
 
   private static final int READS_OF_LARGE_REQUEST = 16;
 
@@ -79,13 +71,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Whether it has exceeded its output buffer limit and is being closed. */
   private boolean overLimit;
 
-  private final QueryBuffer queryBuffer = new QueryBuffer();
-  private final InputReservation reservation = new InputReservation();
+  private final QueryBuffer queryBuffer;
+  private final InputReservation reservation;
   private long softSinceMillis;
 
   ClientConnection(NetServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
+    this.queryBuffer = new QueryBuffer(server.input());
+    this.reservation = new InputReservation(server.input(), this);
     channel.config().setRecvByteBufAllocator(reads);
   }
 
@@ -135,6 +129,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     } finally {
       in.release();
     }
+    server.flushIfIterationIsFull();
   }
 
   private void receive(ServerClient from, ByteBuf in) {
@@ -173,7 +168,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     queryBuffer.moveTo(shared, buffers());
     in.readBytes(shared, before, length);
     int rest = run(from, shared, 0, end);
-    boolean mayGrow = reservation.update(rest > 0, end - rest);
+    boolean mayGrow = reserveInput(rest > 0, end - rest);
     if (rest < end) {
       int capacity = mayGrow ? Math.min(reader.expectedBytes(), NetServer.READ_BUFFER_BYTES) : 0;
       queryBuffer.copyFrom(shared, rest, end, capacity, buffers());
@@ -181,67 +176,36 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
   }
 
-  /** This connection's part in the {@link InputBudget}. */
-  private final class InputReservation implements InputBudget.Holder {
+  /** The bytes that a disconnection would free now. */
+  long heldInputBytes() {
+    return isInTask ? 0 : queryBuffer.length(); // A script may be running from that buffer.
+  }
 
-    private boolean isKnown;
-    private boolean isWaiting;
-
-    /**
-     * Reserves what the buffer holds and its next request needs; returns whether it may read on.
-     * After each request that has run, a client queues again, behind the others.
-     */
-    boolean update(boolean hasRunRequests, int buffered) {
-      if (hasRunRequests || buffered == 0) {
-        release();
-      }
-      int needed = buffered == 0 ? 0 : Math.max(buffered, reader.expectedBytes());
-      if (needed > READ_BYTES) {
-        isKnown = true;
-        isWaiting = !server.input().reserve(this, needed);
-        if (isWaiting) {
-          channel.config().setAutoRead(false);
-        }
-      }
-      return !isWaiting;
-    }
-
-    void release() {
-      if (isKnown) {
-        isKnown = false;
-        server.input().release(this);
-      }
-    }
-
-    @Override
-    public long heldBytes() {
-      return isInTask ? 0 : queryBuffer.length(); // A script may be running from that buffer.
-    }
-
-    @Override
-    public void resumeReading() {
-      isWaiting = false;
-      readIfAllowed();
-    }
-
-    @Override
-    public void evict() {
-      if (client != null) {
-        rejectForMemory(client);
-      }
+  void evictForInput() {
+    if (client != null) {
+      rejectForMemory(client);
     }
   }
 
-  private void readIfAllowed() {
+  /** Returns whether the client may read on. */
+  private boolean reserveInput(boolean hasRunRequests, int buffered) {
+    boolean mayRead = reservation.update(hasRunRequests, buffered, reader.expectedBytes());
+    if (!mayRead) {
+      channel.config().setAutoRead(false);
+    }
+    return mayRead;
+  }
+
+  void readIfAllowed() {
     if (client != null && !client.isClosing()) {
       channel
           .config()
-          .setAutoRead(!reservation.isWaiting && (!congested || server.settings().readsAhead));
+          .setAutoRead(!reservation.isWaiting() && (!congested || server.settings().readsAhead));
     }
   }
 
-  boolean awaitsMemory() {
-    return reservation.isWaiting;
+  InputReservation reservation() {
+    return reservation;
   }
 
   private void rejectForMemory(ServerClient from) {
@@ -256,7 +220,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       server.closeLater(this);
     } else {
       from.reply().error(CommandError.HEAP_EXHAUSTED.bytes());
-      scheduleFlush();
+      flushLater();
     }
     from.closeAfterReply();
   }
@@ -265,7 +229,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     int start = queryBuffer.from();
     int ranTo = run(from, queryBuffer.bytes(), start, queryBuffer.to());
     queryBuffer.consumeTo(ranTo, buffers());
-    reservation.update(ranTo > start, queryBuffer.length());
+    reserveInput(ranTo > start, queryBuffer.length());
   }
 
   private BufferPool buffers() {
@@ -312,8 +276,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       at = end;
     }
     reader.releaseBuffer();
+    server.countUnflushed((long) at - start + from.reply().pending());
     if (from.reply().pending() > 0) {
-      scheduleFlush();
+      flushLater();
     }
     server.scheduleEndOfIteration(); // A command without a reply may still have written data.
     return from.isClosing() ? end : at;
@@ -369,7 +334,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     if (congested && channel.isWritable()) {
       congested = false;
-      channel.config().setAutoRead(!reservation.isWaiting);
+      channel.config().setAutoRead(!reservation.isWaiting());
       resume();
     }
   }
@@ -389,24 +354,20 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void write(byte[] bytes, int from, int length) {
-    server.output().beforeOutput(length);
-    if (!channel.isOpen() || overLimit) {
+    if (acceptsOutput()) {
+      server.output().beforeOutput(this, length);
+    }
+    if (!acceptsOutput()) {
       return; // A single reply may exceed the limit; do not buffer the rest.
     }
-    try {
-      ByteBufAllocator allocator =
-          pendingBytes + length > MAX_POOLED_BYTES
-              ? UnpooledByteBufAllocator.DEFAULT
-              : channel.alloc();
-      pending.add(allocator.directBuffer(length).writeBytes(bytes, from, length));
-    } catch (OutOfMemoryError noDirectMemory) {
-      // Messages cannot be refused as replies can, and the command that sends one must finish.
-      closeForMemory();
-      return;
-    }
+    pending.add(server.output().allocate(length, pendingBytes).writeBytes(bytes, from, length));
     pendingBytes += length;
-    scheduleFlush();
+    flushLater();
     checkLimit();
+  }
+
+  private boolean acceptsOutput() {
+    return channel.isOpen() && !overLimit;
   }
 
   @Override
@@ -428,6 +389,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void scheduleFlush() {
+    flushLater();
+    // One command can send a message to every client. The output budget counts what is drained.
+    ServerClient to = client;
+    if (to != null
+        && server.hasManyToFlush()
+        && to.reply().capacity() > server.maxIdleReplyBytes()) {
+      to.reply().drain();
+      to.reply().release();
+    }
+  }
+
+  private void flushLater() {
     if (!flushScheduled) {
       flushScheduled = true;
       server.scheduleFlush(this);
@@ -491,7 +464,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     ReplyBuffer reply = to.reply();
     reply.drain();
     flushScheduled = false;
-    if (reply.capacity() > MAX_RETAINED_REPLY_BYTES) {
+    if (reply.capacity() > server.maxIdleReplyBytes()) {
       reply.release();
     }
     if (!pending.isEmpty()) {
@@ -546,21 +519,26 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
   }
 
+  /** Frees the output at once. Netty reports the end of the connection in a later task. */
   void closeForMemory() {
+    if (overLimit && !channel.isOpen()) {
+      return;
+    }
     log.warn(
         "closing client {}: its unread output does not fit in memory; give the server more",
         remote());
     closeOverLimit();
+    channel.unsafe().close(channel.newPromise()); // A TLS handler would first wait for a flush.
   }
 
   boolean isReplica() {
     return client != null && client.replicaFeed() != null;
   }
 
-  /** The output in direct memory; 0 once the connection is being closed for its size. */
+  /** The output in direct memory. */
   long queuedOutputBytes() {
     ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
-    return overLimit ? 0 : pendingBytes + (queued == null ? 0 : queued.totalPendingWriteBytes());
+    return pendingBytes + (queued == null ? 0 : queued.totalPendingWriteBytes());
   }
 
   private void closeOverLimit() {
@@ -574,7 +552,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void closeAfterReply() {
-    scheduleFlush();
+    flushLater();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.sentinelha.server.store.arena;
 
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -19,12 +21,26 @@ public final class PagePool {
 
   private static final Consumer<ByteBuffer> FREE = freeing();
 
+  private static final BufferPoolMXBean DIRECT =
+      ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+          .filter(pool -> pool.getName().equals("direct"))
+          .findFirst()
+          .orElseThrow();
+
   private final ArrayDeque<ByteBuffer> spare = new ArrayDeque<>();
   private final long directLimit;
+  private final long processLimit;
   private long allocatedBytes;
 
-  public PagePool(long directLimit) {
+  /**
+   * Creates an empty pool.
+   *
+   * @param directLimit the direct memory that the pages may take
+   * @param processLimit the direct memory of the process above which they take no more
+   */
+  public PagePool(long directLimit, long processLimit) {
     this.directLimit = directLimit;
+    this.processLimit = processLimit;
   }
 
   /** Bytes of off-heap pages, spare pages included. */
@@ -32,16 +48,22 @@ public final class PagePool {
     return allocatedBytes;
   }
 
-  /** The page may hold old data. Throws {@link OutOfMemoryError} at the direct memory limit. */
+  /** The page may hold old data. */
   ByteBuffer take(int bytes) {
     ByteBuffer page = bytes == BYTES ? nextSpare() : null;
-    if (page == null && allocatedBytes() + bytes > directLimit) {
+    if (page == null && !fitsOffHeap(bytes)) {
       page = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     } else if (page == null) {
       page = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
       count(bytes);
     }
     return page;
+  }
+
+  /** Unsent output can take the part of direct memory that the pages have not used yet. */
+  private boolean fitsOffHeap(int bytes) {
+    return allocatedBytes() + bytes <= directLimit
+        && DIRECT.getMemoryUsed() + bytes <= processLimit;
   }
 
   /** The caller must drop its reference: reading a freed page crashes the JVM. */
