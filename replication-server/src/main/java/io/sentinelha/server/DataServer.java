@@ -94,6 +94,7 @@ public final class DataServer implements AutoCloseable {
       NetworkSettings sockets = new NetworkSettings();
       ProcessSettings process = new ProcessSettings(onLogLevel);
       Persistence persistence = new Persistence(snapshots, syncs);
+      persistence.fileSystem(config.fileSystem());
       Replication replication = new Replication(persistence);
       DataEngine engine =
           engine(NetServer.scheduler(group), sockets, process, replication, persistence);

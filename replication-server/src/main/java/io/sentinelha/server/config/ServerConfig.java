@@ -7,6 +7,8 @@ import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.DataServerDirectives;
 import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class ServerConfig {
   private final ServerConfigReader lines = new ServerConfigReader(this::add, problems);
 
   private ConfigStore store = ConfigStore.NONE;
+  private FileSystem fileSystem = FileSystems.getDefault();
 
   private ServerConfig() {}
 
@@ -120,6 +123,16 @@ public final class ServerConfig {
     String line = String.join(" ", words).toLowerCase(Locale.ROOT);
     statements.add(
         new ServerConfigLine(origin, name, EQUIVALENT_VALUES.getOrDefault(line, values)));
+  }
+
+  /** Makes the server use its data directory through a wrapper of the default file system. */
+  public ServerConfig withFileSystem(FileSystem wrapper) {
+    fileSystem = wrapper;
+    return this;
+  }
+
+  public FileSystem fileSystem() {
+    return fileSystem;
   }
 
   public ConfigStore store() {

@@ -23,6 +23,7 @@ import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import io.sentinelha.server.rdb.RdbVersion;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -129,6 +130,11 @@ public final class Persistence implements CommandFamily {
     Runnable updateDiskGuard = () -> disk.set(saves.hasFailed() || aof.file() != null);
     saves.onChange(updateDiskGuard);
     aof.onChange(updateDiskGuard);
+  }
+
+  /** Sets the file system through which the data directory is used. Call before {@link #open}. */
+  public void fileSystem(FileSystem fileSystem) {
+    settings.fileSystem(fileSystem);
   }
 
   private Parts parts() {

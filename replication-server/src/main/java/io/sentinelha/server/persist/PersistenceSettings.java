@@ -7,6 +7,8 @@ import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.persist.load.AofCommandLoader;
 import io.sentinelha.server.persist.snapshot.KeyDelay;
 import io.sentinelha.server.rdb.RdbVersion;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -36,6 +38,12 @@ final class PersistenceSettings {
   final BoolSetting loadIncomplete = new BoolSetting(AofCommandLoader.ALLOW_GAPS, false);
   final BoolSetting noSyncOnRewrite = new BoolSetting("no-appendfsync-on-rewrite", false);
   final BoolSetting aofIncrementalFsync = new BoolSetting("aof-rewrite-incremental-fsync", true);
+
+  private FileSystem fileSystem = FileSystems.getDefault();
+
+  void fileSystem(FileSystem other) {
+    fileSystem = other;
+  }
 
   void register(DataCommandRegistry registry) {
     KeyDelay.register(registry);
@@ -82,7 +90,7 @@ final class PersistenceSettings {
   }
 
   Path directory() {
-    return Path.of(dir.value());
+    return fileSystem.getPath(dir.value());
   }
 
   Path rdbFile() {
