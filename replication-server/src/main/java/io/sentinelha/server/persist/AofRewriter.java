@@ -94,7 +94,10 @@ final class AofRewriter {
       last = increments.get(increments.size() - 1);
     }
     IncrementalAofFile file = IncrementalAofFile.open(files.path(last.name()));
-    if (!manifest.equals(files.manifest())) {
+    if (manifest.equals(files.manifest())) {
+      // If the last process was killed before it synced the manifest, a power loss would undo it.
+      AtomicFileOutput.syncDirectory(settings.appendDirectory());
+    } else {
       files.write(manifest);
     }
     files.deleteHistory();
