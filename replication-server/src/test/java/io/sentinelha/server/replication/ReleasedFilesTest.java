@@ -103,6 +103,31 @@ final class ReleasedFilesTest {
     }
   }
 
+  /** A lossless group of release 1.0.0 was killed, one replica before the write of "late". */
+  @ParameterizedTest
+  @ValueSource(strings = {"master", "replica"})
+  void aReleasedGroupElectsAServerWithEveryWrite(String survivor) throws Exception {
+    try (ManagedGroup group = new ManagedGroup(folder)) {
+      ReplicationTestNode stale = startReleasedMember(group, "stale");
+      ReplicationTestNode current = startReleasedMember(group, survivor);
+      assertThat(group.promise(stale).setWithoutQuorum()).isPresent();
+      assertThat(group.promise(stale, current).isUpToDate(ManagedGroup.report(stale))).isFalse();
+
+      group.elect(current, stale);
+
+      ManagedGroup.assertConfirms(current);
+      assertThat(stale.line("EXISTS early late")).isEqualTo(":2\r\n");
+      assertThat(group.viewFile(stale)).content().startsWith("format 2");
+    }
+  }
+
+  private static ReplicationTestNode startReleasedMember(ManagedGroup group, String name)
+      throws Exception {
+    int port = FreePorts.next();
+    copy("1.0.0/group/released/" + name, group.directory(port));
+    return group.start(port, ManagedGroup.DURABLE);
+  }
+
   /** Release 1.0.0 stored no history between a change of the replication ID and the next term. */
   @ParameterizedTest
   @CsvSource({"782, 1, 4204973311/1.1713260365.782", "99999, 0, 0/0.0.0"})
