@@ -45,9 +45,13 @@ final class ManagedGroup implements AutoCloseable {
   }
 
   ReplicationTestNode start(int port, String directives) throws Exception {
+    return start(port, directory(port), directives);
+  }
+
+  ReplicationTestNode start(int port, Path directory, String directives) throws Exception {
     String all = "--repl-ping-replica-period 3600 " + directives;
     ReplicationTestNode node =
-        ReplicationTestNode.bundled(port, directory(port), all.strip().split(" ", -1));
+        ReplicationTestNode.bundled(port, directory, all.strip().split(" ", -1));
     running.add(node);
     until(() -> node.info("loading").equals("0"));
     return node;

@@ -57,13 +57,16 @@ public final class ReplicationTestNode implements AutoCloseable {
                 "--repl-diskless-sync-delay",
                 "0"));
     all.addAll(List.of(directives));
-    return bundled(port, all);
+    return bundled(port, ServerConfig.of(all).withFileSystem(folder.getFileSystem()));
   }
 
   /** Starts a bundled server with this command line, which must name the port. */
   static ReplicationTestNode bundled(int port, List<String> all) throws Exception {
-    return new ReplicationTestNode(
-        DataServer.start(ServerConfig.of(all), status -> {})::close, port);
+    return bundled(port, ServerConfig.of(all));
+  }
+
+  private static ReplicationTestNode bundled(int port, ServerConfig config) throws Exception {
+    return new ReplicationTestNode(DataServer.start(config, status -> {})::close, port);
   }
 
   /** Starts a redis-server in this directory. */
