@@ -44,7 +44,8 @@ public final class CheckerCommand {
     RANDOM,
     SPLIT_BRAIN,
     STALE_REPLICA,
-    HIDDEN_MASTER
+    HIDDEN_MASTER,
+    MEMBER_FAULTS
   }
 
   enum ServerKind {
@@ -90,7 +91,7 @@ public final class CheckerCommand {
       @Option(
               names = "--schedule",
               defaultValue = "random",
-              description = "random, split-brain, stale-replica or hidden-master.")
+              description = "random, split-brain, stale-replica, hidden-master or member-faults.")
           ScheduleName name,
       @Option(
               names = "--minutes",
@@ -119,6 +120,9 @@ public final class CheckerCommand {
     requireUsage(
         !proxies || (!redis && level == ConsistencyLevel.LOSSLESS),
         "--proxies cannot be combined with --redis or --level linearizable");
+    requireUsage(
+        name != ScheduleName.MEMBER_FAULTS || !(redis || proxies),
+        "--schedule member-faults needs bundled servers: omit --redis and --proxies");
     Implementation direct = redis ? new StockRedis() : release(launcher);
     GroupSpec spec =
         new GroupSpec(
@@ -134,6 +138,7 @@ public final class CheckerCommand {
           case SPLIT_BRAIN -> ScriptedSchedules::splitBrain;
           case STALE_REPLICA -> ScriptedSchedules::staleReplica;
           case HIDDEN_MASTER -> ScriptedSchedules::hiddenMaster;
+          case MEMBER_FAULTS -> ScriptedSchedules::memberFaults;
         };
     String title =
         "%s, %s, %s"

@@ -50,11 +50,14 @@ final class FaultInjector implements AutoCloseable {
     return new FaultInjector(run, failoverWait(run), spared);
   }
 
-  private static Duration failoverWait(CheckerRun run) {
+  static Duration failoverWait(CheckerRun run) {
     return run.spec().downAfter().plus(FAILOVER_ALLOWANCE);
   }
 
-  /** Compound and simple rounds in turns, until the time is up. */
+  /**
+   * Compound and simple rounds in turns, until the time is up. On bundled servers, a {@link
+   * MemberFault} follows each pair.
+   */
   static FaultSchedule randomSchedule(long seed, Duration length) {
     return run -> {
       Random random = new Random(seed);
@@ -64,6 +67,9 @@ final class FaultInjector implements AutoCloseable {
           run.report("round " + number);
           injector.execute(
               number % 2 == 0 ? FaultRound.drawSimple(random) : FaultRound.drawCompound(random));
+          if (number % 2 == 0 && run.spec().implementation() instanceof Implementation.SentinelHa) {
+            MemberFaultInjector.execute(run, MemberFault.draw(random));
+          }
         }
       }
     };

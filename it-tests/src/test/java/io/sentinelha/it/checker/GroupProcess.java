@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +42,7 @@ final class GroupProcess {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final NamespaceNetwork network;
-  private final NamespaceNetwork.Host host;
+  private volatile NamespaceNetwork.Host host;
   private final Kind kind;
   private final int index;
   private final Deployment deployment;
@@ -170,6 +173,38 @@ final class GroupProcess {
     }
     lines.addAll(directives);
     Files.write(conf(), lines);
+  }
+
+  /** Adds a line to its configuration, for the next start. */
+  void addDirective(String line) throws IOException {
+    Files.write(conf(), List.of(line), StandardOpenOption.APPEND);
+  }
+
+  /** Gives a stopped process another address. */
+  void moveTo(NamespaceNetwork.Host other) {
+    keepIdle(null);
+    host = other;
+  }
+
+  /** Deletes the data directory of a stopped server, except for its configuration and logs. */
+  void eraseDisk() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        if (!file.getFileName().toString().startsWith(name)) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  /** A field of INFO, or an empty string if it is absent. */
+  String info(String field) throws IOException {
+    return RespClient.text(call("INFO"))
+        .lines()
+        .filter(line -> line.startsWith(field + ":"))
+        .map(line -> line.substring(field.length() + 1))
+        .findFirst()
+        .orElse("");
   }
 
   private Path conf() {

@@ -45,6 +45,9 @@ final class NamespaceGroup implements AutoCloseable {
   private final List<GroupProcess> supervisors = new CopyOnWriteArrayList<>();
   private final List<GroupProcess> proxies = new CopyOnWriteArrayList<>();
 
+  /** The hosts that servers have left, oldest first. */
+  private final List<NamespaceNetwork.Host> vacated = new CopyOnWriteArrayList<>();
+
   /** Namespaces outlive the JVM, so they must also be removed when the operator interrupts it. */
   private final Thread shutdownHook = new Thread(this::destroy);
 
@@ -120,8 +123,7 @@ final class NamespaceGroup implements AutoCloseable {
     return List.copyOf(proxies);
   }
 
-  private static void startAll(List<GroupProcess> processes)
-      throws IOException, InterruptedException {
+  static void startAll(List<GroupProcess> processes) throws IOException, InterruptedException {
     for (GroupProcess process : processes) {
       process.start();
     }
@@ -157,6 +159,13 @@ final class NamespaceGroup implements AutoCloseable {
 
   Optional<GroupProcess> serverAt(String address) {
     return servers.stream().filter(server -> server.address().equals(address)).findFirst();
+  }
+
+  /** Gives a stopped server an address that no other has. Later moves reuse vacated addresses. */
+  void moveToFreeAddress(GroupProcess server) throws IOException, InterruptedException {
+    NamespaceNetwork.Host free = vacated.size() < SIZE ? network.addHost() : vacated.remove(0);
+    vacated.add(server.host());
+    server.moveTo(free);
   }
 
   PacketFilter filter() {
@@ -214,22 +223,23 @@ final class NamespaceGroup implements AutoCloseable {
     }
     String others = Integer.toString(SIZE - 1);
     Map<String, String> expected =
-        Map.of(
-            "ip",
-            master.get().address(),
-            "flags",
-            "master",
-            "num-slaves",
-            Integer.toString(servers.size() - 1),
-            "num-other-sentinels",
-            others);
+        Map.of("ip", master.get().address(), "flags", "master", "num-other-sentinels", others);
     for (GroupProcess supervisor : supervisors) {
       Map<String, String> view = RespClient.toMap(supervisor.call("SENTINEL", "MASTER", NAME));
-      if (!view.entrySet().containsAll(expected.entrySet())) {
+      if (!view.entrySet().containsAll(expected.entrySet())
+          || countReplicas(supervisor) != servers.size() - 1) {
         return false;
       }
     }
     return true;
+  }
+
+  /** A supervisor keeps listing a replica at a vacated address, which does not count here. */
+  private long countReplicas(GroupProcess supervisor) throws IOException {
+    return RespClient.elements(supervisor.call("SENTINEL", "SLAVES", NAME)).stream()
+        .map(replica -> RespClient.toMap(replica).get("ip"))
+        .filter(ip -> vacated.stream().noneMatch(host -> host.inside().equals(ip)))
+        .count();
   }
 
   private boolean allReplicateFrom(GroupProcess master) throws IOException {

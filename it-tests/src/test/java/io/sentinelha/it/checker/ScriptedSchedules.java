@@ -18,6 +18,15 @@ final class ScriptedSchedules {
 
   private ScriptedSchedules() {}
 
+  /** Each kind of {@link MemberFault}, of a replica and of the master. */
+  static void memberFaults(CheckerRun run) throws IOException, InterruptedException {
+    for (boolean hitsMaster : List.of(false, true)) {
+      for (MemberFault.Kind kind : MemberFault.Kind.values()) {
+        MemberFaultInjector.execute(run, new MemberFault(kind, hitsMaster, true, 0));
+      }
+    }
+  }
+
   /**
    * Partitions the master and one supervisor from the rest until a new master acknowledges writes.
    * With asynchronous replication, the old master acknowledges writes that the heal discards.
