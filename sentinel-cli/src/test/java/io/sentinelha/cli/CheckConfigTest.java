@@ -249,6 +249,14 @@ final class CheckConfigTest {
     assertThat(outcome.status()).isEqualTo(status);
   }
 
+  @ParameterizedTest
+  @CsvSource({"server.conf", "compose/server.conf"})
+  void theSamplesOfAServerAreValid(String file) {
+    CliResult outcome = CliResult.of("check-config", "../deploy/" + file);
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.out()).contains("configures a data server");
+  }
+
   @Test
   void theSampleOfAProxyIsSummarized() {
     CliResult outcome = CliResult.of("check-config", "../deploy/proxy.conf");

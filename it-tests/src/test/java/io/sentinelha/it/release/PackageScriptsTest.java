@@ -29,10 +29,12 @@ final class PackageScriptsTest {
     assertThat(calls.lines().filter(call -> call.matches("(systemctl|deb-systemd-invoke) .*")))
         .containsExactly(
             "deb-systemd-invoke stop sentinel-ha-proxy.service",
+            "deb-systemd-invoke stop sentinel-ha-server.service",
             "deb-systemd-invoke stop sentinel-ha.service",
             "systemctl daemon-reload",
             "systemctl daemon-reload",
             "deb-systemd-invoke restart sentinel-ha.service",
+            "deb-systemd-invoke restart sentinel-ha-server.service",
             "deb-systemd-invoke restart sentinel-ha-proxy.service");
   }
 
