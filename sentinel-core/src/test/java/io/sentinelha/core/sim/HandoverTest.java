@@ -168,4 +168,22 @@ final class HandoverTest {
 
     world.runUntil("it is the master", () -> world.allAgreeOn(world.data(2)), 1_000);
   }
+
+  @Test
+  void aPromotionIsUndoneIfThePauseExpiredWhileTheLeaderWasStalled() {
+    SimulationRun world = busy(1);
+    SimulatedSupervisor leader = world.supervisor(1);
+    requestHandover(world);
+    while (world.data(2).promotions + world.data(3).promotions == 0) {
+      world.run(1);
+    }
+
+    leader.pause();
+    world.run(1_500);
+    leader.resume();
+    world.run(5_000);
+
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
+    assertThat(acknowledged).allMatch(world.data(1).data()::contains);
+  }
 }
