@@ -62,6 +62,11 @@ final class LosslessReportsTest {
   }
 
   @Test
+  void theFirstViewIsNotRecordedAsProofThatNothingWasLost() {
+    assertThat(leadersLastRecord().reason()).contains("no replica set that could prove it");
+  }
+
+  @Test
   void noReplicaIsRecordedAsChosenIfTheMasterIsKept() {
     assertThat(leadersLastRecord().verdicts())
         .extracting(Account.Verdict::judgement)

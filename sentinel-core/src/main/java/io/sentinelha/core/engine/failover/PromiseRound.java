@@ -344,6 +344,9 @@ public final class PromiseRound {
     Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
       ReplicaPromotion.warnUnsafe(ctx, master, chosen, witnesses.found, witnesses.needed);
+    } else if (fencing != Fencing.PROMISES || stage.known().isEmpty()) {
+      master.observer.assessed(
+          "no lost write is known, but the servers had stored no replica set that could prove it");
     } else if (view.sets().stream()
         .allMatch(set -> change.witnessesIn(set) >= set.promiseQuorum())) {
       master.observer.assessed(
