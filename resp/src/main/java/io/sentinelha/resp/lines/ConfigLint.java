@@ -12,6 +12,10 @@ import java.util.regex.Pattern;
  */
 public final class ConfigLint {
 
+  /** The warning for a file with secrets, worded to follow its name. */
+  public static final String WORLD_READABLE =
+      "contains passwords and is world-readable: run chmod 600 on it";
+
   private static final String TYPOGRAPHIC_QUOTES =
       "\u201c\u201d\u201e\u201f\u2018\u2019\u00ab\u00bb";
 
@@ -42,6 +46,11 @@ public final class ConfigLint {
     return UNFILLED.matcher(value).matches()
         ? Optional.of("has a value that looks like an unexpanded variable")
         : Optional.empty();
+  }
+
+  /** The warning for a directive that the same file sets again at {@code place}. */
+  public static String overriddenAt(String place) {
+    return "has no effect: " + place + " overrides it";
   }
 
   /** Explains an unknown directive name that contains '=' or an invisible character. */

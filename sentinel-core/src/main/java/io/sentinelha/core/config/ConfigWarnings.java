@@ -4,6 +4,7 @@ import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,9 +40,7 @@ final class ConfigWarnings {
     try {
       Path file = sources.file();
       if (checks.hasSecrets() && sources.files().isReadableByAll(file)) {
-        result.warnings.add(
-            Problem.ofFile(
-                sources.name(), "contains passwords and is world-readable: run chmod 600 on it"));
+        result.warnings.add(Problem.ofFile(sources.name(), ConfigLint.WORLD_READABLE));
       }
       if (!sources.isReadOnly() && sources.files().isMountPoint(file)) {
         result.warnings.add(

@@ -276,7 +276,7 @@ final class DirectiveInterpreter {
           before,
           directive.name(),
           Optional.empty(),
-          "has no effect: " + statement.origin() + " overrides it");
+          ConfigLint.overriddenAt(statement.origin().toString()));
     }
   }
 }

@@ -2,15 +2,11 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.file.FileOps;
-import io.sentinelha.resp.lines.ConfigLines;
-import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.IncludeGlob;
-import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.InvalidValueException;
-import io.sentinelha.resp.lines.IoReason;
+import io.sentinelha.resp.lines.StatementReader;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,9 +24,7 @@ import java.util.Set;
  * Errors in a file that was included after the start are attributed to its {@code include} line,
  * which a save can comment out.
  */
-final class IncludeExpander {
-
-  private static final int MAX_INCLUDED_BYTES = 16 << 20;
+final class IncludeExpander implements StatementReader.Source {
 
   private final FileOps files;
   private final Path start;
@@ -53,90 +47,94 @@ final class IncludeExpander {
   ExpandedConfig expand(
       String name, List<String> main, boolean fixed, List<ExtraLines> appendices) {
     Run run = new Run();
-    run.reader.read(
-        start.resolve(name),
-        main,
-        (number, line) -> {
-          run.responsibleLine = fixed ? ConfigStatement.EXTERNAL : number - 1;
-          run.line(new Origin(name, number), run.responsibleLine, line);
-        });
-    run.responsibleLine = ConfigStatement.EXTERNAL;
+    run.isRewritable = !fixed;
+    run.reader.read(start.resolve(name), name, main);
+    run.isRewritable = false;
     for (ExtraLines appendix : appendices) {
       for (int i = 0; i < appendix.lines().size(); i++) {
-        Origin origin = new Origin(appendix.name(), appendix.numbered() ? i + 1 : 0);
-        run.line(origin, ConfigStatement.EXTERNAL, appendix.lines().get(i));
+        int number = appendix.numbered() ? i + 1 : 0;
+        run.reader.readLine(appendix.name(), number, appendix.lines().get(i));
       }
     }
     started = true;
     return new ExpandedConfig(run.statements, run.faults, run.directory);
   }
 
+  @Override
+  public List<String> matches(Path base, String pattern) {
+    return matches.computeIfAbsent(base + "\n" + pattern, key -> IncludeGlob.expand(base, pattern));
+  }
+
+  @Override
+  public List<String> lines(Path file) throws IOException {
+    List<String> lines = contents.get(file);
+    if (lines == null) {
+      lines = files.readLines(file);
+      contents.put(file, lines);
+      if (started) {
+        includedAfterStart.add(file);
+      }
+    }
+    return lines;
+  }
+
   /** One pass over all lines. */
-  private final class Run {
+  private final class Run implements StatementReader.Listener {
     private final List<ConfigStatement> statements = new ArrayList<>();
     private final List<ExpandedConfig.Fault> faults = new ArrayList<>();
-    private final IncludeReader reader = new IncludeReader(MAX_INCLUDED_BYTES);
+    private final StatementReader reader =
+        new StatementReader(IncludeExpander.this, TextValidator.MAX_VALUE_BYTES, this);
     private Path directory = start;
-
+    private boolean isRewritable;
     private int position;
-    private int responsibleLine;
 
-    void line(Origin origin, int mainLine, String line) {
-      position++;
-      if (ConfigLines.isBlankOrComment(line)) {
-        return;
-      }
-      Optional<List<String>> words = ConfigTokens.split(line);
-      String fault = fault(line, words);
-      if (!fault.isEmpty()) {
-        report(Problem.ofLine(origin, fault));
-        return;
-      }
-      List<String> all = words.orElseThrow();
-      String name = ConfigTokens.lowerCase(all.get(0));
-      ConfigStatement statement =
-          new ConfigStatement(
-              position, origin, mainLine, responsibleLine, name, all.subList(1, all.size()));
-      statements.add(statement);
-      applyIncludeOrDir(statement);
-    }
+    /** The line of the main file that is being read, or whose include is. */
+    private int mainLine;
 
-    private String fault(String line, Optional<List<String>> words) {
-      if (line.indexOf('\0') >= 0) {
-        return "contains a NUL byte: this is not a text file";
-      }
-      if (words.isEmpty()) {
-        return "has unbalanced quotes";
-      }
-      boolean tooLong =
-          words.get().stream().anyMatch(word -> word.length() > TextValidator.MAX_VALUE_BYTES);
-      return tooLong
-          ? "has an argument of more than " + TextValidator.MAX_VALUE_BYTES + " bytes"
-          : "";
-    }
-
-    /** Executes {@code include} and {@code dir}, which affect how later lines are read. */
-    private void applyIncludeOrDir(ConfigStatement statement) {
+    @Override
+    public void onStatement(String file, int line, String name, List<String> arguments) {
+      advanceTo(line);
+      Origin origin = new Origin(file, line);
+      int ownLine = reader.openIncludes().isEmpty() ? mainLine : ConfigStatement.EXTERNAL;
+      statements.add(
+          new ConfigStatement(position, origin, ownLine, responsibleLine(), name, arguments));
       try {
-        if (statement.name().equals("include")) {
-          include(new DirectiveArguments(statement.arguments()));
-        } else if (statement.name().equals("dir")) {
-          changeDirectory(new DirectiveArguments(statement.arguments()));
+        if (name.equals("include")) {
+          include(new DirectiveArguments(arguments));
+        } else if (name.equals("dir")) {
+          changeDirectory(new DirectiveArguments(arguments));
         }
       } catch (InvalidValueException e) {
-        report(
-            new Problem(
-                statement.origin(), statement.name(), Optional.empty(), e.rule(), e.value()));
+        report(new Problem(origin, name, Optional.empty(), e.rule(), e.value()));
       }
+    }
+
+    @Override
+    public void onInvalidLine(String file, int line, String rule) {
+      advanceTo(line);
+      report(Problem.ofLine(new Origin(file, line), rule));
+    }
+
+    private void advanceTo(int line) {
+      position++;
+      if (reader.openIncludes().isEmpty()) {
+        mainLine = isRewritable ? line - 1 : ConfigStatement.EXTERNAL;
+      }
+    }
+
+    private int responsibleLine() {
+      return includedAfterStart.containsAll(reader.openIncludes())
+          ? mainLine
+          : ConfigStatement.EXTERNAL;
     }
 
     private void report(Problem problem) {
-      faults.add(new ExpandedConfig.Fault(position, responsibleLine, problem));
+      faults.add(new ExpandedConfig.Fault(position, responsibleLine(), problem));
     }
 
     private void changeDirectory(DirectiveArguments arguments) throws InvalidValueException {
       arguments.requireCount(1, 1, "<directory>");
-      Path wanted = resolve(arguments.text(0));
+      Path wanted = StatementReader.resolve(directory, arguments.text(0));
       if (arguments.text(0).isEmpty() || !Files.isDirectory(wanted)) {
         throw new InvalidValueException(HostDependentErrors.NO_SUCH_DIRECTORY, arguments.text(0));
       }
@@ -145,55 +143,7 @@ final class IncludeExpander {
 
     private void include(DirectiveArguments arguments) throws InvalidValueException {
       arguments.requireCount(1, 1, "<file or pattern>");
-      String wanted = arguments.text(0);
-      List<String> names = IncludeGlob.isPattern(wanted) ? matches(wanted) : List.of(wanted);
-      for (String name : names) {
-        includeOne(name);
-      }
-    }
-
-    private List<String> matches(String pattern) {
-      return matches.computeIfAbsent(
-          directory + "\n" + pattern, key -> IncludeGlob.expand(directory, pattern));
-    }
-
-    private void includeOne(String name) throws InvalidValueException {
-      Path file = resolve(name);
-      int outer = responsibleLine;
-      reader.include(
-          file,
-          name,
-          () -> contentOf(file, name),
-          (number, line) -> {
-            responsibleLine = includedAfterStart.contains(file) ? outer : ConfigStatement.EXTERNAL;
-            line(new Origin(name, number), ConfigStatement.EXTERNAL, line);
-          });
-      responsibleLine = outer;
-    }
-
-    private List<String> contentOf(Path file, String name) throws InvalidValueException {
-      List<String> known = contents.get(file);
-      if (known != null) {
-        return known;
-      }
-      try {
-        List<String> lines = files.readLines(file);
-        contents.put(file, lines);
-        if (started) {
-          includedAfterStart.add(file);
-        }
-        return lines;
-      } catch (IOException e) {
-        throw new InvalidValueException("cannot be read (" + IoReason.of(e) + ")", name);
-      }
-    }
-
-    private Path resolve(String name) throws InvalidValueException {
-      try {
-        return directory.resolve(name).normalize();
-      } catch (InvalidPathException e) {
-        throw new InvalidValueException("must be a valid path", name);
-      }
+      reader.include(directory, arguments.text(0));
     }
   }
 }

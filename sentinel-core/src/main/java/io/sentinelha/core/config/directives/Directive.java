@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.resp.lines.EditDistance;
 import java.util.List;
 
 /**

@@ -5,6 +5,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directive.Shape;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.DataServerDirectives;
+import io.sentinelha.resp.lines.EditDistance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,18 +1,18 @@
-package io.sentinelha.core.config.directives;
+package io.sentinelha.resp.lines;
 
 /** Measures edit distance, to suggest a directive for a misspelled name. */
-final class EditDistance {
+public final class EditDistance {
 
   private EditDistance() {}
 
   /** Whether {@code from} could be a typo for {@code to}. */
-  static boolean isNear(String from, String to) {
+  public static boolean isNear(String from, String to) {
     int tolerance = from.length() < 6 ? 1 : from.length() / 4;
     return Math.abs(from.length() - to.length()) <= tolerance && distance(from, to) <= tolerance;
   }
 
   /** The number of substitutions, insertions, deletions and adjacent transpositions. */
-  static int distance(String from, String to) {
+  public static int distance(String from, String to) {
     int[][] steps = new int[from.length() + 1][to.length() + 1];
     for (int i = 0; i <= from.length(); i++) {
       for (int j = 0; j <= to.length(); j++) {
