@@ -2,7 +2,6 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
-import io.sentinelha.proxy.session.LinkState.Unlinked;
 import io.sentinelha.proxy.session.ServerLink.Phase;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,7 @@ final class MaintenanceNotices {
       state = State.OFF;
       return;
     }
-    boolean waits = session.held || session.linkState == Unlinked.AWAITING_SERVER;
+    boolean waits = session.isSuspended();
     if (state == State.ON && waits && session.waitingSince != SessionContext.NEVER && canPush()) {
       state = State.FAILING_OVER;
       long seconds = (session.limits.holdMillis() + 999) / 1_000;

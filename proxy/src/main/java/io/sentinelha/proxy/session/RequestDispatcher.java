@@ -113,6 +113,7 @@ final class RequestDispatcher {
     }
     if (server == null || session.held) {
       session.waitingSince = Math.min(session.waitingSince, session.effects.nowMillis());
+      session.delayed |= session.isSuspended();
       connect();
       return false;
     }
@@ -180,7 +181,7 @@ final class RequestDispatcher {
     }
     // A client that has hung up may repeat its requests elsewhere, so they must not run later.
     return isStopped()
-        || (session.inputEnded && (session.held || session.linkState == Unlinked.AWAITING_SERVER))
+        || (session.inputEnded && (session.isSuspended() || session.delayed))
         || (next == null
             ? session.inputEnded
             : stopAt != NEVER && next.blocks() && !session.transaction.isOpen());

@@ -31,6 +31,9 @@ final class SessionContext {
   /** Since when the oldest request has been waiting for a server. */
   long waitingSince = NEVER;
 
+  /** Whether a hold or a missing master has delayed the oldest request. */
+  boolean delayed;
+
   @Nullable ExclusiveRequest exclusive;
 
   /** The oldest unanswered request, if it is a blocking command that has been prepared. */
@@ -70,6 +73,11 @@ final class SessionContext {
     }
   }
 
+  /** Whether requests must wait for a switch or for a master. */
+  boolean isSuspended() {
+    return held || linkState == Unlinked.AWAITING_SERVER;
+  }
+
   boolean isIdle() {
     return requests.inFlight() == 0 && !replies.isMidReply();
   }
@@ -93,6 +101,7 @@ final class SessionContext {
     exclusive = null;
     blocking = null;
     waitingSince = NEVER;
+    delayed = false;
   }
 
   /** Counts what is kept for a replay against the limits of this client and of all clients. */

@@ -89,6 +89,48 @@ final class SessionContractTest {
     }
 
     @Test
+    void requestsOfAClientThatHangsUpBetweenAHoldAndTheNextConnectionNeverRun() {
+      proxy.call("PING");
+      proxy.switchOver();
+      session.hold();
+      proxy.send("INCR a");
+      session.release();
+      session.onClientInputEnded();
+      proxy.run();
+
+      assertThat(proxy.executed).containsExactly("PING");
+      assertThat(proxy.closed).isTrue();
+    }
+
+    @Test
+    void requestsOfAClientThatHangsUpWhileItsSessionIsRestoredNeverRun() {
+      proxy.call("SELECT 1");
+      proxy.serverUp = false;
+      proxy.crash();
+      proxy.call("INCR a");
+      proxy.serverUp = true;
+      proxy.step();
+      session.onClientInputEnded();
+      proxy.run();
+
+      assertThat(proxy.executed).doesNotContain("INCR a");
+      assertThat(proxy.closed).isTrue();
+    }
+
+    @Test
+    void halfClosedClientIsServedOnceItsDelayedRequestsAreAnswered() {
+      session.hold();
+      proxy.call("INCR a");
+      session.release();
+      proxy.run();
+      proxy.switchOver();
+      proxy.send("INCR a");
+      session.onClientInputEnded();
+
+      assertThat(proxy.run()).isEqualTo(":2\r\n");
+    }
+
+    @Test
     void requestsOfAClientThatHungUpOnASilentMasterDoNotRunOnTheNext() {
       sendUnanswered("SELECT 1", "INCR a");
       session.onClientInputEnded();
