@@ -33,9 +33,9 @@ final class MasterSection {
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
-  private final TextSetting sentinelPass = settings.add(TextSetting.of("sentinel-pass", ""));
+  private final TextSetting sentinelPass = password("sentinel-pass");
   private final TextSetting masterUser = settings.add(TextSetting.of("masteruser", ""));
-  private final TextSetting masterAuth = settings.add(TextSetting.of("masterauth", ""));
+  private final TextSetting masterAuth = password("masterauth");
 
   MasterSection(String name) {
     this.name = name;
@@ -43,6 +43,12 @@ final class MasterSection {
 
   private LongSetting port(String directive, int value) {
     return settings.add(LongSetting.of(directive, value, 0, 65535));
+  }
+
+  private TextSetting password(String directive) {
+    TextSetting setting = TextSetting.of(directive, "");
+    settings.add(setting.secret());
+    return setting;
   }
 
   private LongSetting millis(String directive, long value, long min) {

@@ -68,7 +68,7 @@ public final class ProxyConfig {
   }
 
   public List<String> warnings() {
-    return List.copyOf(warnings);
+    return warnings.stream().distinct().toList();
   }
 
   /** One line for each master, without secrets. */

@@ -1,18 +1,23 @@
 package io.sentinelha.proxy;
 
 import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;
-import io.sentinelha.resp.lines.IncludeReader;
+import io.sentinelha.resp.lines.EditDistance;
 import io.sentinelha.resp.lines.InvalidValueException;
 import io.sentinelha.resp.lines.IoReason;
+import io.sentinelha.resp.lines.StatementReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,18 +25,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads a proxy's file and command line. In the file, {@code master NAME} begins a section, and the
  * lines before the first section are defaults. Command-line options apply to all masters.
  */
-final class ProxyConfigReader {
+final class ProxyConfigReader implements StatementReader.Listener {
   private record Line(String place, String name, List<String> values) {}
 
+  private record Use(Setting setting, Path file) {}
+
   private static final String COMMAND_LINE = "command line";
+  private static final int MAX_ARGUMENT_BYTES = 1 << 20;
 
   private final ProxyConfig config = new ProxyConfig();
-  private final IncludeReader includes = new IncludeReader(16 << 20);
+  private final StatementReader statements =
+      new StatementReader(ConfigLines::read, MAX_ARGUMENT_BYTES, this);
+  private final Map<Use, String> places = new HashMap<>();
   private final MasterSection defaults = new MasterSection("");
   private final List<Line> defaultLines = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
@@ -46,7 +57,7 @@ final class ProxyConfigReader {
   ProxyConfig read(List<String> arguments) throws ProxyConfigException {
     boolean hasFile = !arguments.isEmpty() && !arguments.get(0).startsWith("--");
     if (hasFile) {
-      include(arguments.get(0), COMMAND_LINE);
+      readFile(arguments.get(0));
     }
     readOptions(arguments.subList(hasFile ? 1 : 0, arguments.size()));
     // After an invalid line or a missing include, these checks would report only the consequences.
@@ -62,45 +73,73 @@ final class ProxyConfigReader {
     return config;
   }
 
-  private void include(String name, String place) {
-    Path file = includes.current().map(at -> at.resolveSibling(name)).orElse(Path.of(name));
+  private void readFile(String name) {
     try {
-      includes.include(
-          file, name, () -> lines(file), (number, text) -> readLine(file + ":" + number, text));
-    } catch (InvalidValueException e) {
-      boolean isMissingInclude = !place.equals(COMMAND_LINE) && !Files.isReadable(file);
-      (isMissingInclude ? hostProblems : problems).add(place + ": " + name + " " + e.rule());
-    }
-  }
-
-  private static List<String> lines(Path file) throws InvalidValueException {
-    try {
-      return ConfigLines.read(file);
+      statements.read(Path.of(name), name, ConfigLines.read(Path.of(name)));
     } catch (IOException e) {
-      throw new InvalidValueException("cannot be read (" + IoReason.of(e) + ")");
+      problems.add(name + ": cannot be read (" + IoReason.of(e) + ")");
     }
   }
 
-  private void readLine(String place, String text) {
-    Optional<List<String>> words = ConfigTokens.split(text).filter(all -> !all.isEmpty());
-    if (words.isEmpty()) {
-      problems.add(place + ": unbalanced quotes");
-      return;
-    }
-    List<String> all = words.get().stream().map(ConfigTokens::toAnyText).toList();
-    Line line = new Line(place, all.get(0).toLowerCase(Locale.ROOT), all.subList(1, all.size()));
+  @Override
+  public void onInvalidLine(String file, int number, String rule) {
+    problems.add(file + ":" + number + ": " + rule);
+  }
+
+  @Override
+  public void onStatement(String file, int number, String name, List<String> arguments) {
+    List<String> values = arguments.stream().map(ConfigTokens::toAnyText).toList();
+    Line line = new Line(file + ":" + number, ConfigTokens.toAnyText(name), values);
+    Path path = statements.currentFile().orElseThrow();
     lint(line);
-    if (line.name.equals("include") && line.values.size() == 1) {
-      include(line.values.get(0), place);
+    if (line.name.equals("include")) {
+      include(line, path);
     } else if (line.name.equals("master")) {
       addMaster(line);
-    } else if (defaults.settings.find(line.name) == null) {
-      apply(config.settings, line);
-    } else if (config.masters.isEmpty()) {
-      apply(defaults.settings, line);
-      defaultLines.add(line);
     } else {
-      apply(config.masters.get(config.masters.size() - 1).settings, line);
+      Settings scope = scopeOf(line.name);
+      apply(scope, line);
+      Setting setting = scope.find(line.name);
+      if (setting != null) {
+        warnIfRepeated(setting, line, path);
+        if (setting.isSecret() && FileOps.DISK.isReadableByAll(path)) {
+          config.warnings.add(file + ": " + ConfigLint.WORLD_READABLE);
+        }
+      }
+      if (scope.equals(defaults.settings)) {
+        defaultLines.add(line);
+      }
+    }
+  }
+
+  private Settings scopeOf(String directive) {
+    if (defaults.settings.find(directive) == null) {
+      return config.settings;
+    }
+    int sections = config.masters.size();
+    return (sections == 0 ? defaults : config.masters.get(sections - 1)).settings;
+  }
+
+  /** A proxy has no {@code dir}, so a relative name begins next to the including file. */
+  private void include(Line line, Path from) {
+    if (line.values.size() != 1) {
+      problems.add(line.place + ": include takes one file name or pattern");
+      return;
+    }
+    Path directory = from.resolveSibling("");
+    try {
+      statements.include(directory, line.values.get(0));
+    } catch (InvalidValueException e) {
+      String name = e.value().orElse("");
+      boolean isMissing = name.indexOf('\0') < 0 && !Files.isReadable(directory.resolve(name));
+      (isMissing ? hostProblems : problems).add(line.place + ": " + name + " " + e.rule());
+    }
+  }
+
+  private void warnIfRepeated(Setting setting, Line line, Path file) {
+    String before = places.put(new Use(setting, file), line.place);
+    if (before != null && !before.equals(line.place)) {
+      config.warnings.add(before + ": " + line.name + " " + ConfigLint.overriddenAt(line.place));
     }
   }
 
@@ -158,7 +197,7 @@ final class ProxyConfigReader {
     }
   }
 
-  private static String describe(Line line, boolean isKnown, String reason) {
+  private String describe(Line line, boolean isKnown, String reason) {
     String name = ConfigLint.visiblePart(line.name);
     Optional<String> slip =
         isKnown ? ConfigLint.inInvalidLine(line.values) : ConfigLint.inName(line.name);
@@ -167,7 +206,17 @@ final class ProxyConfigReader {
     }
     // An unknown word without a value may be a password that ended up on a line of its own.
     boolean isShown = isKnown || !line.values.isEmpty() || line.place.equals(COMMAND_LINE);
-    return (isShown ? name + ": " : "") + reason;
+    return (isShown ? name + ": " : "") + reason + (isKnown ? "" : suggestion(name));
+  }
+
+  private String suggestion(String unknown) {
+    return Stream.of(
+            config.settings.names(), defaults.settings.names(), List.of("master", "include"))
+        .flatMap(Collection::stream)
+        .filter(name -> EditDistance.isNear(unknown, name))
+        .min(Comparator.comparingInt(name -> EditDistance.distance(unknown, name)))
+        .map(name -> ": did you mean '" + name + "'?")
+        .orElse("");
   }
 
   private void checkFiles(String source) {

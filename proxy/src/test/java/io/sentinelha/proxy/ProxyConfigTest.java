@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,73 @@ final class ProxyConfigTest {
     assertThatThrownBy(() -> ProxyConfig.of(List.of(file)))
         .hasMessageContainingAll(":1: hold-timout: unknown", ":2: masterauth is followed by '='")
         .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void misspelledDirectiveGetsASuggestion() {
+    assertThatThrownBy(() -> options("--hold-timout 100"))
+        .hasMessageEndingWith("unknown directive: did you mean 'hold-timeout'?");
+  }
+
+  @Test
+  void includesBeginNextToTheirFileAndMayBePatterns(@TempDir Path directory) throws Exception {
+    Path parts = Files.createDirectory(directory.resolve("conf.d"));
+    Files.writeString(parts.resolve("b.conf"), "master b\ninclude port[b]\n");
+    Files.writeString(parts.resolve("a.conf"), "\ufeffmaster a\r\nport 7000\r\n");
+    Files.writeString(parts.resolve("port[b]"), "port 7001");
+    String file = file(directory, "sentinels s:1", "include conf.d/*.conf", "include none/*");
+
+    assertThat(ProxyConfig.of(List.of(file)).describeMasters())
+        .containsExactly("a on port 7000, sentinels s:1", "b on port 7001, sentinels s:1");
+  }
+
+  @Test
+  void unreadableLinesAndIncludesAreErrors(@TempDir Path directory) throws IOException {
+    String file =
+        file(
+            directory,
+            "zone \"a",
+            "zone a\0",
+            "include",
+            "include proxy.conf",
+            "include \"\\x00\"");
+
+    assertThatThrownBy(() -> ProxyConfig.readElsewhere(file))
+        .hasMessageContainingAll(
+            ":1: has unbalanced quotes",
+            ":2: contains a NUL byte",
+            ":3: include takes one",
+            ":4: proxy.conf must not lead back",
+            "must be a valid path");
+  }
+
+  @Test
+  void onlyARepetitionWithinOneSectionGetsAWarning(@TempDir Path directory) throws Exception {
+    String file =
+        file(
+            directory,
+            "sentinels s:1",
+            "port 1",
+            "master a",
+            "port 2",
+            "port 3",
+            "master b",
+            "port 4");
+
+    assertThat(ProxyConfig.of(List.of(file)).warnings())
+        .containsExactly(file + ":4: port has no effect: " + file + ":5 overrides it");
+  }
+
+  @Test
+  void worldReadablePasswordsGetOneWarning(@TempDir Path directory) throws Exception {
+    String file = file(directory, "master a", "sentinels s:1", "masterauth x", "sentinel-pass y");
+
+    Files.setPosixFilePermissions(Path.of(file), PosixFilePermissions.fromString("rw-r--r--"));
+    assertThat(ProxyConfig.of(List.of(file)).warnings())
+        .containsExactly(file + ": contains passwords and is world-readable: run chmod 600 on it");
+
+    Files.setPosixFilePermissions(Path.of(file), PosixFilePermissions.fromString("rw-r-----"));
+    assertThat(ProxyConfig.of(List.of(file)).warnings()).isEmpty();
   }
 
   private static ProxyConfig options(String more) throws ProxyConfigException {
