@@ -10,8 +10,10 @@ import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -71,6 +73,12 @@ public final class ProxyBench implements Callable<Integer> {
   @Option(names = "--launcher", description = "The program to measure.")
   private Path launcher = Path.of("bin/sentinel");
 
+  @Option(
+      names = "--baseline",
+      paramLabel = "LAUNCHER",
+      description = "bin/sentinel of another build, whose proxy joins the comparison.")
+  private Optional<Path> baseline = Optional.empty();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     long descriptors =
@@ -86,7 +94,7 @@ public final class ProxyBench implements Callable<Integer> {
     Path directory = RunDirectories.create("proxy-bench");
     ProcessGroup.Setup setup =
         new ProcessGroup.Setup(
-            ProcessGroup.alike(List.of(program(), "{conf}")),
+            ProcessGroup.alike(List.of(absolute(launcher), "{conf}")),
             ProcessGroup.alike(List.of("redis-server", "{conf}", "--maxclients", maxClients())),
             DOWN_AFTER_MILLIS,
             2 * DOWN_AFTER_MILLIS,
@@ -107,28 +115,36 @@ public final class ProxyBench implements Callable<Integer> {
     ServerProcess master = group.master();
     try (ServerProcess haproxy = RivalProxy.haproxy(directory, master.port);
         ServerProcess twemproxy = RivalProxy.twemproxy(directory, master.port)) {
-      ServerProcess plain = startProxy(group, 0);
-      ServerProcess waiting = startProxy(group, 1);
-      List<Route> routes =
-          List.of(
-              new Route("direct", master, false),
-              new Route("HAProxy", haproxy, true),
-              new Route("twemproxy", twemproxy, true),
-              new Route("sentinel proxy", plain, false),
-              new Route("  --wait-replicas 1", waiting, false));
+      List<Route> proxies = new ArrayList<>(startRoutes(group, "sentinel proxy", launcher));
+      if (baseline.isPresent()) {
+        proxies.addAll(startRoutes(group, "baseline", baseline.get()));
+      }
+      List<Route> routes = new ArrayList<>();
+      routes.add(new Route("direct", master, false));
+      routes.add(new Route("HAProxy", haproxy, true));
+      routes.add(new Route("twemproxy", twemproxy, true));
+      routes.addAll(proxies);
       var comparison =
           new ThroughputComparison(new LoadGenerator(clients, VALUE_BYTES, KEYS), rounds, seconds);
       for (int pipeline : pipelines) {
         comparison.run(routes, pipeline, System.out);
       }
       // A killed proxy would stay registered, and delay the first switchover.
-      plain.terminate(STOP_SECONDS);
-      waiting.terminate(STOP_SECONDS);
+      for (Route proxy : proxies) {
+        proxy.entry().terminate(STOP_SECONDS);
+      }
     }
   }
 
+  private List<Route> startRoutes(ProcessGroup group, String name, Path program)
+      throws IOException {
+    return List.of(
+        new Route(name, startProxy(group, program, 0), false),
+        new Route("  --wait-replicas 1", startProxy(group, program, 1), false));
+  }
+
   private void moveIdleClients(ProcessGroup group) throws IOException {
-    ServerProcess proxy = startProxy(group, 0);
+    ServerProcess proxy = startProxy(group, launcher, 0);
     printMemory("a new proxy without clients", proxy);
     try (IdleClients connected = new IdleClients()) {
       connected.connect(proxy.port, idle);
@@ -146,13 +162,18 @@ public final class ProxyBench implements Callable<Integer> {
         Locale.ROOT, "%-48s %4.0f MB resident%n", when, proxy.residentKib() * 1024 / 1e6);
   }
 
-  private ServerProcess startProxy(ProcessGroup group, int waitReplicas) throws IOException {
+  private ServerProcess startProxy(ProcessGroup group, Path program, int waitReplicas)
+      throws IOException {
     return group.startProxyProcess(
-        List.of(program()), "--maxclients", maxClients(), "--wait-replicas", "" + waitReplicas);
+        List.of(absolute(program)),
+        "--maxclients",
+        maxClients(),
+        "--wait-replicas",
+        "" + waitReplicas);
   }
 
-  private String program() {
-    return launcher.toAbsolutePath().toString();
+  private static String absolute(Path program) {
+    return program.toAbsolutePath().toString();
   }
 
   /** The writers of one round can overlap with those of the next. */
