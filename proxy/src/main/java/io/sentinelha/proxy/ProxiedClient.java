@@ -141,7 +141,10 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   }
 
   ClientEntry entry() {
-    String address = ClientEntry.text(client.remoteAddress());
+    String address =
+        client.localAddress() instanceof InetSocketAddress
+            ? ClientEntry.text(client.remoteAddress())
+            : group.service.section.unixSocket.value() + ":0";
     ServerConnection server = upstream.connection();
     return server != null && server.isOpen()
         ? new ClientEntry(address, Optional.of(server.backend), server.localAddress())

@@ -288,6 +288,18 @@ final class ProxyTest {
   }
 
   @Test
+  void unixSocketOfARunningProxyIsNotTakenOver(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("proxy.sock");
+    try (RunningProxy proxy = RunningProxy.start(group, "--unixsocket", file.toString())) {
+      assertThatThrownBy(() -> RunningProxy.start(group, "--unixsocket", file.toString()).close())
+          .hasMessageContaining("another process listens on it");
+
+      assertThat(file).exists();
+      assertThat(proxy.status().available()).isTrue();
+    }
+  }
+
+  @Test
   void httpEndpointListsClientsForATokenAndTimesRequests(@TempDir Path directory) throws Exception {
     String token = "0123456789abcdef";
     Path file = Files.writeString(directory.resolve("token"), token);

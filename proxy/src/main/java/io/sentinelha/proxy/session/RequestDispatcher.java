@@ -169,7 +169,7 @@ final class RequestDispatcher {
   }
 
   private boolean isStopped() {
-    return requests.sent() >= stopAt && !(session.transaction.isOpen() && session.isIdle());
+    return requests.sent() >= stopAt && !(session.transaction.isInUse() && session.isIdle());
   }
 
   private boolean mustEnd(@Nullable CommandKind next) {

@@ -269,6 +269,16 @@ final class ProxySessionTest {
   }
 
   @Test
+  void stopLetsATransactionFinishThatHasOnlyWatched() {
+    proxy.call("WATCH a");
+    session.stop(10, Optional.empty());
+
+    assertThat(proxy.call("GET a", "MULTI", "INCR a", "EXEC", "INCR b"))
+        .isEqualTo(":0\r\n" + OK + QUEUED + "*1\r\n:1\r\n");
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Test
   void hugeCommandIsNotParsedOntoTheHeap() {
     assertThat(proxy.call("INCR a", "AUTH app " + "x".repeat(RequestLog.MAX_PARSED_BYTES)))
         .startsWith(":1\r\n-ERR the proxy limits this command");
