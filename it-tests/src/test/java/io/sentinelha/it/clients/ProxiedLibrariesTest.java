@@ -31,6 +31,7 @@ final class ProxiedLibrariesTest {
 
   private static final int SWITCHOVERS = Integer.getInteger("proxy.switchovers", 2);
   private static final int DOWN_AFTER_MILLIS = 3_000;
+  private static final int FAILOVER_MILLIS = 10_000;
   private static final int WAIT_MILLIS = 120_000;
   private static final int MASTER_PORT = 6379;
 
@@ -60,12 +61,24 @@ final class ProxiedLibrariesTest {
         () ->
             CheckedCommand.run(
                 directory, "ip", "netns", "exec", machine.namespace(), "sh", "-ec", drop));
+    setTimeouts(supervisor, WAIT_MILLIS, WAIT_MILLIS); // A stall must not pass for a crash.
     for (int i = 0; i < SWITCHOVERS; i++) {
       awaitMaster(supervisor);
       measure("switchover", () -> Switchovers.perform(supervisor, 1));
       assertThat(writers).allMatch(writer -> writer.errors() == 0, "has seen no error");
     }
-    measure("kill -9", awaitMaster(supervisor)::kill);
+    ServerProcess last = awaitMaster(supervisor);
+    setTimeouts(supervisor, DOWN_AFTER_MILLIS, FAILOVER_MILLIS);
+    measure("kill -9", last::kill);
+  }
+
+  private static void setTimeouts(ServerProcess supervisor, int downAfter, int failover)
+      throws IOException {
+    String command = "SENTINEL SET mymaster down-after-milliseconds %s failover-timeout %s";
+    try (RespClient client = new RespClient(supervisor.port, WAIT_MILLIS)) {
+      assertThat(RespClient.text(client.call(command.formatted(downAfter, failover).split(" "))))
+          .isEqualTo("OK");
+    }
   }
 
   private interface Fault {
@@ -101,7 +114,7 @@ final class ProxiedLibrariesTest {
         List.of(Product.launcher()),
         "sentinel monitor mymaster " + master + " 1",
         "sentinel down-after-milliseconds mymaster " + DOWN_AFTER_MILLIS,
-        "sentinel failover-timeout mymaster 10000",
+        "sentinel failover-timeout mymaster " + FAILOVER_MILLIS,
         "sentinel write-safety mymaster guarded");
   }
 
@@ -117,8 +130,9 @@ final class ProxiedLibrariesTest {
         WAIT_MILLIS,
         () -> {
           try (RespClient client = new RespClient(port, WAIT_MILLIS)) {
+            String log = supervisor.output();
             return RespClient.text(client.call("PING")).equals("PONG")
-                && supervisor.output().contains("+slave ");
+                && servers.stream().allMatch(r -> log.contains("+slave slave 127.0.0.1:" + r.port));
           }
         });
     return port;

@@ -27,8 +27,8 @@ final class ProxyComparisonTest {
   private static final int SEEDS = Integer.getInteger("proxy.seeds", 1);
   private static final String LAUNCHER = System.getProperty("proxy.launcher", Product.launcher());
 
-  /** Only an episode replaces the master, however slow the machine is. */
-  private static final int DOWN_AFTER_MILLIS = 60_000;
+  /** So long that a slow machine neither replaces the master nor aborts a switch. */
+  private static final int TIMEOUT_MILLIS = 60_000;
 
   @Test
   void clientsObserveTheSameAsDirectly(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
@@ -36,7 +36,8 @@ final class ProxyComparisonTest {
     // Redis ends a blocking command at its next tick.
     var servers = ProcessGroup.alike(List.of("redis-server", "{conf}", "--hz", "200"));
     var supervisor = List.of(List.of(LAUNCHER, "{conf}"));
-    var setup = new ProcessGroup.Setup(supervisor, servers, DOWN_AFTER_MILLIS, 10_000, List.of());
+    var setup =
+        new ProcessGroup.Setup(supervisor, servers, TIMEOUT_MILLIS, TIMEOUT_MILLIS, List.of());
     List<String> differences = new ArrayList<>();
     try (RealServer reference =
             RealServer.start(Files.createDirectory(directory.resolve("direct")), "--hz", "200");
@@ -44,9 +45,9 @@ final class ProxyComparisonTest {
         RespClient leader = group.supervisorAt(group.supervisors().get(0).port)) {
       leader.call("SENTINEL", "SET", LocalGroup.NAME, "quorum", "1");
       // With one thread, a reply to any client shows that all clients have been released.
-      int port =
-          group.startProxyProcess(List.of(LAUNCHER), "--io-threads", "1", "--hold-timeout", "60000")
-              .port;
+      String options =
+          "--io-threads 1 --hold-timeout %1$s --server-timeout %1$s".formatted(TIMEOUT_MILLIS);
+      int port = group.startProxyProcess(List.of(LAUNCHER), options.split(" ")).port;
       for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
         var direct = Conversation.play(new Route.Direct(reference.port()), seed);
         var proxied = Conversation.play(new Route.Proxied(group, port), seed);
