@@ -3,7 +3,7 @@
 .PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos docs clean
-.PHONY: history-check upgrade-check combined-check server-upgrade-check compare
+.PHONY: history-check kube-check upgrade-check combined-check server-upgrade-check compare
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -51,6 +51,9 @@ sim: ## simulate SEEDS (default 1000) seeds, or one SEED with its transcript
 explore: ## simulate random seeds, then compare random commands with redis-server; SECONDS_EACH (default 600)
 	bin/sim --seeds 1 --random-for $(or $(SECONDS_EACH),600)
 	bin/diff --seconds $(or $(SECONDS_EACH),600) --seed random
+
+kube-check: ## run the Helm chart through drains and failures on a local Kubernetes cluster; needs root
+	bin/kube-check
 
 mutations: ## insert deliberate bugs and show how many seeds it takes to detect each
 	bin/sim --mutations
