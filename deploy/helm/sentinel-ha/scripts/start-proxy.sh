@@ -1,14 +1,13 @@
 #!/bin/bash
 # Pass the password on standard input, so that it does not appear in the process list.
 set -eu
-config=${CONFIG_DIR:-/config}
-read -ra supervisors <"$config/supervisors"
-password=${REDISCLI_AUTH:-}
-password=${password//\\/\\\\}
-password=${password//\"/\\\"}
+# shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
+. "${0%/*}/common.sh"
+password=$(quoted_password)
 exec sentinel proxy /dev/stdin <<END
 sentinels ${supervisors[*]/%/:26379}
-sentinel-pass "$password"
-masterauth "$password"
+sentinel-pass $password
+masterauth $password
+${ZONE:+zone $ZONE}
 include "$config/proxy.conf"
 END

@@ -1,61 +1,54 @@
 #!/bin/bash
 # Starts the server in the role that a majority of the supervisors report, and never guesses.
 set -eu
-# Their last answer, as "epoch host". It reveals when the supervisors have lost their volumes.
-record=${DATA_DIR:-/data}/last-master
+trap exit TERM # The first process of a container would otherwise ignore it.
+# shellcheck source=deploy/helm/sentinel-ha/scripts/find-master.sh
+. "${0%/*}/find-master.sh"
+password=$(quoted_password)
+server=$(command -v valkey-server || command -v redis-server)
 
-ask() { timeout 3 redis-cli -e -h "$1" -p 26379 sentinel "$2" "$MASTER_SET"; }
+has_files() { compgen -G "$data/*.rdb" >/dev/null || compgen -G "$data/appendonly*" >/dev/null; }
 
-# Prints the configuration epoch and the master's host.
-majority_answer() {
-  local supervisors supervisor fields address answer
-  local -A votes=()
-  read -ra supervisors <"${CONFIG_DIR:-/config}/supervisors"
-  for supervisor in "${supervisors[@]}"; do
-    fields=$(ask "$supervisor" master) && [[ $fields =~ config-epoch.([0-9]+) ]] || continue
-    address=$(ask "$supervisor" get-master-addr-by-name) && [ -n "$address" ] || continue
-    answer="${BASH_REMATCH[1]} ${address%%$'\n'*}"
-    votes[$answer]=$((${votes[$answer]:-0} + 1))
-    if ((2 * ${votes[$answer]} > ${#supervisors[@]})); then
-      echo "$answer"
-      return
-    fi
-  done
-  return 1
-}
+# Whether this pod may go on as the master. Its files may lack writes, and its replicas would copy
+# them at once, so a replica that has more must take over instead.
+may_resume() {
+  local flags priority link_down known=0 running=0 synced=0
+  while read -r flags priority link_down; do
+    ((priority > 0)) || continue
+    known=$((known + 1))
+    [[ $flags != *s_down* && $flags != *disconnected* ]] || continue
+    running=$((running + 1))
+    if ((link_down >= 0)); then synced=$((synced + 1)); fi
+  done < <(ask "$witness" replicas | describe flags slave-priority master-link-down-time)
 
-# Sets $master and saves it. Returns 2 if the supervisors' epoch is older than the saved one.
-learn_master() {
-  local answer epoch saved_epoch=0 saved_master=
-  if ! answer=$(majority_answer); then
-    echo "Waiting for a majority of the supervisors to agree on the master"
+  if ! has_files && ((known > 0)); then
+    # The supervisors would wait for this master's data, until max-failover-delay.
+    if ((running == known)); then ask "$witness" failover >/dev/null || true; fi
+    echo "This pod was the master, but has lost its data. Waiting for a replica to take over." \
+      "If none can, run 'sentinel remove-replica' for each, and it starts empty."
     return 1
   fi
-  read -r epoch master <<<"$answer"
-  if [ -s "$record" ]; then read -r saved_epoch saved_master <"$record"; fi
-  if ((epoch < saved_epoch)) && [ "$master" != "$saved_master" ]; then
-    echo "Not starting: the supervisors have lost their state. They report $master in epoch" \
-      "$epoch, but $saved_master was the master in epoch $saved_epoch. Run 'bash /config/remind.sh'" \
-      "in the data pod that has the highest epoch in $record."
-    return 2
+  # A pause of failovers, or a replica that is not eligible, must not keep the master down for good.
+  if ((synced > 0 && SECONDS < 30)); then
+    echo "This pod was the master. Waiting for a replica to take over, since it may have later writes."
+    return 1
   fi
-  if [ "$answer" != "$saved_epoch $saved_master" ]; then
-    echo "$answer" >"$record.new" && sync "$record.new" && mv "$record.new" "$record"
-  fi
-  return 0 # A full disk is for the server to report.
 }
 
-until learn_master; do sleep 1; done
-# After exec, $$ is the server. While it runs as the master, its saved answer is authoritative.
-while sleep 5 && kill -0 $$; do
-  learn_master || if [ $? = 2 ] && [[ $(timeout 3 redis-cli -h "$OWN_NAME" role) == master* ]]; then
-    bash "${0%/*}/remind.sh" || true
-  fi
-done >/dev/null 2>&1 &
+until learn_master && { ! same_pod "$master" "$OWN_NAME" || may_resume; }; do sleep 1; done
 
-password=${REDISCLI_AUTH:-}
-password=${password//\\/\\\\}
-password=${password//\"/\\\"}
-lines="replica-announce-ip $OWN_NAME"$'\n'"requirepass \"$password\""$'\n'"masterauth \"$password\""
-if [ "$master" != "$OWN_NAME" ]; then lines+=$'\n'"replicaof $master 6379"; fi
-exec redis-server /config/redis.conf - <<<"$lines"
+lines=("replica-announce-ip $OWN_NAME" "requirepass $password" "masterauth $password")
+if ! same_pod "$master" "$OWN_NAME"; then lines+=("replicaof $master 6379"); fi
+if [ -n "${ZONE:-}" ] && [[ $server == *valkey* ]]; then lines+=("availability-zone $ZONE"); fi
+
+# With appendonly, the server would ignore a snapshot and start empty. It converts one of this name.
+append_only=
+while read -r directive value _; do
+  if [ "${directive,,}" = appendonly ]; then append_only=${value,,}; fi
+done <"$config/redis.conf"
+if [[ $append_only == *yes* ]] && [ -e "$data/dump.rdb" ] && ! compgen -G "$data/appendonly*" >/dev/null; then
+  cat "$data/dump.rdb" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$data/appendonly.aof"
+fi
+
+bash "${0%/*}/maintain.sh" $$ >/dev/null 2>&1 &
+exec "$server" "$config/redis.conf" - < <(printf '%s\n' "${lines[@]}")

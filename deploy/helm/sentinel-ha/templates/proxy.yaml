@@ -4,6 +4,7 @@
 {{- range list "nodeSelector" "tolerations" }}
 {{- $_ := set $values . (index $values . | default (index $.Values.sentinel .)) }}
 {{- end }}
+{{- $pod := dict "root" . "component" "proxy" "values" $values "config" (include "ha.proxyConf" .) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -17,12 +18,9 @@ spec:
   {{- end }}
   selector:
     matchLabels: {{- $labels | nindent 6 }}
-  template: {{- include "ha.pod" (dict "root" . "component" "proxy" "values" $values "config" (include "ha.proxyConf" .)) | nindent 4 }}
-      automountServiceAccountToken: false
-      containers:
+  template: {{- include "ha.pod" $pod | nindent 4 }}
         - name: proxy
-          image: "{{ .Values.sentinel.image.repository }}:{{ .Values.sentinel.image.tag | default .Chart.AppVersion }}"
-          imagePullPolicy: {{ .Values.sentinel.image.pullPolicy }}
+          {{- include "ha.ownImage" . | nindent 10 }}
           command: [bash, /config/start-proxy.sh]
           ports:
             - { name: redis, containerPort: 6379 }
@@ -31,33 +29,10 @@ spec:
           resources: {{ toJson $values.resources }}
           # New clients keep arriving until every node has removed the pod from the Service.
           lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
+          startupProbe: { httpGet: { path: /healthz, port: http }, timeoutSeconds: 5, periodSeconds: 2, failureThreshold: 150 }
           livenessProbe: { httpGet: { path: /healthz, port: http }, timeoutSeconds: 5, failureThreshold: 6 }
           readinessProbe: { httpGet: { path: /readyz, port: http }, timeoutSeconds: 3, periodSeconds: 5 }
-          {{- include "ha.containerSecurity" . | nindent 10 }}
-          volumeMounts:
-            - { name: config, mountPath: /config }
-            - { name: tmp, mountPath: /tmp }
-          {{- with include "ha.passwordVariable" . }}
-          env: {{- . | nindent 12 }}
-          {{- end }}
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: {{ include "ha.name" . }}-proxy
-  labels: {{- $labels | nindent 4 }}
-spec:
-  selector: {{- $labels | nindent 4 }}
-  ports: [{ name: redis, port: 6379 }, { name: replicas, port: 6380 }, { name: http, port: 9122 }]
-{{- if .Values.metrics.serviceMonitor.enabled }}
----
-apiVersion: monitoring.coreos.com/v1
-kind: ServiceMonitor
-metadata:
-  name: {{ include "ha.name" . }}-proxy
-spec:
-  selector:
-    matchLabels: {{- $labels | nindent 6 }}
-  endpoints: [{ port: http, interval: {{ .Values.metrics.serviceMonitor.interval }} }]
-{{- end }}
+          {{- include "ha.container" $pod | nindent 10 }}
+        {{- include "ha.sidecars" $values | nindent 8 }}
+      automountServiceAccountToken: false
 {{- end }}

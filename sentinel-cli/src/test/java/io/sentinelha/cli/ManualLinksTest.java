@@ -25,7 +25,7 @@ final class ManualLinksTest {
   @Test
   void allLinksResolve() throws IOException {
     List<Path> pages = new ArrayList<>();
-    for (String directory : List.of(".", "docs", "deploy", "examples")) {
+    for (String directory : List.of(".", "docs", "deploy", "deploy/helm/sentinel-ha", "examples")) {
       try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
         files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
       }

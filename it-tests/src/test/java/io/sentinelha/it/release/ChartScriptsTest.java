@@ -28,6 +28,9 @@ final class ChartScriptsTest {
           printf '%s\\n6379\\n' "$NAMED" ;;
         *switchover*) echo "$3" >>switchovers; [ "$(wc -l <switchovers)" -gt 4 ] ;;
         *"info replication") echo "connected_slaves:$LINKED" ;;
+        *"sentinel replicas"*) cat replicas ;;
+        *"sentinel failover"*) echo forced >&2 ;;
+        *info) printf 'run_id:abc\\r\\nloading:0\\r\\nrole:slave\\r\\nmaster_link_status:up\\r\\n' ;;
         *myid) echo "id-$3" ;;
         *role) echo "$ROLE" ;;
         *publish*) echo "$3 $8" >>"$DATA_DIR/hellos" ;;
@@ -38,10 +41,12 @@ final class ChartScriptsTest {
 
   @BeforeEach
   void standIns() throws IOException {
-    program("redis-cli", CLI);
-    program("redis-server", "echo started; cat");
+    program("valkey-cli", CLI); // The scripts prefer these names to those of Redis.
+    program("valkey-server", "echo started; cat");
     Files.writeString(directory.resolve("supervisors"), "a b c \n");
     Files.createFile(directory.resolve("hellos"));
+    Files.createFile(directory.resolve("replicas"));
+    Files.writeString(directory.resolve("redis.conf"), "appendonly yes\n");
     program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // Ends the script after one attempt.
   }
 
@@ -66,6 +71,86 @@ final class ChartScriptsTest {
         .contains("pod1 was the master in epoch 3", "remind.sh")
         .doesNotContain("started");
     assertThat(note()).hasContent("3 pod1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | slave        | 2000  | may have later writes
+          true  | slave        | -1000 | started
+          true  | s_down,slave | 0     | started
+          false | slave        | -1000 | forced
+          false | s_down,slave | 0     | has lost its data
+          """)
+  void aRestartedMasterResumesOnlyIfNoReplicaHasMore(
+      boolean hasFiles, String flags, int linkDownMillis, String outcome) throws IOException {
+    if (hasFiles) {
+      Files.createDirectory(directory.resolve("appendonlydir"));
+    }
+    replica("pod1", flags, "master-link-down-time\n" + linkDownMillis);
+
+    String said = run("start-redis.sh", 1, "pod0", "");
+
+    assertThat(said).contains(outcome);
+    assertThat(said.contains("started")).isEqualTo(outcome.equals("started"));
+    assertThat(said.contains("forced")).isEqualTo(outcome.equals("forced"));
+  }
+
+  @Test
+  void aPodKnowsItsNameFromAnEarlierChart() throws IOException {
+    assertThat(run("start-redis.sh", 1, "pod0.cache-headless", ""))
+        .startsWith("started")
+        .doesNotContain("replicaof");
+  }
+
+  @Test
+  void aSnapshotIsNotIgnoredWhenTheAppendOnlyFileIsTurnedOn() throws IOException {
+    Files.writeString(directory.resolve("dump.rdb"), "REDIS0010");
+
+    run("start-redis.sh", 0, "pod0", "");
+
+    assertThat(directory.resolve("appendonly.aof")).hasContent("REDIS0010");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pod0 | slave              | abc | true
+          pod0 | slave,disconnected | abc | false
+          pod0 | s_down,slave       | abc | false
+          pod0 | slave              | old | false
+          pod1 | slave              | abc | false
+          """)
+  void aPodIsReadyOnceTheSupervisorsReachItsProcess(
+      String host, String flags, String runId, boolean isReady) throws IOException {
+    replica(host, flags, "runid\n" + runId);
+
+    assertThat(run("ready.sh", 0, "pod2", "").strip())
+        .isEqualTo(isReady ? "" : "Only 0 of 3 supervisors reach this server in its role.");
+  }
+
+  private void replica(String host, String flags, String more) throws IOException {
+    Files.writeString(
+        directory.resolve("replicas"),
+        String.join(
+            "\n", "name", host, "ip", host, "flags", flags, "slave-priority", "100", more, ""));
+  }
+
+  @Test
+  void aPasswordThatEndsInALineBreakIsNamedAsTheCause() throws IOException {
+    assertThat(run("start-redis.sh", 0, "pod0", " REDISCLI_AUTH='secret\n'"))
+        .contains("The password contains a line break")
+        .doesNotContain("secret", "started");
+  }
+
+  @Test
+  void aMasterDoesNotStopBecauseAnOutdatedSupervisorNamesAnother() throws IOException {
+    assertThat(run("hand-over.sh", 0, "pod1", "master LINKED=0"))
+        .contains("Stopping without a switchover");
   }
 
   /** A supervisor accepts a hello only after it has resolved the host name. */

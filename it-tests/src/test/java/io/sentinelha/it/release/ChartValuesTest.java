@@ -32,6 +32,8 @@ final class ChartValuesTest {
           sentinel: {downAfterMilliseconds: soon}    | downAfterMilliseconds
           sentinel: {qorum: 2}                       | qorum
           replica: {podAntiAffinityPreset: required} | podAntiAffinityPreset
+          tls: {enabled: true}                       | set tls.existingSecret
+          writeSafety: none                          | writeSafety
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
@@ -65,6 +67,39 @@ final class ChartValuesTest {
                 "kind: Deployment",
                 "---"))
         .contains("nodeSelector: {\"tier\":\"app\"}");
+  }
+
+  @Test
+  void extraLinesKeepTheAppendOnlyFile() throws IOException {
+    assertThat(render("commonConfiguration: maxmemory 200mb"))
+        .contains("appendonly yes", "maxmemory 200mb");
+  }
+
+  @Test
+  void aLosslessLevelConfiguresServersAndSupervisorsAndNeedsVolumes() throws IOException {
+    assertThat(render("writeSafety: linearizable"))
+        .contains(
+            "sync-replicas 1",
+            "sync-requires-term yes",
+            "sync-reads yes",
+            "write-safety mymaster linearizable");
+    assertThatThrownBy(
+            () -> render("{writeSafety: lossless, replica: {persistence: {enabled: false}}}"))
+        .hasMessageContaining("needs replica.persistence.enabled");
+  }
+
+  @Test
+  void openShiftChoosesTheUser() throws IOException {
+    assertThat(render("global: {compatibility: {openshift: {adaptSecurityContext: force}}}"))
+        .contains("runAsNonRoot")
+        .doesNotContain("runAsUser", "fsGroup");
+  }
+
+  /** A chart cannot read files outside its directory, so it has a copy. */
+  @Test
+  void theChartHasTheCurrentAlerts() {
+    assertThat(CheckedCommand.ROOT.resolve("deploy/helm/sentinel-ha/files/rules.yml"))
+        .hasSameTextualContentAs(CheckedCommand.ROOT.resolve("deploy/rules.yml"));
   }
 
   /** The reused values of an older release have no proxy section. */

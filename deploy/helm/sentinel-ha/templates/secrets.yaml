@@ -1,0 +1,49 @@
+{{- $name := include "ha.name" . }}
+{{- if and .Values.auth.enabled (not .Values.auth.existingSecret) }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}
+stringData:
+  {{ .Values.auth.existingSecretPasswordKey }}: {{ include "ha.password" . | quote }}
+{{- end }}
+{{- if not .Values.auth.existingTokenSecret }}
+{{- $existing := (lookup "v1" "Secret" .Release.Namespace (include "ha.tokenSecret" .)).data | default dict }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "ha.tokenSecret" . }}
+data:
+  {{- range list "http-token" "cluster-secret" }}
+  {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
+  {{- end }}
+{{- end }}
+{{- if and (include "ha.tlsSecret" .) (not .Values.tls.existingSecret) }}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: {{ $name }}
+spec:
+  secretName: {{ include "ha.tlsSecret" . }}
+  issuerRef: {{ toJson .Values.tls.certManager.issuerRef }}
+  usages: [digital signature, key encipherment, server auth, client auth]
+  dnsNames:
+    {{- $services := list }}
+    {{- range list "proxy" "master" "sentinel" }}
+    {{- $services = append $services (print $name "-" .) }}
+    - {{ $name }}-{{ . }}
+    - {{ $name }}-{{ . }}.{{ $.Release.Namespace }}
+    - {{ $name }}-{{ . }}.{{ $.Release.Namespace }}.svc
+    {{- end }}
+    {{- range $component, $values := dict "redis" .Values.replica "sentinel" .Values.sentinel }}
+    {{- range until (int $values.replicaCount) }}{{ $services = append $services (print $name "-" $component "-" .) }}{{ end }}
+    {{- end }}
+    {{- range $services }}
+    - {{ . }}.{{ include "ha.domain" $ }}
+    {{- end }}
+    {{- range .Values.tls.certManager.extraDnsNames }}
+    - {{ quote . }}
+    {{- end }}
+{{- end }}
