@@ -65,7 +65,9 @@ metrics-bind 0.0.0.0
 metrics-token-file /tokens/http-token
 sentinel resolve-hostnames yes
 sentinel announce-hostnames yes
-sentinel monitor {{ $s.masterSet }} {{ $name }}-redis-0.{{ $domain }} 6379 {{ $s.quorum }}
+{{- /* This address must never change: a supervisor would take that for an order to forget the master
+that it has saved. So stock servers keep the one that the first chart gave them. */}}
+sentinel monitor {{ $s.masterSet }} {{ $name }}-redis-0.{{ if not (include "ha.isLossless" .) }}{{ $name }}-headless.{{ end }}{{ $domain }} 6379 {{ $s.quorum }}
 sentinel down-after-milliseconds {{ $s.masterSet }} {{ include "ha.duration" $s.downAfterMilliseconds }}
 sentinel connection-refused-down-after-milliseconds {{ $s.masterSet }} 1000
 sentinel failover-timeout {{ $s.masterSet }} {{ include "ha.duration" $s.failoverTimeout }}

@@ -69,6 +69,13 @@ final class ChartValuesTest {
         .contains("nodeSelector: {\"tier\":\"app\"}");
   }
 
+  /** A supervisor whose configured address changes forgets the master that it has saved. */
+  @Test
+  void theFirstMasterHasTheAddressOfEarlierCharts() throws IOException {
+    assertThat(render("{}"))
+        .contains("monitor mymaster cache-redis-0.cache-headless.default.svc.cluster.local 6379");
+  }
+
   @Test
   void extraLinesKeepTheAppendOnlyFile() throws IOException {
     assertThat(render("commonConfiguration: maxmemory 200mb"))
