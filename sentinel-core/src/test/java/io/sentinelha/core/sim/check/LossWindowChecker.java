@@ -102,6 +102,9 @@ public final class LossWindowChecker implements SimulationObserver {
         || who.incarnation() != incarnations.getOrDefault(who, 0)) {
       return;
     }
+    if (node.follows().equals(order.master())) {
+      return; // The command changes nothing: an operator or an earlier one has decided that.
+    }
     BitSet lost = onlyOn(node, master.get());
     lost.and(protectedWrites.getOrDefault(master.get(), Map.of()).getOrDefault(node, new BitSet()));
     if (!lost.isEmpty()) {
