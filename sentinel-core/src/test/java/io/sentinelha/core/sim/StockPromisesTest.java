@@ -142,6 +142,23 @@ final class StockPromisesTest {
     awaitAnotherMaster(FAILOVER_MILLIS);
   }
 
+  @Test
+  void aLeaderDoesNotAwaitThePromotionOfAProcessThatIsGone() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer chosen = world.data(2);
+    chosen.setPriority(1);
+    world.run(11_000);
+    master.kill();
+    while (events().stream().noneMatch(e -> e.startsWith("+selected-slave"))) {
+      world.run(1);
+    }
+
+    chosen.kill();
+    chosen.restart();
+
+    awaitMaster(world.data(3), 2 * FAILOVER_MILLIS);
+  }
+
   // All waits share one deadline, and an operator can end them.
 
   @ParameterizedTest

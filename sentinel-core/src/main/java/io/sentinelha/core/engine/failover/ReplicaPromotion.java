@@ -167,7 +167,10 @@ public final class ReplicaPromotion {
       MonitoredMaster master,
       AwaitingPromotion awaiting,
       NextDeadline deadline) {
-    if (mayStillObey(master, awaiting) && !isLate(ctx, master, awaiting.since(), deadline)) {
+    if (awaiting.hasRestarted()) {
+      FailoverAbort.abort(
+          ctx, master, EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica has restarted");
+    } else if (mayStillObey(master, awaiting) && !isLate(ctx, master, awaiting.since(), deadline)) {
       if (awaiting.chosen().isDown()) {
         WritePause.lift(master); // The wait is too long to hold the clients.
       }
@@ -235,7 +238,7 @@ public final class ReplicaPromotion {
         awaiting.lead().isPresent()
             ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
             : promoted.role().reported() == Role.PRIMARY && !promoted.isInfoPending();
-    if (!hasTakenOver) {
+    if (!hasTakenOver || awaiting.hasRestarted()) {
       return;
     }
     if (promoted == master.node()) {

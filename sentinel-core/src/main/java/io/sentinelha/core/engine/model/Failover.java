@@ -275,7 +275,8 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     public Transition<AwaitingPromotion> toAwaitingPromotion(
         DataNode chosen, Optional<LinkRequest.Lead> lead, long now) {
-      return new Transition<>(this, new AwaitingPromotion(attempt, now, chosen, lead, false));
+      return new Transition<>(
+          this, new AwaitingPromotion(attempt, now, chosen, chosen.info().runId(), lead, false));
     }
   }
 
@@ -288,26 +289,40 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     public Transition<AwaitingPromotion> toAwaitingPromotion(long now) {
       return new Transition<>(
-          this, new AwaitingPromotion(attempt, now, chosen, Optional.empty(), false));
+          this,
+          new AwaitingPromotion(
+              attempt, now, chosen, chosen.info().runId(), Optional.empty(), false));
     }
   }
 
   /**
    * The command is sent; the replica has yet to report the master role.
    *
+   * @param runId of the process that was chosen
    * @param lead present if the server must also start leading a view
    * @param plain whether the command was retried without its transaction
    */
   record AwaitingPromotion(
-      Attempt attempt, long since, DataNode chosen, Optional<LinkRequest.Lead> lead, boolean plain)
+      Attempt attempt,
+      long since,
+      DataNode chosen,
+      String runId,
+      Optional<LinkRequest.Lead> lead,
+      boolean plain)
       implements Abortable {
     @Override
     public String wireName() {
       return "wait_promotion";
     }
 
+    /** Another process has neither received the command, nor the data for which it was chosen. */
+    public boolean hasRestarted() {
+      return !chosen.info().runId().equals(runId);
+    }
+
     public Transition<AwaitingPromotion> retriedPlain() {
-      return new Transition<>(this, new AwaitingPromotion(attempt, since, chosen, lead, true));
+      return new Transition<>(
+          this, new AwaitingPromotion(attempt, since, chosen, runId, lead, true));
     }
 
     public Transition<Reconfiguring> toReconfiguring(long moved, long now) {
