@@ -440,6 +440,25 @@ final class StockPromisesTest {
   }
 
   @Test
+  void aReplicaThatHangsIsNotSentToAnEmptyMasterBeforeItsDataIsKnown() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer hanging = world.data(2);
+    hanging.pause();
+    master.kill();
+    world.data(3).kill();
+    world.data(3).restart(StartupData.EMPTY);
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.supervisors().forEach(SimulatedHost::restart);
+    awaitMaster(world.data(3), DELAY_MILLIS + FAILOVER_MILLIS);
+    world.run(100);
+
+    hanging.resume();
+    world.run(30_000);
+
+    assertThat(hanging.data().contains(1)).isTrue();
+  }
+
+  @Test
   void aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted() {
     SimulatedDataServer former = start(1, SETTINGS);
     former.isAppendOnly = true;

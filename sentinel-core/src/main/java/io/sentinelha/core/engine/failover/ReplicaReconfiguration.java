@@ -200,7 +200,7 @@ public final class ReplicaReconfiguration {
     return replica != stage.promoted()
         && !replica.isAliasOf(stage.promoted())
         && !master.isDetached(replica)
-        && RoleCommands.whyLeftAlone(master, replica, stage.promoted()).isEmpty();
+        && RoleCommands.maySync(master, replica, stage.promoted());
   }
 
   private static void finish(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
