@@ -533,6 +533,60 @@ final class StockPromisesTest {
   }
 
   @Test
+  void aMasterThatCannotSaveIsNotReplacedByAnUnrelatedServer() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer other = world.data(2);
+    other.kill();
+    other.giveAddressAway();
+    world.run(3_000);
+    master.cannotSave = true;
+    world.run(2 * DELAY_MILLIS);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+    assertThat(events()).noneMatch(event -> event.startsWith("+selected-slave"));
+  }
+
+  @Test
+  void anUnrelatedServerDoesNotBecomeAMemberByRestartingBeforeItIsRecognized() {
+    SimulatedDataServer master = start(2, SETTINGS.withDownAfterMillis(5_000));
+    SimulatedDataServer other = world.data(2);
+    master.pause();
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(500);
+    other.kill();
+    other.giveAddressAway();
+    world.run(1_500);
+    other.kill();
+    other.restart();
+    world.run(1_500);
+    master.resume();
+    world.run(30_000);
+
+    assertThat(other.isMaster()).isTrue();
+  }
+
+  @Test
+  void theWritesOfAnEmptiedMasterAreKeptWhenAnEmptyReplicaReplacesIt() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer replica = world.data(2);
+    master.kill();
+    replica.kill();
+    replica.restart(StartupData.EMPTY);
+    world.supervisors().forEach(s -> world.network.cut(s, master));
+    world.network.cut(replica, master);
+    master.restart(StartupData.EMPTY);
+    int write = world.newWrite();
+    master.write(write);
+    master.addExpiringKeys(100);
+    awaitMaster(replica, DELAY_MILLIS + FAILOVER_MILLIS);
+    world.network.heal();
+    world.run(60_000);
+
+    assertThat(master.data().contains(write)).isTrue();
+  }
+
+  @Test
   void aFormerMasterIsNotUnrelatedBecauseANewReplicaHasAttachedToIt() {
     SimulatedDataServer former = start(1, SETTINGS);
     former.isAppendOnly = true;

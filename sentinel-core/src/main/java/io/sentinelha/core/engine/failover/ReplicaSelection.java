@@ -110,7 +110,8 @@ public final class ReplicaSelection {
                       + " s allowed"),
           overridable(
               "its address now belongs to another server",
-              (r, c) -> r.isReassigned() && !c.byRank(),
+              (r, c) ->
+                  !c.byRank() && (r.isReassigned() || (r.isUnrelated() && c.isMasterRefusing())),
               (r, c) -> ""),
           overridable(
               "may lack the master's data",

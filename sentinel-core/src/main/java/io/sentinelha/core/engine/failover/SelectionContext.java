@@ -61,6 +61,11 @@ public record SelectionContext(
     return adopted.equals(Optional.of(node.address()));
   }
 
+  /** Whether the master runs, and replies with errors. It then still has the group's data. */
+  boolean isMasterRefusing() {
+    return master.link().isRefusing(now);
+  }
+
   long longestSilence() {
     return RECENT_PINGS * pingPeriod;
   }

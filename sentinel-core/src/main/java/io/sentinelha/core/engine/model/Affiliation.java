@@ -5,13 +5,20 @@ public enum Affiliation {
   /** The first process that this supervisor has seen there; it may be a former master. */
   UNKNOWN,
   MEMBER,
+  /** It has replaced a process that may have been a member, and has yet to load its data. */
+  RESTARTED,
   /** It has no replication ID in common with the group, and this address has a known past. */
   NEWCOMER,
   /** It holds the data of another application, which was given this address. */
   UNRELATED;
 
+  /** A process that loads its predecessor's data is a member only if the predecessor could be. */
   Affiliation afterRestart() {
-    return this == UNRELATED ? this : NEWCOMER;
+    return this == UNKNOWN || this == MEMBER ? RESTARTED : this;
+  }
+
+  boolean isNew() {
+    return this == RESTARTED || this == NEWCOMER;
   }
 
   /**

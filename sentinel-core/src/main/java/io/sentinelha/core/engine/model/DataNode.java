@@ -98,7 +98,7 @@ public final class DataNode {
 
   /** Whether clients that missed a failover may take it for the master. */
   public boolean mayBeFormerMaster() {
-    return hasBeenMaster || affiliation != Affiliation.NEWCOMER;
+    return hasBeenMaster || !affiliation.isNew();
   }
 
   /**

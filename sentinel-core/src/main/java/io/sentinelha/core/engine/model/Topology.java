@@ -187,13 +187,18 @@ public final class Topology {
     } else {
       updateAffiliation(node, before);
     }
-    trackOnlyCopies(node, current);
+    boolean hasJustLoaded = before.isLoading() || !before.runId().equals(info.runId());
+    trackOnlyCopies(node, current, hasJustLoaded);
   }
 
   private void updateAffiliation(DataNode node, LastInfo before) {
     LastInfo info = node.info();
+    if (node.affiliation == Affiliation.RESTARTED && !info.isLoading()) {
+      node.affiliation =
+          node.data().mayBeReloadOf(before.data()) ? Affiliation.MEMBER : Affiliation.NEWCOMER;
+    }
     // Before the master has reported, a member would look like any other server.
-    boolean isRelated = isRelated(node, before);
+    boolean isRelated = isRelated(node);
     if (isRelated || master.data().keys().isPresent()) {
       node.affiliation =
           node.affiliation.updatedBy(info, isRelated, isLinkedOutside(node), node.hasBeenMaster);
@@ -204,13 +209,13 @@ public final class Topology {
     }
   }
 
-  private void trackOnlyCopies(DataNode reporting, DataNode current) {
+  private void trackOnlyCopies(DataNode reporting, DataNode current, boolean hasJustLoaded) {
     NodeData data = reporting.data();
     boolean hasNewData =
         (reporting.info().isLinked() && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
             || !data.hasKeys()
             || (reporting != master && data.progressIn(master.data()).isPresent())
-            || (reporting.affiliation == Affiliation.NEWCOMER && data.startedEmpty());
+            || (hasJustLoaded && reporting.affiliation.isNew() && data.startedEmpty());
     reporting.holdsOnlyCopy &= !hasNewData;
     for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {
       boolean isLost = current == master && provesLoss(node) && node.hasKeysUnlike(master);
@@ -218,12 +223,8 @@ public final class Topology {
     }
   }
 
-  private boolean isRelated(DataNode node, LastInfo before) {
-    boolean hasJustLoaded = before.isLoading() || !before.runId().equals(node.info().runId());
-    return (node.affiliation == Affiliation.NEWCOMER
-            && hasJustLoaded
-            && node.data().mayBeReloadOf(before.data()))
-        || (node.info().isReplica() && node.followsMaster())
+  private boolean isRelated(DataNode node) {
+    return (node.info().isReplica() && node.followsMaster())
         || (node.data().sharesIdWith(master.data()) && !isUnrelatedSource(node, master));
   }
 
