@@ -91,7 +91,7 @@ public final class Replication implements CommandFamily {
     AckRequester acks = new AckRequester(engine, own);
     ReplicaSetKeeper keeper = new ReplicaSetKeeper(parts);
     SynchronousWrites synced = new SynchronousWrites(parts, acks, keeper);
-    upstream.setConfirmedOffset(synced::confirmed);
+    upstream.unmanaged().setConfirmedOffset(synced::confirmed);
     MasterDataLossDetector claims = new MasterDataLossDetector(parts, synced);
     SyncCommands commands = new SyncCommands(parts, upstream, synced, claims);
     registry
@@ -110,7 +110,7 @@ public final class Replication implements CommandFamily {
         .cron(keeper::cron);
     replicas.onAck(afterScript(engine, keeper::commit));
     ReplicationRestorer continuity = new ReplicationRestorer(parts, upstream, synced, claims);
-    Supplier<String> term = () -> ranking.term(upstream.fencing().epoch(), upstream.wasPromoted());
+    Supplier<String> term = upstream.unmanaged()::term;
     TermAnnouncer terms = new TermAnnouncer(parts, synced, term);
     settings.syncReplicas.onChange(terms::applySetting);
     settings.syncReplicas.onChange(keeper::cron); // A higher k applies to the very next write.

@@ -88,7 +88,7 @@ final class ReplicationRestorer implements LoadListener {
     parts.ranking().start(position, EmptyMasterGuard.keyCount(parts.engine()) == 0);
     parts.participant().restarted(position);
     synced.started();
-    claims.start(upstream.fencing().epoch());
+    claims.start(upstream.unmanaged().fencedIn());
   }
 
   private void resumeFrom(@Nullable SavedReplicationPosition position) {

@@ -87,7 +87,7 @@ final class SyncCommands {
         claims.checkHistory(nameOf(call), args.text(i + 1));
       } else if (args.is(i, LostWritesGuard.INHERITED)) {
         // Skip the check on a promoted master: an operator may have chosen it despite less data.
-        if (synced.isOn() && !upstream.wasPromoted()) {
+        if (synced.isOn() && !upstream.unmanaged().wasPromoted()) {
           claims.checkHistory(nameOf(call), args.text(i + 1));
         }
       } else if (args.is(i, LostWritesGuard.HOLDS)) {
@@ -254,7 +254,7 @@ final class SyncCommands {
     if (participant.state().isWaitingIn(epoch)) {
       return; // The caller verifies that it gets the data that the leader named.
     }
-    if (!upstream.fencing().isFenced() || upstream.fencing().epoch() != epoch) {
+    if (!upstream.unmanaged().isFenced() || upstream.unmanaged().fencedIn() != epoch) {
       throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
     }
     if (args.count() < 3 || !upstream.isExact() || !history.has(args.text(1), args.number(2) - 1)) {
@@ -272,7 +272,7 @@ final class SyncCommands {
     if (!id.equalsIgnoreCase(history.id())) {
       throw CommandError.of("ERR PSYNC FAILOVER replid must match my replid.");
     }
-    if (upstream.fencing().isFenced()) {
+    if (upstream.unmanaged().isFenced()) {
       throw CommandError.of("ERR PSYNC FAILOVER comes too late: this replica was fenced.");
     }
     upstream.promote();

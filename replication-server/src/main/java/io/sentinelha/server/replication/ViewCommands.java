@@ -43,7 +43,7 @@ final class ViewCommands {
   /** REPLICATION PROMISE term. */
   void promise(DataCall call) {
     Term term = argument(call, "term", ViewText::term);
-    ServerState before = participant.beforePromise(upstream.fencing().epoch());
+    ServerState before = participant.beforePromise(upstream.unmanaged().fencedIn());
     ServerState after = before.promise(term).orElseThrow(() -> stale(term, before));
     if (!after.equals(before)) {
       require(participant.save(after));

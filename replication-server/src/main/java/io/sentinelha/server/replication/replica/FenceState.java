@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * The durable fence of a replica. A fenced replica takes no data from its master, so that its
  * offset stays fixed while a supervisor selects the new master.
  */
-public final class FenceState {
+final class FenceState {
 
   private static final Logger log = LoggerFactory.getLogger(FenceState.class);
 
@@ -43,12 +43,12 @@ public final class FenceState {
     return new FenceFile(persistence.directory());
   }
 
-  public boolean isFenced() {
+  boolean isFenced() {
     return fence.isFenced();
   }
 
   /** The highest epoch in which this server was fenced, or 0. */
-  public long epoch() {
+  long epoch() {
     return fence.epoch();
   }
 

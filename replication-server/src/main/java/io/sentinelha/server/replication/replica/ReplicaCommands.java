@@ -125,14 +125,13 @@ final class ReplicaCommands {
     }
     Master master = address(args, 1);
     if (given != null
-        && upstream.fencing().isFenced()
-        && given.value() < upstream.fencing().epoch()) {
+        && upstream.unmanaged().isFenced()
+        && given.value() < upstream.unmanaged().fencedIn()) {
       throw stale(given.value());
     }
     boolean sameAsNow = parts.engine().isReplica() && master.sameAs(upstream.master());
-    boolean refuses =
-        upstream.emptyMasterGuard().hasRefused() || upstream.lostWrites().hasRefused();
-    if (sameAsNow && !(byOperator && (refuses || upstream.fencing().isFenced()))) {
+    boolean refuses = upstream.hasRefusedMaster();
+    if (sameAsNow && !(byOperator && (refuses || upstream.unmanaged().isFenced()))) {
       log.info(
           "REPLICAOF would result into synchronization with the master we are already"
               + " connected with. No operation performed.");
@@ -174,7 +173,7 @@ final class ReplicaCommands {
   }
 
   private CommandError stale(long epoch) {
-    long last = upstream.fencing().epoch();
+    long last = upstream.unmanaged().fencedIn();
     return CommandError.of(
         "STALEEPOCH Epoch " + epoch + " is over: this replica was fenced in " + last);
   }
@@ -195,8 +194,8 @@ final class ReplicaCommands {
   private void unfence(DataCall call) {
     long epoch = epochOf(call);
     MasterLink link = upstream.link();
-    if (upstream.fencing().isFenced()) {
-      if (epoch < upstream.fencing().epoch()) {
+    if (upstream.unmanaged().isFenced()) {
+      if (epoch < upstream.unmanaged().fencedIn()) {
         throw stale(epoch);
       }
       upstream.unfence();
@@ -212,11 +211,11 @@ final class ReplicaCommands {
   /** REPLICATION FENCE epoch. */
   private void fence(DataCall call) {
     long epoch = epochOf(call);
-    FenceState now = upstream.fencing();
-    if (epoch < now.epoch() || (epoch == now.epoch() && !now.isFenced())) {
+    UnmanagedProtocol now = upstream.unmanaged();
+    if (epoch < now.fencedIn() || (epoch == now.fencedIn() && !now.isFenced())) {
       throw stale(epoch);
     }
-    if (epoch > now.epoch()) {
+    if (epoch > now.fencedIn()) {
       try {
         upstream.fence(epoch);
       } catch (IOException e) {
@@ -235,7 +234,7 @@ final class ReplicaCommands {
       throw CommandError.of("ERR REPLICATION DEMOTE not allowed while failing over.");
     }
     if (!parts.engine().isReplica()) {
-      if (epoch <= upstream.fencing().epoch()) {
+      if (epoch <= upstream.unmanaged().fencedIn()) {
         throw stale(epoch);
       }
       try {
@@ -265,10 +264,11 @@ final class ReplicaCommands {
         !history.isEmpty()
             && parts.participant().state().isWaitingIn(epoch)
             && !upstream.isLinkUp();
-    if (!promised && epoch < upstream.fencing().epoch()) {
+    if (!promised && epoch < upstream.unmanaged().fencedIn()) {
       throw stale(epoch);
     }
-    if (!promised && (!upstream.fencing().isFenced() || epoch != upstream.fencing().epoch())) {
+    if (!promised
+        && (!upstream.unmanaged().isFenced() || epoch != upstream.unmanaged().fencedIn())) {
       throw CommandError.of("ERR this replica is not fenced in epoch " + epoch);
     }
     String obstacle = upstream.fetch().refusalReason(epoch, promised);

@@ -37,7 +37,7 @@ public final class ReplicaInfoFields {
     if (upstream.emptyMasterGuard().hasRefused()) {
       line.accept("master_refused_empty", 1);
     }
-    if (upstream.lostWrites().hasRefused()) {
+    if (upstream.unmanaged().hasRefusedMaster()) {
       line.accept("master_lost_writes", 1);
     }
     String missed = upstream.missedCommand().name();
@@ -55,8 +55,8 @@ public final class ReplicaInfoFields {
     if (lacksDeduplication) {
       line.accept("replica_lacks_idmp", 1);
     }
-    if (upstream.fencing().isFenced()) {
-      line.accept("replication_fenced_epoch", upstream.fencing().epoch());
+    if (upstream.unmanaged().isFenced()) {
+      line.accept("replication_fenced_epoch", upstream.unmanaged().fencedIn());
     }
     line.accept("slave_priority", parts.settings().priority.value());
     line.accept("slave_read_only", parts.settings().readOnly.value() ? 1 : 0);

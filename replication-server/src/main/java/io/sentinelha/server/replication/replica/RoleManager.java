@@ -12,7 +12,6 @@ import io.sentinelha.server.replication.wire.IncomingRdb;
 import io.sentinelha.server.replication.wire.ReplicationDialer;
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +32,10 @@ public final class RoleManager implements MasterLinkOwner {
   private final DataEngine engine;
   private final ReplicaOfSetting replicaOf = new ReplicaOfSetting();
   private final EmptyMasterGuard emptyMasterGuard;
-  private final LostWritesGuard lostWrites;
+
   private final MissedCommandTracker missedCommand;
   private final PsyncState psyncState;
-  private final FenceState fencing;
+  private final UnmanagedProtocol unmanaged;
   private final MasterConnector connector;
   private final ReplicaFetch fetch;
   private final MasterReconnectBackoff retries;
@@ -48,12 +47,6 @@ public final class RoleManager implements MasterLinkOwner {
 
   /** Whether a FAILOVER is in progress, so that the handshake must promote the peer. */
   private boolean handsOver;
-
-  /** Whether this process was promoted, as opposed to started as a master. */
-  private boolean wasPromoted;
-
-  /** Supplies the offset up to which writes were confirmed to clients. */
-  private LongSupplier confirmed = () -> 0;
 
   private long lastSecondMillis;
   private long downSinceMillis;
@@ -68,11 +61,11 @@ public final class RoleManager implements MasterLinkOwner {
     this.parts = parts;
     this.engine = parts.engine();
     this.emptyMasterGuard = new EmptyMasterGuard(engine, parts.settings());
-    this.lostWrites = new LostWritesGuard(engine, parts.settings(), parts.ranking());
+
     this.psyncState = new PsyncState(parts);
     this.missedCommand = new MissedCommandTracker(engine);
     this.retries = new MasterReconnectBackoff(engine);
-    this.fencing = new FenceState(parts.persistence());
+    this.unmanaged = new UnmanagedProtocol(parts, psyncState);
     this.connector = new MasterConnector(parts, psyncState);
     this.fetch = new ReplicaFetch(this, connector, parts, psyncState);
     this.failover = new CoordinatedFailover(engine, parts.history(), parts.replicas(), this);
@@ -100,11 +93,6 @@ public final class RoleManager implements MasterLinkOwner {
     helper = other;
   }
 
-  /** Sets the source of the confirmed offset, which a demoted master must not lose. */
-  public void setConfirmedOffset(LongSupplier offset) {
-    confirmed = offset;
-  }
-
   /** Closes all links and cancels full syncs, at shutdown. */
   public void close() {
     connector.setDialer(null);
@@ -129,14 +117,10 @@ public final class RoleManager implements MasterLinkOwner {
 
   private void start() {
     engine.replica(replicaOf.master() != null);
-    fencing.start(engine.isReplica());
+    unmanaged.start();
   }
 
   // --- State ---
-
-  public boolean wasPromoted() {
-    return wasPromoted;
-  }
 
   /** Whether the master's command stream is being received. */
   public boolean isLinkUp() {
@@ -157,8 +141,13 @@ public final class RoleManager implements MasterLinkOwner {
     return downSinceMillis;
   }
 
-  public FenceState fencing() {
-    return fencing;
+  public UnmanagedProtocol unmanaged() {
+    return unmanaged;
+  }
+
+  /** Whether this replica keeps its data, because its master lacks them. */
+  boolean hasRefusedMaster() {
+    return unmanaged.hasRefusedMaster() || emptyMasterGuard.hasRefused();
   }
 
   ReplicaFetch fetch() {
@@ -167,10 +156,6 @@ public final class RoleManager implements MasterLinkOwner {
 
   EmptyMasterGuard emptyMasterGuard() {
     return emptyMasterGuard;
-  }
-
-  LostWritesGuard lostWrites() {
-    return lostWrites;
   }
 
   public MissedCommandTracker missedCommand() {
@@ -210,7 +195,7 @@ public final class RoleManager implements MasterLinkOwner {
    */
   void replicateFrom(Master master, boolean byOperator) {
     becomeReplicaOf(master, byOperator);
-    fencing.lift();
+    unmanaged.liftFence();
   }
 
   private void becomeReplicaOf(Master master, boolean byOperator) {
@@ -221,12 +206,12 @@ public final class RoleManager implements MasterLinkOwner {
       parts.replicas().disconnectAll();
     }
     if (wasMaster) {
-      lostWrites.demoted(parts.history(), confirmed.getAsLong());
+      unmanaged.onDemotion();
     } else if (!master.sameAs(replicaOf.master())) {
-      lostWrites.redirected(parts.history(), fencing.isFenced() && psyncState.canResume());
-    } else if (byOperator && (lostWrites.hasRefused() || emptyMasterGuard.hasRefused())) {
+      unmanaged.onOtherMaster();
+    } else if (byOperator && hasRefusedMaster()) {
       parts.participant().leave();
-      lostWrites.override();
+      unmanaged.onOverride();
     }
     for (ServerClient client : engine.blocking().all()) {
       if (!engine.shutdown().isAwaitedBy(client)) {
@@ -250,13 +235,12 @@ public final class RoleManager implements MasterLinkOwner {
       return;
     }
     closeLinks();
-    fencing.lift();
+    unmanaged.onPromotion();
     replicaOf.master(null);
-    wasPromoted = true;
     handsOver = false;
     downSinceMillis = 0;
     emptyMasterGuard.reset();
-    lostWrites.reset();
+
     psyncState.onPromotion(isExact());
     missedCommand.clear();
     if (parts.settings().syncReplicas.value() > 0 && !parts.stream().exists()) {
@@ -281,7 +265,7 @@ public final class RoleManager implements MasterLinkOwner {
    * @throws IOException if the fence cannot be written; the state is then unchanged
    */
   void fence(long epoch) throws IOException {
-    fencing.raise(epoch);
+    unmanaged.raiseFence(epoch);
     closeMasterLink(); // Keep a running fetch: it may outlast one leader's attempt.
     log.warn(
         "fenced in epoch {} at offset {}: replication is stopped until the next REPLICAOF",
@@ -295,14 +279,14 @@ public final class RoleManager implements MasterLinkOwner {
    * @throws IOException if the fence cannot be written; the state is then unchanged
    */
   void demote(long epoch, Master master) throws IOException {
-    fencing.raise(epoch);
+    unmanaged.raiseFence(epoch);
     becomeReplicaOf(master, false);
     log.warn("demoted and fenced in epoch {} at offset {}", epoch, parts.history().offset());
   }
 
   /** Lifts the fence and reconnects to the configured master. */
   void unfence() {
-    fencing.lift();
+    unmanaged.liftFence();
     reconnect();
   }
 
@@ -358,7 +342,7 @@ public final class RoleManager implements MasterLinkOwner {
         || !connector.isOpen()
         || link != null
         || (fetch.link() != null && parts.participant().isManaged())
-        || (fencing.isFenced() && parts.settings().syncReplicas.value() == 0)
+        || !unmanaged.mayConnect()
         || engine.keys().isLoading()
         || !retries.isDue()) {
       return;
@@ -383,13 +367,7 @@ public final class RoleManager implements MasterLinkOwner {
           handsOver ? next::checkFailoverTargetReply : next::checkReply;
       handshake.send(replyCheck, "REPLCONF", ViewFollower.OPTION, participant.state().id());
     }
-    if (!participant.isManaged()) {
-      lostWrites.sendPositions(handshake, psyncState, parts.history());
-    }
-    if (fencing.isFenced()) {
-      // A fenced replica takes no data, but a master that lost writes must still learn of it.
-      handshake.skipPsync();
-    }
+    unmanaged.introduce(handshake);
   }
 
   @Override
@@ -432,9 +410,7 @@ public final class RoleManager implements MasterLinkOwner {
           missedCommand.clear();
         };
     parts.persistence().install(load, parts.settings().deleteSynced.value(), adoptHistory);
-    if (load.keys() > 0) {
-      parts.ranking().copied();
-    }
+    unmanaged.onFullSync(load.keys());
     retries.synced();
     log.info("MASTER <-> REPLICA sync: Finished with success, {} keys", load.keys());
     return null;
@@ -467,7 +443,7 @@ public final class RoleManager implements MasterLinkOwner {
   public void onTermAnnounced(String term) {
     ViewFollower views = follower;
     if (views == null || !views.announced(term)) {
-      parts.ranking().adoptTerm(term);
+      unmanaged.onTermAnnounced(term);
     }
   }
 
@@ -477,7 +453,7 @@ public final class RoleManager implements MasterLinkOwner {
     acknowledged = 0;
     downSinceMillis = 0;
     emptyMasterGuard.reset();
-    lostWrites.onLinkUp();
+    unmanaged.onLinkUp();
   }
 
   @Override
@@ -496,13 +472,9 @@ public final class RoleManager implements MasterLinkOwner {
     String master = replicaOf.get();
     String what = wasUp ? "Connection with master lost" : "MASTER <-> REPLICA sync failed";
     log.warn("{}: {}: {}", what, master, why);
-    if (loss == CloseReason.OUTDATED) {
-      lostWrites.onLostWrites(master, parts.history());
-    } else if (loss == CloseReason.UNAVAILABLE && parts.participant().isManaged()) {
-      lostWrites.accepted();
+    unmanaged.onLinkClosed(loss, master);
+    if (loss == CloseReason.UNAVAILABLE && parts.participant().isManaged()) {
       handedOver();
-    } else if (loss == CloseReason.UNAVAILABLE && fencing.isFenced()) {
-      lostWrites.accepted();
     }
     FailedMasterCommand refusal = from.refusal();
     if (refusal != null) {
