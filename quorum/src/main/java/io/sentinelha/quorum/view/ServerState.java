@@ -48,6 +48,29 @@ public record ServerState(
   }
 
   /**
+   * The state against which a promise is checked. A first promise builds on what the server kept
+   * while it was unmanaged.
+   *
+   * @param fencedIn the highest epoch in which it was fenced
+   * @param data its position, and the rank that it has kept for it
+   */
+  public ServerState beforePromise(long fencedIn, Entry data) {
+    if (isManaged()) {
+      return this;
+    }
+    Rank rank = data.rank();
+    Term floor = new Term(Math.max(fencedIn, rank.term().epoch()), 0);
+    return new ServerState(
+        id,
+        floor,
+        Optional.empty(),
+        rank,
+        RankHistory.EMPTY.with(data),
+        !rank.equals(Rank.NONE),
+        false);
+  }
+
+  /**
    * Promises a term; empty if its epoch is not new. With a new promise the server closes its
    * replication links, and a master stops confirming writes.
    */

@@ -2,6 +2,8 @@ package io.sentinelha.quorum.view.check;
 
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.RankHistory.Entry;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ServerState;
@@ -110,7 +112,8 @@ final class ProtocolModel {
   private void promise(GroupState from, int i, int l, Consumer<GroupState> out) {
     Leader leader = from.leaders[l];
     Server server = from.servers[i];
-    Optional<ServerState> promised = server.state.promise(leader.term);
+    Entry unranked = new Entry(server.data.position(), Rank.NONE, false);
+    Optional<ServerState> promised = server.state.beforePromise(0, unranked).promise(leader.term);
     if (promised.isEmpty()) {
       return;
     }

@@ -2,11 +2,9 @@ package io.sentinelha.server.replication.view;
 
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
-import io.sentinelha.quorum.view.RankHistory;
 import io.sentinelha.quorum.view.RankHistory.Entry;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ServerState;
-import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoText;
@@ -18,7 +16,6 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,14 +125,8 @@ public final class LosslessParticipant {
 
   /** The state against which a promise is checked. A first promise builds on the rank and fence. */
   public ServerState beforePromise(long fencedIn) {
-    if (isManaged()) {
-      return state;
-    }
     Rank rank = Objects.requireNonNullElse(ranking.rank(), Rank.NONE);
-    Term floor = new Term(Math.max(fencedIn, rank.term().epoch()), 0);
-    RankHistory ranks = RankHistory.EMPTY.with(new Entry(position(), rank, ranking.isInTerm()));
-    boolean witness = !rank.equals(Rank.NONE);
-    return new ServerState(state.id(), floor, Optional.empty(), rank, ranks, witness, false);
+    return state.beforePromise(fencedIn, new Entry(position(), rank, ranking.isInTerm()));
   }
 
   /** Writes a state to disk and adopts it. Returns false, with nothing changed, if that fails. */
