@@ -101,6 +101,17 @@ public class FileOps {
     }
   }
 
+  /** Overwrites a part of an existing file, and returns when the data are on the disk. */
+  public void writeDurably(Path file, long position, byte[] content) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      ByteBuffer rest = ByteBuffer.wrap(content);
+      while (rest.hasRemaining()) {
+        channel.write(rest, position + rest.position());
+      }
+      channel.force(false);
+    }
+  }
+
   /** Copies the mode of the original and, where permitted, its owner and group. */
   public void copyAttributes(Path file, Path original) throws IOException {
     if (!isPosix(file) || !Files.exists(original)) {

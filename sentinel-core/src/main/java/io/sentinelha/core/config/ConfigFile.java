@@ -54,6 +54,8 @@ public final class ConfigFile {
   private final ConfigInputs sources;
   private final StateWriter disk;
   private final SentinelConfig config;
+  private final VoteFile votes;
+  private final boolean hasRecoveredVotes;
 
   private List<String> lines;
   private Map<String, List<String>> lastGood;
@@ -62,10 +64,18 @@ public final class ConfigFile {
   private byte[] stateFileContent = new byte[0];
   private boolean leftoversDeleted;
 
-  private ConfigFile(ConfigInputs sources, ConfigReader.Loaded loaded, Supplier<String> newId) {
+  private ConfigFile(ConfigInputs sources, ConfigReader.Loaded loaded, Supplier<String> newId)
+      throws IOException, ConfigException {
     this.sources = sources;
     this.disk = new StateWriter(sources.files());
-    this.config = SentinelConfig.of(loaded.result(), newId);
+    this.votes = new VoteFile(sources.files(), sources.auxiliaryFile(VoteFile.SUFFIX));
+    SentinelConfig written = SentinelConfig.of(loaded.result(), newId);
+    try {
+      this.config = written.withState(votes.applyTo(written.state()));
+    } catch (IOException e) {
+      throw ConfigException.ofFile(votes.toString(), "cannot be read (" + IoReason.of(e) + ")");
+    }
+    this.hasRecoveredVotes = !config.state().equals(written.state());
     this.lines = loaded.lines();
     this.lastGood = serverLines(lines, sources.expand(lines).statements());
     this.server = new LinkedHashMap<>(loaded.server());
@@ -91,10 +101,10 @@ public final class ConfigFile {
     try {
       requireWritable(sources);
       logSymbolicLink(sources);
+      return new ConfigFile(sources, loaded, newId);
     } catch (IOException e) {
       throw ConfigException.ofFile(sources.name(), "cannot be accessed (" + IoReason.of(e) + ")");
     }
-    return new ConfigFile(sources, loaded, newId);
   }
 
   private static void requireWritable(ConfigInputs sources) throws ConfigException, IOException {
@@ -136,6 +146,20 @@ public final class ConfigFile {
   /** The file with the failover history, which {@link #save} does not write. */
   public OwnFile history() {
     return new OwnFile(sources, ".history.json");
+  }
+
+  VoteFile votes() {
+    return votes;
+  }
+
+  /** Whether {@link #config} has votes that only the vote file held. */
+  boolean hasRecoveredVotes() {
+    return hasRecoveredVotes;
+  }
+
+  /** The directory of a bind-mounted file belongs to the container, and is lost with it. */
+  boolean canUseVoteFile() throws IOException {
+    return sources.isReadOnly() || !sources.files().isMountPoint(sources.file());
   }
 
   /** The file with the cluster membership. */
@@ -182,7 +206,7 @@ public final class ConfigFile {
    *
    * @param on false to release the space before the process exits
    */
-  public void keepRoom(boolean on) {
+  void keepRoom(boolean on) {
     try {
       deleteLeftovers();
       Path written = sources.isReadOnly() ? sources.stateFile() : sources.file();

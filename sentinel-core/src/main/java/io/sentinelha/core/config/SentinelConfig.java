@@ -35,6 +35,11 @@ public record SentinelConfig(
     origins = Map.copyOf(origins);
   }
 
+  SentinelConfig withState(DurableState next) {
+    return new SentinelConfig(
+        server, defaultUser, next, isNewId, denyScriptsReconfig, warnings, withoutEffect, origins);
+  }
+
   /** Validates a supervisor's ACL file; throws as {@link AclValidator#read(Path)} does. */
   public static void checkAclFile(Path file) {
     ServerDraft.aclReader().read(file);

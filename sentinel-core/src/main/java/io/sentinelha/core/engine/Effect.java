@@ -49,8 +49,11 @@ public sealed interface Effect
   /**
    * Save this state. A later version includes all earlier ones, so a queued older one may be
    * skipped. Answered by {@code Saved} or {@code SaveFailed}.
+   *
+   * @param isRequested an operator's command waits for it, and expects the configuration file to be
+   *     rewritten even if the state is the same
    */
-  record Save(long version, DurableState state) implements Effect {}
+  record Save(long version, DurableState state, boolean isRequested) implements Effect {}
 
   /** Reply to a command. */
   record Answer(long requestId, EngineReply reply) implements Effect {}

@@ -2,6 +2,7 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.command.PendingScript;
 import io.sentinelha.core.command.ProcessAccess;
+import io.sentinelha.core.config.ConfigFileStateStore;
 import io.sentinelha.core.config.ScriptPaths;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.link.LettuceLinks;

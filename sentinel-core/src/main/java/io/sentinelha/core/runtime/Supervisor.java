@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sentinelha.core.command.EngineGateway;
 import io.sentinelha.core.command.SentinelCommands;
 import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.ConfigFileStateStore;
 import io.sentinelha.core.config.SaveResult;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Saves the engine's durable state on a dedicated thread. Only the newest pending request is kept,
- * because each request contains the whole state.
+ * because each request contains the whole state. A second thread compacts the store.
  */
 public final class StateSaver implements AutoCloseable {
 
@@ -22,18 +24,19 @@ public final class StateSaver implements AutoCloseable {
     void onSave(boolean ok, long nanos);
   }
 
-  private static final long SHORT_SAVE_NANOS = 30_000_000;
-  private static final long MAX_PAUSE_NANOS = 150_000_000;
+  private static final Logger LOG = LoggerFactory.getLogger(StateSaver.class);
 
-  /** With fewer masters there is little to batch, and a pause would only delay their failovers. */
-  private static final int MANY_MASTERS = 10;
+  /** Long enough for the failover whose first vote made the compaction due. */
+  private static final long COMPACTION_DELAY_MILLIS = 500;
 
   private final StateStore store;
   private final Consumer<Event> outcomes;
   private final Observer observer;
   private final Thread thread;
+  private final Thread compactor;
 
   private Effect.@Nullable Save pending;
+  private boolean isCompactionDue;
   private boolean closed;
 
   /**
@@ -46,6 +49,7 @@ public final class StateSaver implements AutoCloseable {
     this.outcomes = outcomes;
     this.observer = observer;
     this.thread = new Thread(this::run, "state-saver");
+    this.compactor = new Thread(this::compact, "state-compactor");
   }
 
   public void start() {
@@ -53,38 +57,66 @@ public final class StateSaver implements AutoCloseable {
   }
 
   public synchronized void save(Effect.Save request) {
-    pending = request;
+    boolean isRequested = request.isRequested() || (pending != null && pending.isRequested());
+    pending = new Effect.Save(request.version(), request.state(), isRequested);
     notifyAll();
   }
 
   private void run() {
-    store.reserveSpace(true);
+    store.open();
+    compactor.start();
     try {
       for (Effect.Save request = next(); request != null; request = next()) {
-        long start = System.nanoTime();
         persist(request);
-        if (request.state().primaries().size() >= MANY_MASTERS) {
-          pauseAfterSlowSave(System.nanoTime() - start);
-        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The process is shutting down.
     }
-    store.reserveSpace(false);
+    WriterThreads.awaitEnd(compactor);
+    store.close();
   }
 
-  /**
-   * After a slow save, pauses for a similar time so that the requests made meanwhile (hundreds of
-   * votes in a mass failover) are batched into one save.
-   */
-  private synchronized void pauseAfterSlowSave(long nanos) throws InterruptedException {
-    if (nanos < SHORT_SAVE_NANOS) {
-      return;
+  private void compact() {
+    boolean isFailing = false;
+    try {
+      while (awaitCompaction(store.needsCompaction())) {
+        isFailing = store.needsCompaction() && !tryCompaction(isFailing);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
-    long end = System.nanoTime() + Math.min(nanos, MAX_PAUSE_NANOS);
+  }
+
+  private boolean tryCompaction(boolean wasFailing) {
+    long start = System.nanoTime();
+    try {
+      store.compact();
+      return true;
+    } catch (IOException | RuntimeException e) {
+      observer.onSave(false, System.nanoTime() - start);
+      if (!wasFailing) {
+        LOG.warn("the configuration file lacks the latest votes and addresses: {}", e.getMessage());
+      }
+      return false;
+    }
+  }
+
+  /** Waits until a compaction is due; returns false when closed. */
+  private synchronized boolean awaitCompaction(boolean isNeeded) throws InterruptedException {
+    while (!isNeeded && !isCompactionDue && !closed) {
+      wait();
+    }
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(COMPACTION_DELAY_MILLIS);
     while (!closed && end - System.nanoTime() > 0) {
       TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
+    isCompactionDue = false;
+    return !closed;
+  }
+
+  private synchronized void scheduleCompaction() {
+    isCompactionDue = true;
+    notifyAll();
   }
 
   /** Waits for the next request; returns null when closed and none is pending. */
@@ -100,13 +132,14 @@ public final class StateSaver implements AutoCloseable {
   private void persist(Effect.Save request) {
     long start = System.nanoTime();
     try {
-      store.save(request.state());
+      store.save(request.state(), request.isRequested());
       observer.onSave(true, System.nanoTime() - start);
       outcomes.accept(new Event.Saved(request.version()));
     } catch (IOException | RuntimeException e) { // The thread must survive: votes depend on it.
       observer.onSave(false, System.nanoTime() - start);
       outcomes.accept(new Event.SaveFailed(request.version(), String.valueOf(e.getMessage())));
     }
+    scheduleCompaction();
   }
 
   /** Finishes the pending save, if any, and stops. */

@@ -68,6 +68,19 @@ final class FailingFileOps extends FileOps {
     DISK.overwrite(file, content);
   }
 
+  /** A kill can leave any prefix, and a power loss the end without the start. */
+  @Override
+  public void writeDurably(Path file, long position, byte[] content) throws IOException {
+    int half = content.length / 2;
+    at(Step.SYNC, file);
+    DISK.writeDurably(file, position + half, Arrays.copyOfRange(content, half, content.length));
+    observer.run();
+    DISK.writeDurably(file, position, Arrays.copyOf(content, Math.min(half, Long.BYTES)));
+    observer.run();
+    DISK.writeDurably(file, position, content);
+    observer.run();
+  }
+
   @Override
   public boolean isWritable(Path path) {
     return writable && DISK.isWritable(path);

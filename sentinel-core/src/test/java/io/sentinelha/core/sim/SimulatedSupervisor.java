@@ -14,6 +14,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.core.recorder.Recorder;
+import io.sentinelha.core.state.StateDelta;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,12 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
 
   private final DurableState firstState;
   private DurableState disk;
+
+  /**
+   * The configuration file. A start reads it and the vote file, which holds the rest of the disk.
+   */
+  private DurableState rewritten;
+
   private Map<TunablePeriod, Long> periods = Map.of();
   private SupervisorEngine engine;
   private long lastRequest;
@@ -66,6 +73,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
     world.add(this);
     this.firstState = initial;
     this.disk = initial;
+    this.rewritten = initial;
     this.random = random;
     this.engine = boot();
   }
@@ -207,6 +215,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
   /** Restarts from its initial configuration, as if the saved state were lost. */
   void restartWithFirstState() {
     disk = firstState;
+    rewritten = firstState;
     restart();
   }
 
@@ -360,18 +369,22 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
             // A crash loses a save in progress, but a paused process still completes it.
             boolean failed = diskFails();
             if (!failed) {
-              write(order.state());
+              write(order);
             }
             receive(() -> saved(order, failed));
           }
         });
   }
 
-  private void write(DurableState state) {
+  private void write(Effect.Save order) {
     DurableState before = disk;
-    disk = state;
+    DurableState state = order.state();
+    Optional<StateDelta> votes =
+        StateDelta.between(rewritten, state).filter(any -> !order.isRequested());
+    rewritten = votes.isPresent() ? rewritten : state;
+    disk = votes.map(delta -> delta.applyTo(rewritten)).orElse(state);
     for (SimulationObserver observer : world.observers()) {
-      observer.saved(this, before, state);
+      observer.saved(this, before, disk);
     }
   }
 

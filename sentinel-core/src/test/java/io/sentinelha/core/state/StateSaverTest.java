@@ -26,7 +26,7 @@ final class StateSaverTest {
   void anUnexpectedFailureIsReportedAndTheNextSaveRuns() throws Exception {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     StateStore store =
-        any -> {
+        (any, isRequested) -> {
           if (isFirst.getAndSet(false)) {
             throw new IllegalArgumentException("no path");
           }
@@ -34,10 +34,10 @@ final class StateSaverTest {
 
     try (StateSaver saver = new StateSaver(store, outcomes::add, (ok, nanos) -> {})) {
       saver.start();
-      saver.save(new Effect.Save(1, state));
+      saver.save(new Effect.Save(1, state, false));
       assertThat(outcomes.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
           .isEqualTo(new Event.SaveFailed(1, "no path"));
-      saver.save(new Effect.Save(2, state));
+      saver.save(new Effect.Save(2, state, false));
       assertThat(outcomes.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(new Event.Saved(2));
     }
   }
@@ -46,9 +46,10 @@ final class StateSaverTest {
   void closeWaitsForASlowSave() throws Exception {
     SlowWrite write = new SlowWrite();
     StateSaver saver =
-        new StateSaver(any -> write.block(), outcomes::add, StateSaver.Observer.NONE);
+        new StateSaver(
+            (any, isRequested) -> write.block(), outcomes::add, StateSaver.Observer.NONE);
     saver.start();
-    saver.save(new Effect.Save(1, state));
+    saver.save(new Effect.Save(1, state, false));
 
     write.assertAwaitedBy(saver::close);
 

@@ -45,6 +45,7 @@ public final class Durability {
   private long savedVersion;
   private long retryAt = EngineTime.NEVER;
   private boolean changed;
+  private boolean isRequested;
 
   // Low-priority saves leave the disk free for those that votes and replies wait for.
   private boolean urgent;
@@ -99,6 +100,12 @@ public final class Durability {
       version++;
     }
     return version;
+  }
+
+  /** Notes that an operator's command needs a save, and returns its version. */
+  long request() {
+    isRequested = true;
+    return change();
   }
 
   public boolean isSaved(long wanted) {
@@ -176,7 +183,8 @@ public final class Durability {
     requestedAt = now;
     DurableState current = state.get();
     unsaved.put(version, current);
-    out.add(new Effect.Save(version, current));
+    out.add(new Effect.Save(version, current, isRequested));
+    isRequested = false;
   }
 
   void checkpoint(StateCodec archive) {
@@ -188,6 +196,7 @@ public final class Durability {
     savedVersion = archive.number(savedVersion);
     retryAt = archive.number(retryAt);
     changed = archive.flag(changed);
+    isRequested = archive.flag(isRequested);
     urgent = archive.flag(urgent);
     requestedAt = archive.number(requestedAt);
     saveMillis = archive.number(saveMillis);

@@ -140,7 +140,7 @@ public final class EngineContext {
 
   public void answerWhenSaved(long requestId, EngineReply reply) {
     durability.whenSaved(
-        durability.change(),
+        durability.request(),
         new Effect.Answer(requestId, reply),
         new Effect.Answer(requestId, new EngineReply.Refused(NOT_SAVED)));
   }
