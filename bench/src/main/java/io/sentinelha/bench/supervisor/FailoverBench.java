@@ -53,12 +53,23 @@ public final class FailoverBench implements Callable<Integer> {
       description = "connection-refused-down-after-milliseconds of our supervisors; 0 for off.")
   private int refusedDownAfter;
 
+  @Option(
+      names = "--idle-masters",
+      defaultValue = "0",
+      description = "Emulated masters that our supervisors monitor as well; for one contender.")
+  private int idleMasters;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    Map<Contender, List<Round>> all =
-        groups.runRounds(
-            out, linesOfOurs(), (contender, group, number) -> new RoundRunner(group).run(number));
+    Map<Contender, List<Round>> all;
+    try (FakeMasters idle = FakeMasters.start(idleMasters)) {
+      all =
+          groups.runRounds(
+              out,
+              linesOfOurs(idle),
+              (contender, group, number) -> new RoundRunner(group).run(number));
+    }
     all.forEach((contender, rounds) -> summarize(out, contender, rounds));
     return exitStatus(all);
   }
@@ -73,9 +84,16 @@ public final class FailoverBench implements Callable<Integer> {
     return complete && !lost ? 0 : 1;
   }
 
-  private List<String> linesOfOurs() {
-    String setting = "sentinel connection-refused-down-after-milliseconds " + ProcessGroup.NAME;
-    return refusedDownAfter > 0 ? List.of(setting + " " + refusedDownAfter) : List.of();
+  private List<String> linesOfOurs(FakeMasters idle) {
+    List<String> lines = new ArrayList<>();
+    if (refusedDownAfter > 0) {
+      String setting = "sentinel connection-refused-down-after-milliseconds " + ProcessGroup.NAME;
+      lines.add(setting + " " + refusedDownAfter);
+    }
+    for (int port : idle.ports()) {
+      lines.add("sentinel monitor idle" + port + " 127.0.0.1 " + port + " 2");
+    }
+    return lines;
   }
 
   /**
