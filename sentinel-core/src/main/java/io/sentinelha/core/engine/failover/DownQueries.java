@@ -88,9 +88,7 @@ public final class DownQueries {
             && !master.isObjectivelyDown()
             && isUrgent(ctx, master.node().health().downSince());
     if (useful) {
-      master.peerStates().stream()
-          .filter(o -> !o.reportedDown())
-          .forEach(o -> o.scheduleQuery(ctx.now, Timings.FASTEST_POLL));
+      master.peerStates().stream().filter(o -> !o.reportedDown()).forEach(PeerState::scheduleQuery);
       master.scheduleEvaluation();
     }
   }

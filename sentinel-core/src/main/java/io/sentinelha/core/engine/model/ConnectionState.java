@@ -49,6 +49,10 @@ final class ConnectionState {
     return state == State.CLOSED && deadline.due(now, retryAt);
   }
 
+  void retryBy(long moment) {
+    retryAt = Math.min(retryAt, moment);
+  }
+
   void opening(long now, long retryMillis) {
     state = State.OPENING;
     attempt++;

@@ -96,6 +96,7 @@ public final class MonitorLink {
       Map<String, String> renamedCommands,
       long downAfterMillis,
       long retryMillis,
+      long refusedDownAfterMillis,
       long helloMillis) {}
 
   /** Opens closed connections and replaces stuck ones. */
@@ -105,6 +106,9 @@ public final class MonitorLink {
     }
     closeIfStuck(ctx, target, deadline);
     closeIfAuthRejected(ctx, deadline);
+    if (isRefused() && refusedMillis() < target.refusedDownAfterMillis) {
+      command.retryBy(refusedSince + target.refusedDownAfterMillis); // That attempt decides.
+    }
     open(ctx, command, target, deadline);
     pubsub.ifPresent(
         channel -> {

@@ -29,9 +29,6 @@ public final class PeerState {
 
   private long queriedAt = EngineTime.NEVER;
 
-  /** The deadline for the next query; {@link EngineTime#NEVER} for none. */
-  private long queryBy = EngineTime.NEVER;
-
   private boolean queryInFlight;
 
   /** Whether the query in flight is about a master that has since been replaced. */
@@ -120,10 +117,10 @@ public final class PeerState {
       return false; // The answer triggers another evaluation.
     }
     boolean newCandidacy = question.candidate().isPresent() && question.epoch() != voteAskedIn;
-    long next =
-        queryBy == EngineTime.NEVER ? queriedAt + period : Math.min(queryBy, queriedAt + period);
-    if (newCandidacy || queriedAt == EngineTime.NEVER || deadline.due(ctx.now, next)) {
-      queryBy = EngineTime.NEVER;
+
+    if (newCandidacy
+        || queriedAt == EngineTime.NEVER
+        || deadline.due(ctx.now, queriedAt + period)) {
       queryInFlight = true;
       queriedAt = ctx.now;
       if (question.candidate().isPresent()) {
@@ -138,15 +135,6 @@ public final class PeerState {
   /** Makes a query due at once. */
   public void scheduleQuery() {
     queriedAt = EngineTime.NEVER;
-  }
-
-  /** Makes a query due as soon as the last one is {@code minInterval} milliseconds old. */
-  public void scheduleQuery(long now, long minInterval) {
-    if (EngineTime.passed(now, queriedAt, minInterval)) {
-      scheduleQuery();
-    } else {
-      queryBy = queriedAt + minInterval;
-    }
   }
 
   public void connectionRenewed() {
@@ -171,7 +159,7 @@ public final class PeerState {
     voteAskedIn = archive.number(voteAskedIn);
     hello.checkpoint(archive);
     discoveredAt = archive.number(discoveredAt);
-    queryBy = archive.number(queryBy);
+
     pause.checkpoint(archive);
     removals.checkpoint(archive);
   }

@@ -43,6 +43,7 @@ public final class Heartbeats {
             Map.of(),
             downAfter,
             PollIntervals.reconnect(ctx, downAfter, 0),
+            0,
             0), // Peers have no subscription.
         deadline);
     peer.link.ping(
@@ -68,6 +69,7 @@ public final class Heartbeats {
               settings.renamedCommands(),
               downAfter,
               PollIntervals.reconnect(ctx, downAfter, refused),
+              refused,
               PollIntervals.hello(ctx, nodes.count())),
           deadline);
       // INFO goes before PING, because a decision may be waiting for it.
