@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * A Lettuce client whose connections omit the unused blocking and reactive APIs. Generating their
  * proxies would take a fifth of the startup time and megabytes of memory.
  */
+@SuppressWarnings(
+    "deprecation") // The constructors of Lettuce 7.9 still call the deprecated method.
 final class DispatchOnlyClient extends RedisClient {
 
   DispatchOnlyClient(ClientResources resources) {
