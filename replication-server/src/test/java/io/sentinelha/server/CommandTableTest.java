@@ -13,6 +13,7 @@ import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.FieldExpiryParityTest;
 import io.sentinelha.server.replication.Replication;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;

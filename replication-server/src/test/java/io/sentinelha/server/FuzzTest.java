@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.TestEngine;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.io.InputStream;

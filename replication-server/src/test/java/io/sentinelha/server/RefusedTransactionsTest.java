@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.resp.QuotedTokens;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.RawClient;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,22 +12,21 @@ import io.sentinelha.resp.net.TlsSettings;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,23 +39,21 @@ import org.slf4j.LoggerFactory;
 @Slow
 final class TlsTest {
 
-  private static final char[] PASSWORD = TestCertificate.PASSWORD.toCharArray();
-
   /** The server checks its certificate files every ten seconds. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
-  private KeyStore store;
+  private TestAuthority trusted;
   private Path certificate;
   private Path key;
   private int port;
 
   @BeforeEach
   void makeCertificate() throws Exception {
-    TestCertificate made = TestCertificate.make(folder);
-    store = made.store();
-    certificate = made.certificate();
-    key = made.key();
+    TestAuthority made = TestAuthority.loopback(folder, "test");
+    trusted = made;
+    certificate = made.certificateFile();
+    key = made.keyFile();
     port = FreePorts.next();
   }
 
@@ -80,17 +77,14 @@ final class TlsTest {
     return DataServer.start(ServerConfig.of(all), status -> {});
   }
 
-  private SSLSocket connect(@Nullable KeyStore own) throws Exception {
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(own, PASSWORD);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(own == null ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
+  /** Without a certificate of its own, the client has one that no server asks for. */
+  private SSLSocket connect(@Nullable TestAuthority own) throws Exception {
+    SSLContext context =
+        (own == null ? TestAuthority.root(folder, "unused") : own).context(trusted);
     return (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port);
   }
 
-  private String talk(@Nullable KeyStore own) throws Exception {
+  private String talk(@Nullable TestAuthority own) throws Exception {
     try (Socket socket = connect(own)) {
       socket.setSoTimeout(20_000);
       socket.getOutputStream().write("PING\r\nQUIT\r\n".getBytes(US_ASCII));
@@ -110,7 +104,7 @@ final class TlsTest {
   void aClientWithoutCertificateIsNotServedWhereOneIsAskedFor() throws Exception {
     try (DataServer server = start("--tls-ca-cert-file", certificate.toString())) {
       assertThatThrownBy(() -> talk(null)).isInstanceOf(IOException.class);
-      assertThat(talk(store)).isEqualTo("+PONG\r\n+OK\r\n");
+      assertThat(talk(trusted)).isEqualTo("+PONG\r\n+OK\r\n");
       assertThat(server.port()).isZero();
     }
   }
@@ -136,7 +130,8 @@ final class TlsTest {
 
   @Test
   void aKeyOfAnotherCertificateEndsTheStart() throws Exception {
-    Path other = TestCertificate.make(Files.createDirectory(folder.resolve("other"))).key();
+    Path other =
+        TestAuthority.loopback(Files.createDirectory(folder.resolve("other")), "test").keyFile();
     Path mine = key;
     key = other;
     assertThatThrownBy(() -> start("--tls-auth-clients", "no"))
@@ -148,28 +143,30 @@ final class TlsTest {
 
   @Test
   void aCertificateAndItsKeyAreReplacedTogetherOrNotAtAll() throws Exception {
-    TestCertificate other = TestCertificate.make(Files.createDirectory(folder.resolve("other")));
+    TestAuthority other =
+        TestAuthority.loopback(Files.createDirectory(folder.resolve("other")), "test");
     try (DataServer server =
             start("--tls-auth-clients", "no", "--port", Integer.toString(FreePorts.next()));
         RawClient client = new RawClient(server.port())) {
-      String name = other.certificate().toString();
+      String name = other.certificateFile().toString();
       assertThat(client.call("CONFIG", "SET", "tls-cert-file", name))
           .startsWith("-ERR CONFIG SET failed")
           .contains("does not belong to the certificate in " + name);
       assertThat(client.call("CONFIG", "GET", "tls-cert-file")).contains(certificate.toString());
       assertThat(talk(null)).isEqualTo("+PONG\r\n+OK\r\n");
 
-      String both = other.key().toString();
+      String both = other.keyFile().toString();
       assertThat(client.call("CONFIG", "SET", "tls-cert-file", name, "tls-key-file", both))
           .isEqualTo("+OK\r\n");
-      store = other.store();
+      trusted = other;
       assertThat(talk(null)).isEqualTo("+PONG\r\n+OK\r\n");
     }
   }
 
   @Test
   void theOldPairStaysInUseWhileOnlyOneFileIsReplaced() throws Exception {
-    Path other = TestCertificate.make(Files.createDirectory(folder.resolve("other"))).key();
+    Path other =
+        TestAuthority.loopback(Files.createDirectory(folder.resolve("other")), "test").keyFile();
     Logger logger = (Logger) LoggerFactory.getLogger(TlsSettings.class);
     ListAppender<ILoggingEvent> logged = new ListAppender<>();
     logged.start();

@@ -2,8 +2,8 @@ package io.sentinelha.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.net.SocketTestClient;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import java.nio.file.Path;
 import java.util.Set;
@@ -25,18 +25,21 @@ final class GlobComparisonTest {
     long seed = Long.getLong("fuzz.seed", 7);
     RandomGenerator random = new SplittableRandom(seed);
     try (RealServer real = RealServer.start(folder);
-        SocketTestClient client = SocketTestClient.of(real.address())) {
+        RawClient client = new RawClient(real.address())) {
       Set<String> keys = new TreeSet<>();
       while (keys.size() < 250) {
         keys.add(text(random, "ab-]^\\", 5));
       }
-      keys.forEach(key -> client.expect("+OK\r\n", "set", key, "x"));
+      for (String key : keys) {
+        client.expect("+OK\r\n", "set", key, "x");
+      }
       for (int i = 0; i < PATTERNS; i++) {
         String pattern = text(random, "aab-]^\\**??[[", 9);
-        RespValue.Array found = (RespValue.Array) client.ask("keys", pattern);
         Set<String> expected =
-            found.items().stream()
-                .map(key -> ((RespValue.Bulk) key).text())
+            client
+                .call("keys", pattern)
+                .lines()
+                .filter(line -> !line.matches("[*$]\\d+"))
                 .collect(Collectors.toCollection(TreeSet::new));
         Glob glob = Glob.of(Bytes.utf8(pattern));
         Set<String> ours =

@@ -60,6 +60,14 @@ public final class TestAuthority {
     return new TestAuthority(directory, name, keys, sign(name, keys, name, keys, BEGIN, END));
   }
 
+  /** Creates a self-signed certificate for 127.0.0.1. */
+  public static TestAuthority loopback(Path directory, String name)
+      throws IOException, GeneralSecurityException {
+    KeyPair keys = newKeys();
+    return new TestAuthority(
+        directory, name, keys, sign(name, keys, name, keys, BEGIN, END, "IP:127.0.0.1"));
+  }
+
   /**
    * Issues a certificate.
    *

@@ -3,6 +3,7 @@ package io.sentinelha.it.contract;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,29 +25,29 @@ record ComparedSupervisor(String kind, ServerProcess supervisor, ReplyMasking ma
     return supervisor.port;
   }
 
-  RawConnection open() throws IOException {
-    return new RawConnection(port());
+  RawClient open() throws IOException {
+    return new RawClient(port());
   }
 
   /** Disables TILT mode, which a two-second stall on a loaded machine would trigger. */
   void forbidTilt() throws IOException {
-    try (RawConnection wire = open()) {
-      wire.ask("sentinel debug tilt-trigger 3600000 tilt-period 1");
+    try (RawClient wire = open()) {
+      wire.callInline("sentinel debug tilt-trigger 3600000 tilt-period 1");
       Await.until(
           kind + " is not in tilt",
           WAIT_MILLIS,
-          () -> wire.ask("info sentinel").contains("sentinel_tilt:0"));
+          () -> wire.callInline("info sentinel").contains("sentinel_tilt:0"));
     }
   }
 
-  String ask(RawConnection wire, String step) throws IOException {
-    return masking.apply(wire.ask(step));
+  String ask(RawClient wire, String step) throws IOException {
+    return masking.apply(wire.callInline(step));
   }
 
   /** The supervisor's id. */
   static String idOf(ServerProcess supervisor) throws IOException {
-    try (RawConnection wire = new RawConnection(supervisor.port)) {
-      return wire.ask("sentinel myid").substring("$40\r\n".length()).trim();
+    try (RawClient wire = new RawClient(supervisor.port)) {
+      return wire.callInline("sentinel myid").substring("$40\r\n".length()).trim();
     }
   }
 

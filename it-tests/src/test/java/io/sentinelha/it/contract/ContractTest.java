@@ -2,6 +2,7 @@ package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,10 +91,10 @@ final class ContractTest {
 
   private void assertSame(int protocol, List<String> steps) throws IOException {
     twins.awaitHealthy();
-    try (RawConnection their = twins.real.open();
-        RawConnection our = twins.ours.open()) {
-      their.ask("hello " + protocol);
-      our.ask("hello " + protocol);
+    try (RawClient their = twins.real.open();
+        RawClient our = twins.ours.open()) {
+      their.callInline("hello " + protocol);
+      our.callInline("hello " + protocol);
       for (String step : steps) {
         assertThat(twins.ours.ask(our, step))
             .as("RESP%s: %s", protocol, step)

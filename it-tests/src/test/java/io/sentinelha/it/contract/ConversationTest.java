@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +73,8 @@ final class ConversationTest {
     }
 
     private static boolean isUp(int port) {
-      try (RawConnection wire = new RawConnection(port)) {
-        return !wire.ask("ping").isEmpty();
+      try (RawClient wire = new RawClient(port)) {
+        return !wire.callInline("ping").isEmpty();
       } catch (IOException e) {
         return false;
       }
@@ -81,10 +82,10 @@ final class ConversationTest {
 
     /** Sends the same requests to both, on one connection each, and compares the replies. */
     void assertSame(String opening, List<String> steps) throws IOException {
-      try (RawConnection their = real.open();
-          RawConnection our = ours.open()) {
-        their.ask(opening);
-        our.ask(opening);
+      try (RawClient their = real.open();
+          RawClient our = ours.open()) {
+        their.callInline(opening);
+        our.callInline(opening);
         for (String step : steps) {
           assertThat(ours.ask(our, step))
               .as("after '%s': %s", opening, step)
@@ -98,7 +99,7 @@ final class ConversationTest {
     }
 
     static String alone(ComparedSupervisor side, String step) throws IOException {
-      try (RawConnection wire = side.open()) {
+      try (RawClient wire = side.open()) {
         return side.ask(wire, step);
       }
     }
@@ -148,9 +149,9 @@ final class ConversationTest {
         sides.assertSameAlone(bytes);
       }
       for (String bytes : Conversations.LONG_LINES) {
-        try (RawConnection their = sides.real().open();
-            RawConnection our = sides.ours().open()) {
-          assertThat(our.send(bytes).takeAll()).isEqualTo(their.send(bytes).takeAll());
+        try (RawClient their = sides.real().open();
+            RawClient our = sides.ours().open()) {
+          assertThat(our.sendRaw(bytes).takeAll()).isEqualTo(their.sendRaw(bytes).takeAll());
         }
       }
     }

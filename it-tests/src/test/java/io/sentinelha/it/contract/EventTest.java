@@ -2,6 +2,7 @@ package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,15 +47,15 @@ final class EventTest {
   }
 
   private static String announcements(ComparedSupervisor side, int protocol) throws IOException {
-    try (RawConnection subscriber = side.open();
-        RawConnection orders = side.open()) {
-      subscriber.ask("hello " + protocol);
-      String received = subscriber.ask("subscribe +set -monitor");
-      received += subscriber.ask("psubscribe [+-]monitor +reset*");
+    try (RawClient subscriber = side.open();
+        RawClient orders = side.open()) {
+      subscriber.callInline("hello " + protocol);
+      String received = subscriber.callInline("subscribe +set -monitor");
+      received += subscriber.callInline("psubscribe [+-]monitor +reset*");
       for (String order : COMMANDS) {
-        orders.ask(order);
+        orders.callInline(order);
       }
-      orders.ask(LAST);
+      orders.callInline(LAST);
       received += subscriber.takeUntil("failover-timeout 60001\r\n");
       return side.masking().apply(received);
     }
@@ -80,8 +81,8 @@ final class EventTest {
 
   private static List<String> failover(LoneSupervisor solo) throws IOException {
     // Only the other replica can be chosen.
-    try (RawConnection replica = new RawConnection(solo.group.servers().get(2).port)) {
-      replica.ask("config set replica-priority 0");
+    try (RawClient replica = new RawClient(solo.group.servers().get(2).port)) {
+      replica.callInline("config set replica-priority 0");
     }
     solo.awaitReply("sentinel replicas mymaster", "slave-priority|$1|0|");
     List<String> events = new ArrayList<>(solo.take("sentinel failover mymaster").events());

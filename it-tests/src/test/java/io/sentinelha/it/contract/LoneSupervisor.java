@@ -4,6 +4,7 @@ import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class LoneSupervisor implements AutoCloseable {
   private final int master;
   private final int replica;
   private final String id;
-  private RawConnection wire;
+  private RawClient wire;
   private EventCollector events;
 
   private LoneSupervisor(ProcessGroup group, String kind) throws IOException {
@@ -87,8 +88,8 @@ final class LoneSupervisor implements AutoCloseable {
 
   /** Publishes a hello message on the initial master. */
   void publishAtMaster(String message) throws IOException {
-    try (RawConnection data = new RawConnection(master)) {
-      data.ask("publish __sentinel__:hello " + fill(message));
+    try (RawClient data = new RawClient(master)) {
+      data.callInline("publish __sentinel__:hello " + fill(message));
     }
   }
 
@@ -138,8 +139,8 @@ final class LoneSupervisor implements AutoCloseable {
         side.kind() + " answers again",
         WAIT_MILLIS,
         () -> {
-          try (RawConnection again = side.open()) {
-            return again.ask("ping").startsWith("+PONG");
+          try (RawClient again = side.open()) {
+            return again.callInline("ping").startsWith("+PONG");
           }
         });
     side.forbidTilt();

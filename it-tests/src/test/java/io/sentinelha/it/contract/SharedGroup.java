@@ -2,6 +2,7 @@ package io.sentinelha.it.contract;
 
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,8 +60,8 @@ final class SharedGroup implements AutoCloseable {
 
   /** The replies to one request on new connections: redis-sentinel's first, then Sentinel HA's. */
   List<String> answers(String step) throws IOException {
-    try (RawConnection their = real.open();
-        RawConnection our = ours.open()) {
+    try (RawClient their = real.open();
+        RawClient our = ours.open()) {
       return List.of(real.ask(their, step), ours.ask(our, step));
     }
   }

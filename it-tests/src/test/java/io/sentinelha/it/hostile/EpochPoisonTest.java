@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.contract.RawConnection;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,10 +46,10 @@ final class EpochPoisonTest {
       for (ServerProcess supervisor : group.supervisors()) {
         poison(supervisor.port, old);
       }
-      try (RawConnection data = new RawConnection(old)) {
+      try (RawClient data = new RawClient(old)) {
         for (String epoch : EPOCHS) {
-          data.ask(hello(epoch, "0", old));
-          data.ask(hello("0", epoch, old));
+          data.callInline(hello(epoch, "0", old));
+          data.callInline(hello("0", epoch, old));
         }
       }
       group.awaitHealthy(WAIT_MILLIS);
@@ -66,13 +66,13 @@ final class EpochPoisonTest {
   }
 
   private static void poison(int port, int master) throws IOException {
-    try (RawConnection wire = new RawConnection(port)) {
+    try (RawClient wire = new RawClient(port)) {
       for (String epoch : EPOCHS) {
-        wire.ask(
+        wire.callInline(
             "sentinel is-master-down-by-addr 127.0.0.1 %d '%s' %s"
                 .formatted(master, epoch, "e".repeat(40)));
-        wire.ask(hello(epoch, "0", master));
-        wire.ask(hello("0", epoch, master));
+        wire.callInline(hello(epoch, "0", master));
+        wire.callInline(hello("0", epoch, master));
       }
     }
   }

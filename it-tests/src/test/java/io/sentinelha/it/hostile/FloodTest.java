@@ -3,7 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.RawConnection;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -62,12 +62,12 @@ final class FloodTest {
 
   @Test
   void aLongPipelineIsAnsweredInFull(TestReporter reporter) throws Exception {
-    try (RawConnection wire = daemon.wire()) {
+    try (RawClient wire = daemon.wire()) {
       CompletableFuture<Void> sending =
           CompletableFuture.runAsync(
               () -> {
                 try {
-                  wire.send("PING\r\n".repeat(PINGS)).send("PING end\r\n");
+                  wire.sendRaw("PING\r\n".repeat(PINGS)).sendRaw("PING end\r\n");
                 } catch (IOException e) {
                   throw new UncheckedIOException(e);
                 }

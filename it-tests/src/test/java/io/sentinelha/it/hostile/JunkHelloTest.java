@@ -3,7 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.RawConnection;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,18 +32,20 @@ final class JunkHelloTest {
   void theSupervisorRestartsAfterHellosWithMaliciousIds(@TempDir Path directory)
       throws IOException, InterruptedException {
     try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory)) {
-      try (RawConnection wire = daemon.wire()) {
+      try (RawClient wire = daemon.wire()) {
         for (int i = 0; i < NAMES.size(); i++) {
           String hello =
               "127.0.0.1,%d,%s,0,mymaster,127.0.0.1,0,0".formatted(6000 + i, NAMES.get(i));
-          assertThat(wire.ask("publish __sentinel__:hello \"" + hello + "\"")).isEqualTo(":1\r\n");
+          assertThat(wire.callInline("publish __sentinel__:hello \"" + hello + "\""))
+              .isEqualTo(":1\r\n");
         }
-        assertThat(wire.ask("sentinel flushconfig")).isEqualTo("+OK\r\n");
+        assertThat(wire.callInline("sentinel flushconfig")).isEqualTo("+OK\r\n");
       }
       daemon.restart();
 
-      try (RawConnection wire = daemon.wire()) {
-        assertThat(wire.ask("role")).isEqualTo("*2\r\n$8\r\nsentinel\r\n*1\r\n$8\r\nmymaster\r\n");
+      try (RawClient wire = daemon.wire()) {
+        assertThat(wire.callInline("role"))
+            .isEqualTo("*2\r\n$8\r\nsentinel\r\n*1\r\n$8\r\nmymaster\r\n");
       }
       assertThat(Files.readAllLines(daemon.conf)).noneMatch(line -> line.contains("evil 127"));
     }
@@ -52,8 +54,8 @@ final class JunkHelloTest {
   @Test
   void aLineBreakInAnIdIsEscapedInTheLog(@TempDir Path directory) throws IOException {
     try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory);
-        RawConnection wire = daemon.wire()) {
-      wire.ask("sentinel is-master-down-by-addr 127.0.0.1 0 5 \"x\\r\\nFORGED\"");
+        RawClient wire = daemon.wire()) {
+      wire.callInline("sentinel is-master-down-by-addr 127.0.0.1 0 5 \"x\\r\\nFORGED\"");
       Await.until(
           "the vote is logged",
           StandaloneSupervisor.WAIT_MILLIS,

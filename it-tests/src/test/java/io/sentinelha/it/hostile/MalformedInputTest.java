@@ -3,7 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.RawConnection;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -73,8 +73,8 @@ final class MalformedInputTest {
   @ParameterizedTest(name = "{index}: {1}")
   @MethodSource("fatal")
   void brokenFramesEndTheConnection(String bytes, String error) throws IOException {
-    try (RawConnection wire = daemon.wire()) {
-      assertThat(wire.send(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
+    try (RawClient wire = daemon.wire()) {
+      assertThat(wire.sendRaw(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
     }
   }
 
@@ -97,9 +97,9 @@ final class MalformedInputTest {
   @ParameterizedTest(name = "{index}: {1}")
   @MethodSource("harmless")
   void oddRequestsGetAnAnswer(String bytes, String answer) throws IOException {
-    try (RawConnection wire = daemon.wire()) {
-      assertThat(wire.send(bytes).takeUntil("\r\n")).startsWith(answer);
-      assertThat(wire.send("PING end\r\n").takeUntil("$3\r\nend\r\n")).doesNotContain("<end>");
+    try (RawClient wire = daemon.wire()) {
+      assertThat(wire.sendRaw(bytes).takeUntil("\r\n")).startsWith(answer);
+      assertThat(wire.sendRaw("PING end\r\n").takeUntil("$3\r\nend\r\n")).doesNotContain("<end>");
     }
   }
 
@@ -116,8 +116,8 @@ final class MalformedInputTest {
   @ParameterizedTest(name = "{index}: {1}")
   @MethodSource("refusedBeforeAuthentication")
   void unauthenticatedClientsHaveStricterLimits(String bytes, String error) throws IOException {
-    try (RawConnection wire = guarded.wire()) {
-      assertThat(wire.send(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
+    try (RawClient wire = guarded.wire()) {
+      assertThat(wire.sendRaw(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
     }
   }
 
@@ -127,8 +127,8 @@ final class MalformedInputTest {
     for (int i = 0; i < 50; i++) {
       byte[] bytes = new byte[GARBAGE_BYTES];
       random.nextBytes(bytes);
-      try (RawConnection wire = daemon.wire()) {
-        wire.send(new String(bytes, StandardCharsets.ISO_8859_1));
+      try (RawClient wire = daemon.wire()) {
+        wire.sendRaw(new String(bytes, StandardCharsets.ISO_8859_1));
         wire.endOutput();
         assertThat(wire.takeAll()).doesNotContain("+PONG");
       }
@@ -138,13 +138,13 @@ final class MalformedInputTest {
   @Test
   void partialRequestsLeakNoConnections() throws IOException {
     int before = daemon.connectedClients();
-    List<RawConnection> halves = new ArrayList<>();
+    List<RawClient> halves = new ArrayList<>();
     for (int i = 0; i < HALVES; i++) {
-      RawConnection wire = daemon.wire();
-      wire.send("*3\r\n$8\r\nSENTINEL\r\n$6\r\nMAS".substring(0, 1 + i % 24));
+      RawClient wire = daemon.wire();
+      wire.sendRaw("*3\r\n$8\r\nSENTINEL\r\n$6\r\nMAS".substring(0, 1 + i % 24));
       halves.add(wire);
     }
-    for (RawConnection wire : halves) {
+    for (RawClient wire : halves) {
       wire.close();
     }
     Await.until(

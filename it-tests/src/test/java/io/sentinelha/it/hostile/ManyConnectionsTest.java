@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.sentinelha.group.Await;
-import io.sentinelha.it.contract.RawConnection;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -85,16 +85,16 @@ final class ManyConnectionsTest {
           "no other client is connected",
           StandaloneSupervisor.WAIT_MILLIS,
           () -> daemon.connectedClients() == 1);
-      List<RawConnection> wires = new ArrayList<>();
+      List<RawClient> wires = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
         wires.add(daemon.wire());
-        assertThat(wires.get(i).ask("ping")).isEqualTo("+PONG\r\n");
+        assertThat(wires.get(i).callInline("ping")).isEqualTo("+PONG\r\n");
       }
-      try (RawConnection sixth = daemon.wire()) {
+      try (RawClient sixth = daemon.wire()) {
         assertThat(sixth.takeAll()).isEqualTo("-ERR max number of clients reached\r\n");
       }
-      for (RawConnection wire : wires) {
-        assertThat(wire.ask("ping")).isEqualTo("+PONG\r\n");
+      for (RawClient wire : wires) {
+        assertThat(wire.callInline("ping")).isEqualTo("+PONG\r\n");
         wire.close();
       }
       Await.until(
@@ -109,18 +109,18 @@ final class ManyConnectionsTest {
   void clientsLeaveFileDescriptorsForSavingState(@TempDir Path directory) throws IOException {
     List<String> limited =
         List.of("sh", "-c", "ulimit -n 256; exec \"$0\" \"$1\"", StandaloneSupervisor.LAUNCHER);
-    List<RawConnection> crowd = new ArrayList<>();
+    List<RawClient> crowd = new ArrayList<>();
     try (StandaloneSupervisor daemon = StandaloneSupervisor.startBy(limited, directory);
-        RawConnection early = daemon.wire()) {
-      early.ask("ping");
+        RawClient early = daemon.wire()) {
+      early.callInline("ping");
       for (int i = 0; i < 300; i++) {
         crowd.add(daemon.wire());
       }
       assertThat(crowd.get(299).takeAll()).isEqualTo("-ERR max number of clients reached\r\n");
 
-      assertThat(early.ask("sentinel monitor other 127.0.0.1 0 1")).isEqualTo("+OK\r\n");
+      assertThat(early.callInline("sentinel monitor other 127.0.0.1 0 1")).isEqualTo("+OK\r\n");
     } finally {
-      for (RawConnection wire : crowd) {
+      for (RawClient wire : crowd) {
         wire.close();
       }
     }

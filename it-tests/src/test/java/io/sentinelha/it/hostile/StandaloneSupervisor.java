@@ -3,8 +3,8 @@ package io.sentinelha.it.hostile;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.contract.RawConnection;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,8 +53,8 @@ final class StandaloneSupervisor implements AutoCloseable {
         "the daemon listens",
         WAIT_MILLIS,
         () -> {
-          try (RawConnection wire = wire()) {
-            return !wire.ask("ping").isEmpty();
+          try (RawClient wire = wire()) {
+            return !wire.callInline("ping").isEmpty();
           }
         });
   }
@@ -63,8 +63,8 @@ final class StandaloneSupervisor implements AutoCloseable {
     return process.port;
   }
 
-  RawConnection wire() throws IOException {
-    return new RawConnection(port());
+  RawClient wire() throws IOException {
+    return new RawClient(port());
   }
 
   /** {@code connected_clients} from INFO, which includes this query's connection. */

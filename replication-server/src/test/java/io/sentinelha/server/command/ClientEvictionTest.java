@@ -3,8 +3,8 @@ package io.sentinelha.server.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.replication.ReplicationTestNode;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;

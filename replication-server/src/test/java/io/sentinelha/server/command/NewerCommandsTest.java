@@ -3,10 +3,10 @@ package io.sentinelha.server.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.engine.TestClient;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import io.sentinelha.testkit.ServerBinary;
 import java.nio.file.Path;

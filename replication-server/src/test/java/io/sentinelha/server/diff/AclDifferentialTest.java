@@ -1,11 +1,11 @@
 package io.sentinelha.server.diff;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,10 +39,10 @@ final class AclDifferentialTest {
           .toList();
 
   /** Two connections to one server: an administrator and the user under test. */
-  private record Asked(DiffConnection admin, DiffConnection user) {
+  private record Asked(RawClient admin, RawClient user) {
 
     static Asked at(int port) throws IOException {
-      return new Asked(new DiffConnection(port), new DiffConnection(port));
+      return new Asked(new RawClient(port), new RawClient(port));
     }
 
     String become(List<String> rules) throws IOException {
@@ -131,7 +131,7 @@ final class AclDifferentialTest {
     return rules;
   }
 
-  private static String ask(DiffConnection peer, List<String> words) throws IOException {
-    return new String(peer.call(words.toArray(String[]::new)), ISO_8859_1);
+  private static String ask(RawClient peer, List<String> words) throws IOException {
+    return peer.call(words.toArray(String[]::new));
   }
 }

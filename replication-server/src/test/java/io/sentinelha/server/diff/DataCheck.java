@@ -3,6 +3,7 @@ package io.sentinelha.server.diff;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.server.diff.SequenceComparison.Difference;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +16,11 @@ final class DataCheck {
 
   private final ReplyComparator judge;
   private final int at;
-  private final DiffConnection real;
-  private final DiffConnection ours;
+  private final RawClient real;
+  private final RawClient ours;
 
   /** {@code at} is the step index with which differences are reported. */
-  DataCheck(ReplyComparator judge, int at, DiffConnection real, DiffConnection ours) {
+  DataCheck(ReplyComparator judge, int at, RawClient real, RawClient ours) {
     this.judge = judge;
     this.at = at;
     this.real = real;
@@ -45,26 +46,27 @@ final class DataCheck {
   }
 
   private Optional<Difference> database() throws IOException {
-    byte[] names = real.call("KEYS", "*");
+    byte[] names = real.call("KEYS", "*").getBytes(ISO_8859_1);
     Step keys = new Step(0, List.of("keys", "*"));
-    Optional<Difference> found = compare(keys, names, ours.call("KEYS", "*"));
+    Optional<Difference> found = compare(keys, names, ours.call("KEYS", "*").getBytes(ISO_8859_1));
     if (found.isPresent() || !(ReplyTrees.tree(names) instanceof ReplyTrees.Aggregate all)) {
       return found;
     }
     List<Step> questions = new ArrayList<>();
     for (Object name : all.items()) {
       String key = name.toString().substring(1);
-      String type = new String(real.call("TYPE", key), ISO_8859_1).trim();
+      String type = real.call("TYPE", key).trim();
       questions.add(new Step(0, List.of("type", key)));
       questions.add(new Step(0, List.of("object", "encoding", key)));
       questions.add(new Step(0, List.of("pttl", key)));
       content(type, key).forEach(words -> questions.add(new Step(0, words)));
     }
-    real.send(questions);
-    ours.send(questions);
+    Step.sendAll(questions, real);
+    Step.sendAll(questions, ours);
     List<Difference> differences = new ArrayList<>();
     for (Step question : questions) {
-      compare(question, real.receive(), ours.receive()).ifPresent(differences::add);
+      compare(question, real.receive().getBytes(ISO_8859_1), ours.receive().getBytes(ISO_8859_1))
+          .ifPresent(differences::add);
     }
     for (Difference each : differences) {
       if (!isBrokenHyperLogLog(each.step())) {
@@ -82,7 +84,7 @@ final class DataCheck {
     if (!question.name().equals("get")) {
       return false;
     }
-    byte[] count = real.call("PFCOUNT", question.words().get(1));
+    byte[] count = real.call("PFCOUNT", question.words().get(1)).getBytes(ISO_8859_1);
     boolean broken = new String(count, ISO_8859_1).startsWith("-INVALIDOBJ");
     if (broken) {
       judge.accept("broken HyperLogLog");

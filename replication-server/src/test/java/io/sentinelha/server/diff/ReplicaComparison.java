@@ -1,7 +1,6 @@
 package io.sentinelha.server.diff;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ final class ReplicaComparison {
     this.ourPort = ourPort;
     this.data = data;
     for (int port : List.of(realPort, ourPort)) {
-      try (DiffConnection replica = new DiffConnection(port)) {
+      try (RawClient replica = new RawClient(port)) {
         replica.call(SequenceGenerator.SMALL_NODES.toArray(String[]::new));
         replica.call("REPLICAOF", "127.0.0.1", Integer.toString(masterPort));
       }
@@ -88,22 +87,24 @@ final class ReplicaComparison {
     batch.clear();
   }
 
-  private static void awaitReplicas(DiffConnection master) throws IOException {
+  private static void awaitReplicas(RawClient master) throws IOException {
     master.call("PUBLISH", "end", ""); // WAIT covers the stream up to this client's last write.
     master.call("WAIT", "2", "0");
   }
 
   private List<String> failedCommands() throws IOException {
-    try (DiffConnection replica = new DiffConnection(ourPort)) {
-      return new String(replica.call("INFO", "commandstats"), ISO_8859_1)
+    try (RawClient replica = new RawClient(ourPort)) {
+      return replica
+          .call("INFO", "commandstats")
           .lines()
           .filter(line -> line.matches(".*failed_calls=[1-9].*"))
           .toList();
     }
   }
 
-  private static String fullSyncs(DiffConnection master) throws IOException {
-    return new String(master.call("INFO", "stats"), ISO_8859_1)
+  private static String fullSyncs(RawClient master) throws IOException {
+    return master
+        .call("INFO", "stats")
         .lines()
         .filter(line -> line.startsWith("sync_full:"))
         .findFirst()

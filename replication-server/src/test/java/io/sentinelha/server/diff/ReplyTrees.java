@@ -52,42 +52,4 @@ final class ReplyTrees {
     }
     return head;
   }
-
-  /** The offset after a reply; -1 if it is incomplete. */
-  static int end(byte[] bytes, int from, int limit) {
-    int line = from;
-    while (line < limit && bytes[line] != '\n') {
-      line++;
-    }
-    if (line >= limit) {
-      return -1;
-    }
-    int behind = line + 1;
-    switch (bytes[from]) {
-      case '*', '~', '>', '%' -> {
-        long left = number(bytes, from + 1) * (bytes[from] == '%' ? 2 : 1);
-        for (; left > 0 && behind >= 0; left--) {
-          behind = end(bytes, behind, limit);
-        }
-        return behind;
-      }
-      case '$', '=' -> {
-        long length = number(bytes, from + 1);
-        long all = length < 0 ? behind : behind + length + 2;
-        return all <= limit ? (int) all : -1;
-      }
-      default -> {
-        return behind;
-      }
-    }
-  }
-
-  private static long number(byte[] bytes, int from) {
-    int at = bytes[from] == '-' ? from + 1 : from;
-    long value = 0;
-    for (; bytes[at] != '\r'; at++) {
-      value = 10 * value + (bytes[at] - '0');
-    }
-    return bytes[from] == '-' ? -value : value;
-  }
 }

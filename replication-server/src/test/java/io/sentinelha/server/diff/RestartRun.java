@@ -1,10 +1,10 @@
 package io.sentinelha.server.diff;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.ServerMain;
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -77,8 +77,8 @@ final class RestartRun implements AutoCloseable {
     Mode mode = Mode.values()[Math.floorMod(seed, Mode.values().length)];
     String settings;
     Written written;
-    try (DiffConnection real = new DiffConnection(redis.port());
-        DiffConnection ours = new DiffConnection(server.port())) {
+    try (RawClient real = new RawClient(redis.port());
+        RawClient ours = new RawClient(server.port())) {
       set(real, mode);
       set(ours, mode);
       written = write(seed, mode, real, ours);
@@ -91,7 +91,7 @@ final class RestartRun implements AutoCloseable {
       flushBeforeKill(ours, mode);
     }
     restart(mode, written.soon());
-    try (DiffConnection ours = new DiffConnection(server.port())) {
+    try (RawClient ours = new RawClient(server.port())) {
       if (!settings(ours).equals(settings)) {
         return Optional.of("seed " + seed + ": " + settings + " became " + settings(ours));
       }
@@ -102,8 +102,7 @@ final class RestartRun implements AutoCloseable {
   }
 
   /** Writes to both, retrying with a longer margin if a key expired before the writes finished. */
-  private Written write(long seed, Mode mode, DiffConnection real, DiffConnection ours)
-      throws IOException {
+  private Written write(long seed, Mode mode, RawClient real, RawClient ours) throws IOException {
     SequenceComparison duel = new SequenceComparison(redis.port(), server.port());
     for (long margin = 1_000; ; margin *= 2) {
       Optional<SequenceComparison.Difference> found = duel.run(steps(seed, 0), false);
@@ -130,24 +129,24 @@ final class RestartRun implements AutoCloseable {
     return "seed " + seed + ", " + mode + ", " + when + ": " + difference;
   }
 
-  private static void set(DiffConnection peer, Mode mode) throws IOException {
+  private static void set(RawClient peer, Mode mode) throws IOException {
     peer.call("CONFIG", "SET", "appendfsync", mode.sync, "aof-use-rdb-preamble", mode.preamble);
     peer.call("CONFIG", "SET", "appendonly", mode.appendOnly);
     awaitInfo(peer, "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0");
   }
 
-  private static void awaitInfo(DiffConnection peer, String... lines) {
+  private static void awaitInfo(RawClient peer, String... lines) {
     await()
         .atMost(TIMEOUT)
         .until(
             () -> {
-              String info = new String(peer.call("INFO", "persistence"), ISO_8859_1);
+              String info = peer.call("INFO", "persistence");
               return List.of(lines).stream().allMatch(line -> info.contains(line + "\r\n"));
             });
   }
 
   /** Flushes data that the persistence mode does not promise to keep across a kill. */
-  private static void flushBeforeKill(DiffConnection peer, Mode mode) throws IOException {
+  private static void flushBeforeKill(RawClient peer, Mode mode) throws IOException {
     if (mode == Mode.DUMP) {
       peer.call("SAVE");
     } else {
@@ -155,7 +154,7 @@ final class RestartRun implements AutoCloseable {
     }
   }
 
-  private static void setOdd(DiffConnection ours, SplittableRandom random) throws IOException {
+  private static void setOdd(RawClient ours, SplittableRandom random) throws IOException {
     String odd = "a \"b\" 'c'\\\n\u00c3\u00a9#" + random.nextInt(100);
     ours.call("CONFIG", "SET", "masterauth", odd, "tls-key-file-pass", odd);
     ours.call("CONFIG", "SET", "slowlog-max-len", Integer.toString(random.nextInt(1_000)));
@@ -163,10 +162,10 @@ final class RestartRun implements AutoCloseable {
     ours.call("CONFIG", "REWRITE");
   }
 
-  private static String settings(DiffConnection ours) throws IOException {
-    String all = new String(ours.call("CONFIG", "GET", "*"), ISO_8859_1);
+  private static String settings(RawClient ours) throws IOException {
+    String all = ours.call("CONFIG", "GET", "*");
     String port = "\\$4\r\nport\r\n\\$\\d+\r\n\\d+\r\n";
-    return all.replaceAll(port, "") + new String(ours.call("ACL", "LIST"), ISO_8859_1);
+    return all.replaceAll(port, "") + ours.call("ACL", "LIST");
   }
 
   /** Kills both servers, and restarts them after the short-lived keys have expired. */
@@ -176,8 +175,8 @@ final class RestartRun implements AutoCloseable {
     await().atMost(TIMEOUT).until(() -> System.currentTimeMillis() > soon);
     redis = RealServer.start(redisDirectory, "--appendonly", mode == Mode.DUMP ? "no" : "yes");
     server = startOurs();
-    try (DiffConnection real = new DiffConnection(redis.port())) {
-      await().atMost(TIMEOUT).until(() -> real.call("PING")[0] == '+');
+    try (RawClient real = new RawClient(redis.port())) {
+      await().atMost(TIMEOUT).until(() -> real.call("PING").startsWith("+"));
     }
   }
 

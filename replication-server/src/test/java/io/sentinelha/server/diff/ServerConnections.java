@@ -2,6 +2,7 @@ package io.sentinelha.server.diff;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,17 +13,17 @@ final class ServerConnections implements AutoCloseable {
 
   private static final long POLL_NANOS = 200_000;
 
-  final DiffConnection admin;
-  private final DiffConnection main;
-  private final DiffConnection waiter;
+  final RawClient admin;
+  private final RawClient main;
+  private final RawClient waiter;
   private final String waiterId;
   private boolean pending;
 
   ServerConnections(int port, boolean resp3) throws IOException {
-    admin = new DiffConnection(port);
-    main = new DiffConnection(port);
-    waiter = new DiffConnection(port);
-    waiterId = new String(waiter.call("CLIENT", "ID"), ISO_8859_1).substring(1).trim();
+    admin = new RawClient(port);
+    main = new RawClient(port);
+    waiter = new RawClient(port);
+    waiterId = waiter.call("CLIENT", "ID").substring(1).trim();
     if (resp3) {
       main.call("HELLO", "3");
       waiter.call("HELLO", "3");
@@ -30,20 +31,20 @@ final class ServerConnections implements AutoCloseable {
   }
 
   void send(List<Step> steps) throws IOException {
-    main.send(steps);
+    Step.sendAll(steps, main);
   }
 
   List<byte[]> receive(int count) throws IOException {
     List<byte[]> replies = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      replies.add(main.receive());
+      replies.add(main.receive().getBytes(ISO_8859_1));
     }
     return replies;
   }
 
   /** Sends a command on the blocking client; returns once it has replied or is blocked. */
   void sendToWait(Step step) throws IOException {
-    waiter.send(List.of(step));
+    Step.sendAll(List.of(step), waiter);
     pending = true;
     while (!waiter.hasReply() && !isWaiting()) {
       LockSupport.parkNanos(POLL_NANOS);
@@ -51,7 +52,7 @@ final class ServerConnections implements AutoCloseable {
   }
 
   private boolean isWaiting() throws IOException {
-    String clients = new String(admin.call("INFO", "clients"), ISO_8859_1);
+    String clients = admin.call("INFO", "clients");
     return clients.contains("blocked_clients:1");
   }
 
@@ -62,7 +63,7 @@ final class ServerConnections implements AutoCloseable {
     }
     pending = false;
     admin.call("CLIENT", "UNBLOCK", waiterId);
-    return waiter.receive();
+    return waiter.receive().getBytes(ISO_8859_1);
   }
 
   boolean isPending() {

@@ -1,5 +1,7 @@
 package io.sentinelha.server.diff;
 
+import io.sentinelha.testkit.RawClient;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
@@ -52,5 +54,13 @@ record Step(int client, List<String> words) {
               }
             });
     return text.append('"').toString();
+  }
+
+  /** Sends the steps as one pipeline. */
+  static void sendAll(List<Step> steps, RawClient client) throws IOException {
+    for (Step step : steps) {
+      client.queue(step.words());
+    }
+    client.flush();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,9 +23,9 @@ final class DatasetLimitTest {
 
   @TempDir Path directory;
 
-  private static void write(SummaryClient client, int megabytes) throws IOException {
+  private static void write(RawClient client, int megabytes) throws IOException {
     for (int i = 0; i < 50 * megabytes; i++) {
-      assertThat(client.call(List.of("SET", "key" + i, VALUE))).isEqualTo("+OK");
+      assertThat(client.summarize(List.of("SET", "key" + i, VALUE))).isEqualTo("+OK");
     }
   }
 
@@ -32,31 +33,31 @@ final class DatasetLimitTest {
   void aMaxmemoryThatCannotFitIsLoweredSoThatKeysAreEvicted() throws IOException {
     String[] cache = {"--maxmemory", "1gb", "--maxmemory-policy", "allkeys-lru"};
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory, cache);
-        SummaryClient client = new SummaryClient(server.port())) {
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
       write(client, MEGABYTES);
 
       assertThat(Long.parseLong(client.info("maxmemory")))
           .isLessThan(Long.parseLong(client.info("java_dataset_max")));
-      assertThat(client.call("CONFIG GET maxmemory")).contains("1073741824");
+      assertThat(client.summarize("CONFIG GET maxmemory")).contains("1073741824");
     }
   }
 
   @Test
   void aMasterAbandonsASnapshotBeforeItRefusesWritesButNotTwiceInARow() throws IOException {
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory);
-        SummaryClient client = new SummaryClient(server.port())) {
-      client.call(List.of("CONFIG", "SET", "save", "3600 1", "rdb-key-save-delay", "1000000"));
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      client.summarize(List.of("CONFIG", "SET", "save", "3600 1", "rdb-key-save-delay", "1000000"));
       write(client, 36);
-      assertThat(client.call("BGSAVE")).startsWith("+Background");
+      assertThat(client.summarize("BGSAVE")).startsWith("+Background");
 
       write(client, 36);
       await().atMost(TIMEOUT).until(() -> client.info("rdb_last_bgsave_status").equals("err"));
-      assertThat(client.call("SET after failure")).isEqualTo("+OK");
+      assertThat(client.summarize("SET after failure")).isEqualTo("+OK");
 
-      assertThat(client.call("BGSAVE")).startsWith("+Background");
+      assertThat(client.summarize("BGSAVE")).startsWith("+Background");
       String reply = "+OK";
       for (int i = 0; i < 50 * 36 && reply.equals("+OK"); i++) {
-        reply = client.call(List.of("SET", "key" + i, VALUE));
+        reply = client.summarize(List.of("SET", "key" + i, VALUE));
       }
       assertThat(reply).startsWith("-OOM");
       assertThat(client.info("rdb_bgsave_in_progress")).isEqualTo("1");
@@ -69,12 +70,12 @@ final class DatasetLimitTest {
       "--repl-backlog-size", "8mb", "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru"
     };
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory, options);
-        SummaryClient client = new SummaryClient(server.port())) {
-      try (SummaryClient replica = new SummaryClient(server.port())) {
-        assertThat(replica.call("PSYNC ? -1")).startsWith("+FULLRESYNC");
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      try (RawClient replica = new RawClient(server.port(), SmallServer.PATIENCE)) {
+        assertThat(replica.summarize("PSYNC ? -1")).startsWith("+FULLRESYNC");
       }
       for (int i = 0; i < 500; i++) {
-        assertThat(client.call(List.of("SET", "key", VALUE))).isEqualTo("+OK");
+        assertThat(client.summarize(List.of("SET", "key", VALUE))).isEqualTo("+OK");
       }
 
       assertThat(Long.parseLong(client.info("mem_not_counted_for_evict"))).isGreaterThan(7 << 20);
@@ -87,22 +88,22 @@ final class DatasetLimitTest {
   void aReplicaAbandonsASnapshotWhoseOldValuesDoNotFit() throws IOException {
     try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
         ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
-        SummaryClient master = new SummaryClient(masterProcess.port());
-        SummaryClient replica = new SummaryClient(replicaProcess.port())) {
+        RawClient master = new RawClient(masterProcess.port(), SmallServer.PATIENCE);
+        RawClient replica = new RawClient(replicaProcess.port(), SmallServer.PATIENCE)) {
       write(master, 36);
-      replica.call("REPLICAOF 127.0.0.1 " + masterProcess.port());
+      replica.summarize("REPLICAOF 127.0.0.1 " + masterProcess.port());
       await().atMost(TIMEOUT).until(() -> replica.info("master_link_status").equals("up"));
 
-      replica.call("CONFIG SET rdb-key-save-delay 1000000");
-      assertThat(replica.call("BGSAVE")).startsWith("+Background");
+      replica.summarize("CONFIG SET rdb-key-save-delay 1000000");
+      assertThat(replica.summarize("BGSAVE")).startsWith("+Background");
 
       for (int i = 0; i < 50 * 36; i++) {
-        assertThat(master.call(List.of("SET", "key" + i, "y" + VALUE))).isEqualTo("+OK");
-        assertThat(master.call("WAIT 1 0")).isEqualTo(":1");
+        assertThat(master.summarize(List.of("SET", "key" + i, "y" + VALUE))).isEqualTo("+OK");
+        assertThat(master.summarize("WAIT 1 0")).isEqualTo(":1");
       }
 
       await().atMost(TIMEOUT).until(() -> replica.info("rdb_last_bgsave_status").equals("err"));
-      assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
+      assertThat(replica.summarize("DEBUG DIGEST")).isEqualTo(master.summarize("DEBUG DIGEST"));
     }
   }
 }

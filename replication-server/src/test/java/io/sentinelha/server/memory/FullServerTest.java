@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,11 +58,11 @@ final class FullServerTest {
                   WHOLE ? "yes" : "no",
                   "--auto-aof-rewrite-percentage",
                   "0");
-          SummaryClient client = new SummaryClient(server.port())) {
+          RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
         fill(client, type);
         run(server, client, type, LargeRequests.written());
         String live = digest(client);
-        assertThat(client.call("DEBUG LOADAOF")).isEqualTo("+OK");
+        assertThat(client.summarize("DEBUG LOADAOF")).isEqualTo("+OK");
         assertThat(digest(client)).as("replayed from the AOF").isEqualTo(live);
         run(server, client, type, sample(LargeRequests.generated()));
         fill(client, type);
@@ -98,38 +99,38 @@ final class FullServerTest {
   }
 
   /** Writes until OOM, including a string that can be deleted to let further writes in. */
-  private void fill(SummaryClient client, String type) throws IOException {
-    if (!client.call("TYPE big").equals("+" + type)) {
-      client.call("DEL big");
+  private void fill(RawClient client, String type) throws IOException {
+    if (!client.summarize("TYPE big").equals("+" + type)) {
+      client.summarize("DEL big");
     }
-    client.call("SETRANGE text " + HEAP / 100 + " x");
-    client.call("SETRANGE ballast " + HEAP / 50 + " x");
+    client.summarize("SETRANGE text " + HEAP / 100 + " x");
+    client.summarize("SETRANGE ballast " + HEAP / 50 + " x");
     if (type.equals("keys")) {
-      client.call("SETRANGE big " + HEAP / 8 + " x");
+      client.summarize("SETRANGE big " + HEAP / 8 + " x");
     } else if (type.equals("string")) {
-      client.call("SETRANGE big " + HEAP / 4 + " x");
+      client.summarize("SETRANGE big " + HEAP / 4 + " x");
     } else if (type.equals("stream")) {
-      client.call("XGROUP CREATE big g 0 MKSTREAM");
-      String last = client.call("XADD big " + ++next + "-0 f v");
+      client.summarize("XGROUP CREATE big g 0 MKSTREAM");
+      String last = client.summarize("XADD big " + ++next + "-0 f v");
       next = last.startsWith("-ERR") ? 2 * System.currentTimeMillis() + next : next;
     }
     for (String reply = ""; !reply.startsWith("-OOM"); ) {
       for (int i = 0; i < 200; i++) {
-        client.send(addition(type));
+        client.queue(addition(type));
       }
       for (int i = 0; i < 200; i++) {
-        reply = client.receive();
+        reply = client.receiveSummary();
       }
       assertThat(reply).doesNotStartWith("-ERR").doesNotStartWith("-WRONGTYPE");
     }
   }
 
-  private void run(ForkedServer server, SummaryClient client, String type, List<String> templates)
+  private void run(ForkedServer server, RawClient client, String type, List<String> templates)
       throws IOException {
     int refused = 0;
 
     for (String template : templates) {
-      client.call("DEL ballast"); // Otherwise most writes would be refused before they run.
+      client.summarize("DEL ballast"); // Otherwise most writes would be refused before they run.
       List<String> before = state(client);
       String reply = send(server, template);
       assertThat(reply.lines().findFirst().orElse(""))
@@ -142,7 +143,7 @@ final class FullServerTest {
       if (template.startsWith("bg")) {
         awaitSnapshots(client);
       }
-      client.call("DEL result");
+      client.summarize("DEL result");
       if (Long.parseLong(client.info("used_memory_dataset")) < HEAP * 0.65) {
         fill(client, type);
       }
@@ -152,52 +153,52 @@ final class FullServerTest {
   }
 
   private String send(ForkedServer server, String template) throws IOException {
-    try (SummaryClient once = new SummaryClient(server.port())) {
-      return once.call(requests.expand(template));
+    try (RawClient once = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      return once.summarize(requests.expand(template));
     } catch (IOException e) {
       throw new IOException(template, e);
     }
   }
 
   /** Sizes and counters, because a digest before every request would take too long. */
-  private static List<String> state(SummaryClient client) throws IOException {
+  private static List<String> state(RawClient client) throws IOException {
     List<String> state = new ArrayList<>();
-    state.add(client.call("MEMORY USAGE big"));
-    state.add(client.call("XINFO GROUPS big"));
+    state.add(client.summarize("MEMORY USAGE big"));
+    state.add(client.summarize("XINFO GROUPS big"));
     client
-        .call("INFO memory persistence keyspace")
+        .summarize("INFO memory persistence keyspace")
         .lines()
         .filter(line -> line.matches("(used_memory_dataset|aof_current_size|db0):.*"))
         .forEach(line -> state.add(line.replaceFirst(",avg_ttl=\\d+", "")));
     return state;
   }
 
-  private static String digest(SummaryClient client) throws IOException {
-    String digest = client.call("DEBUG DIGEST");
+  private static String digest(RawClient client) throws IOException {
+    String digest = client.summarize("DEBUG DIGEST");
     assertThat(digest).matches("\\+[0-9a-f]{40}");
-    return digest + client.call("XPENDING big g");
+    return digest + client.summarize("XPENDING big g");
   }
 
-  private static void awaitSnapshots(SummaryClient client) {
+  private static void awaitSnapshots(RawClient client) {
     await()
         .atMost(PATIENCE)
         .until(
             () ->
                 client
-                    .call("INFO persistence")
+                    .summarize("INFO persistence")
                     .lines()
                     .noneMatch(line -> line.matches(".*(_in_progress|_scheduled):1")));
   }
 
-  private void saveAndReplicate(ForkedServer server, SummaryClient client, String digest)
+  private void saveAndReplicate(ForkedServer server, RawClient client, String digest)
       throws IOException {
-    assertThat(client.call("SAVE")).isEqualTo("+OK");
-    assertThat(client.call("BGREWRITEAOF")).startsWith("+");
+    assertThat(client.summarize("SAVE")).isEqualTo("+OK");
+    assertThat(client.summarize("BGREWRITEAOF")).startsWith("+");
     awaitSnapshots(client);
     assertThat(client.info("aof_last_bgrewrite_status")).isEqualTo("ok");
     try (ForkedServer replica = SmallServer.start(MEGABYTES, directory.resolve("replica"));
-        SummaryClient there = new SummaryClient(replica.port())) {
-      there.call("REPLICAOF 127.0.0.1 " + server.port());
+        RawClient there = new RawClient(replica.port(), SmallServer.PATIENCE)) {
+      there.summarize("REPLICAOF 127.0.0.1 " + server.port());
       await().atMost(PATIENCE).until(() -> there.info("master_link_status").equals("up"));
       assertThat(digest(there)).as("on the replica").isEqualTo(digest);
     }
@@ -205,10 +206,10 @@ final class FullServerTest {
 
   private void restart(String appendOnly, String digest) throws IOException {
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory, "--appendonly", appendOnly);
-        SummaryClient client = new SummaryClient(server.port())) {
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
       assertThat(digest(client)).as("restarted with appendonly " + appendOnly).isEqualTo(digest);
-      assertThat(client.call("FLUSHDB")).isEqualTo("+OK");
-      await().atMost(PATIENCE).until(() -> client.call("SET key value").equals("+OK"));
+      assertThat(client.summarize("FLUSHDB")).isEqualTo("+OK");
+      await().atMost(PATIENCE).until(() -> client.summarize("SET key value").equals("+OK"));
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,25 +26,25 @@ final class FullSyncMemoryTest {
   void aReplicaWithoutMemoryForBothDataSetsKeepsItsOwn() throws IOException {
     try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
         ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
-        SummaryClient master = new SummaryClient(masterProcess.port());
-        SummaryClient replica = new SummaryClient(replicaProcess.port())) {
+        RawClient master = new RawClient(masterProcess.port(), SmallServer.PATIENCE);
+        RawClient replica = new RawClient(replicaProcess.port(), SmallServer.PATIENCE)) {
       String replicate = "REPLICAOF 127.0.0.1 " + masterProcess.port();
       fill(master, "new", 20_000);
       fill(replica, "old", 20_000);
-      String length = replica.call("LLEN old");
+      String length = replica.summarize("LLEN old");
 
-      replica.call(replicate);
+      replica.summarize(replicate);
 
       await()
           .atMost(TIMEOUT)
           .until(
               () -> {
-                assertThat(replica.call("LLEN old")).isEqualTo(length);
+                assertThat(replica.summarize("LLEN old")).isEqualTo(length);
                 return Long.parseLong(master.info("sync_full"))
                     > 1; // The first attempt has failed.
               });
       for (String remedy : List.of("REPLICAOF NO ONE", "FLUSHALL", replicate)) {
-        assertThat(replica.call(remedy)).isEqualTo("+OK");
+        assertThat(replica.summarize(remedy)).isEqualTo("+OK");
       }
       awaitSameData(master, replica);
     }
@@ -54,35 +55,34 @@ final class FullSyncMemoryTest {
   void copiedLargeElementsFitOnTheReplica() throws IOException {
     try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
         ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
-        SummaryClient master = new SummaryClient(masterProcess.port());
-        SummaryClient replica = new SummaryClient(replicaProcess.port())) {
+        RawClient master = new RawClient(masterProcess.port(), SmallServer.PATIENCE);
+        RawClient replica = new RawClient(replicaProcess.port(), SmallServer.PATIENCE)) {
       for (int i = 0; i < 10; i++) {
-        master.call(List.of("RPUSH", "list", "x".repeat(540_000)));
+        master.summarize(List.of("RPUSH", "list", "x".repeat(540_000)));
       }
       int copies = 0;
-      while (master.call("COPY list copy" + copies).equals(":1")) {
+      while (master.summarize("COPY list copy" + copies).equals(":1")) {
         copies++;
       }
       assertThat(copies).isPositive();
 
-      replica.call("REPLICAOF 127.0.0.1 " + masterProcess.port());
+      replica.summarize("REPLICAOF 127.0.0.1 " + masterProcess.port());
 
       awaitSameData(master, replica);
     }
   }
 
-  private static void fill(SummaryClient client, String key, int elementBytes) throws IOException {
+  private static void fill(RawClient client, String key, int elementBytes) throws IOException {
     List<String> push = List.of("RPUSH", key, "x".repeat(elementBytes));
     String reply;
     do {
-      reply = client.call(push);
+      reply = client.summarize(push);
     } while (reply.startsWith(":"));
     assertThat(reply).startsWith("-OOM");
   }
 
-  private static void awaitSameData(SummaryClient master, SummaryClient replica)
-      throws IOException {
+  private static void awaitSameData(RawClient master, RawClient replica) throws IOException {
     await().atMost(TIMEOUT).until(() -> replica.info("master_link_status").equals("up"));
-    assertThat(replica.call("DEBUG DIGEST")).isEqualTo(master.call("DEBUG DIGEST"));
+    assertThat(replica.summarize("DEBUG DIGEST")).isEqualTo(master.summarize("DEBUG DIGEST"));
   }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.server.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,17 +23,17 @@ final class ManyClientsTest {
   private static final int FEW_MEGABYTES = 32;
 
   @TempDir Path directory;
-  private final List<SummaryClient> clients = new ArrayList<>();
+  private final List<RawClient> clients = new ArrayList<>();
 
-  private SummaryClient connect(ForkedServer server) throws IOException {
-    SummaryClient client = new SummaryClient(server.port(), 1024);
+  private RawClient connect(ForkedServer server) throws IOException {
+    RawClient client = new RawClient(server.port(), SmallServer.PATIENCE);
     clients.add(client);
     return client;
   }
 
   @AfterEach
   void disconnect() throws IOException {
-    for (SummaryClient client : clients) {
+    for (RawClient client : clients) {
       client.close();
     }
   }
@@ -42,25 +43,25 @@ final class ManyClientsTest {
     List<String> set = List.of("SET", "key", "x".repeat(200_000));
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory)) {
       for (int i = 0; i < 500; i++) {
-        assertThat(connect(server).call(set)).isEqualTo("+OK");
+        assertThat(connect(server).summarize(set)).isEqualTo("+OK");
       }
     }
   }
 
   /** Sends a request from each of many new clients during a write pause, and then ends it. */
-  private List<SummaryClient> sendDuringPause(ForkedServer server, int count, List<String> request)
+  private List<RawClient> sendDuringPause(ForkedServer server, int count, List<String> request)
       throws IOException {
-    SummaryClient operator = connect(server);
-    assertThat(operator.call("CLIENT PAUSE 600000 WRITE")).isEqualTo("+OK");
-    List<SummaryClient> writers = new ArrayList<>();
+    RawClient operator = connect(server);
+    assertThat(operator.summarize("CLIENT PAUSE 600000 WRITE")).isEqualTo("+OK");
+    List<RawClient> writers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      SummaryClient writer = connect(server);
-      assertThat(writer.call("PING")).isEqualTo("+PONG");
-      writer.send(request);
+      RawClient writer = connect(server);
+      assertThat(writer.summarize("PING")).isEqualTo("+PONG");
+      writer.queue(request);
       writer.flush();
       writers.add(writer);
     }
-    assertThat(operator.call("CLIENT UNPAUSE")).isEqualTo("+OK");
+    assertThat(operator.summarize("CLIENT UNPAUSE")).isEqualTo("+OK");
     return writers;
   }
 
@@ -68,8 +69,8 @@ final class ManyClientsTest {
   void largeRequestsThatExceedTheHeapTogetherAreReadInTurn() throws IOException {
     List<String> set = List.of("SET", "key", "x".repeat(100_000));
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory, "--appendonly", "yes")) {
-      for (SummaryClient writer : sendDuringPause(server, 700, set)) {
-        assertThat(writer.receive()).isEqualTo("+OK");
+      for (RawClient writer : sendDuringPause(server, 700, set)) {
+        assertThat(writer.receiveSummary()).isEqualTo("+OK");
       }
     }
   }
@@ -80,8 +81,8 @@ final class ManyClientsTest {
     try (ForkedServer server = SmallServer.start(FEW_MEGABYTES, directory)) {
       sendDuringPause(server, 2_000, set);
 
-      SummaryClient operator = connect(server);
-      assertThat(operator.call("PING")).isEqualTo("+PONG");
+      RawClient operator = connect(server);
+      assertThat(operator.summarize("PING")).isEqualTo("+PONG");
       assertThat(Integer.parseInt(operator.info("connected_clients"))).isBetween(100, 2_000);
     }
   }
@@ -90,12 +91,13 @@ final class ManyClientsTest {
   void oneMessageToManySubscribersDoesNotFillTheHeap() throws IOException {
     try (ForkedServer server = SmallServer.start(FEW_MEGABYTES, directory)) {
       for (int i = 0; i < 600; i++) {
-        connect(server).call("SUBSCRIBE news");
+        connect(server).summarize("SUBSCRIBE news");
       }
-      SummaryClient publisher = connect(server);
+      RawClient publisher = connect(server);
 
-      assertThat(publisher.call(List.of("PUBLISH", "news", "x".repeat(60_000)))).isEqualTo(":600");
-      assertThat(publisher.call("PING")).isEqualTo("+PONG");
+      assertThat(publisher.summarize(List.of("PUBLISH", "news", "x".repeat(60_000))))
+          .isEqualTo(":600");
+      assertThat(publisher.summarize("PING")).isEqualTo("+PONG");
     }
   }
 
@@ -104,17 +106,17 @@ final class ManyClientsTest {
     List<String> publish = List.of("PUBLISH", "news", "x".repeat(20_000));
     try (ForkedServer server = SmallServer.start(MEGABYTES, directory)) {
       for (int i = 0; i < 20; i++) {
-        connect(server).call("SUBSCRIBE news");
+        connect(server).summarize("SUBSCRIBE news");
       }
-      SummaryClient publisher = connect(server);
+      RawClient publisher = connect(server);
 
       String receivers;
       do {
-        receivers = publisher.call(publish);
+        receivers = publisher.summarize(publish);
         assertThat(receivers).startsWith(":");
       } while (!receivers.equals(":0"));
 
-      assertThat(connect(server).call("PING")).isEqualTo("+PONG");
+      assertThat(connect(server).summarize("PING")).isEqualTo("+PONG");
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,15 +25,15 @@ final class RefusalTest {
 
   @TempDir Path directory;
   private ForkedServer server;
-  private SummaryClient client;
+  private RawClient client;
 
   @BeforeEach
   void start() throws IOException {
     server =
         SmallServer.start(
             64, directory, "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0");
-    client = new SummaryClient(server.port());
-    client.call("SET text " + MEGABYTE);
+    client = new RawClient(server.port(), SmallServer.PATIENCE);
+    client.summarize("SET text " + MEGABYTE);
   }
 
   @AfterEach
@@ -46,17 +47,18 @@ final class RefusalTest {
     assertOnlyTheLargeReplyIsRefused();
     String script =
         "redis.call('incr', 'n') local t = {} for i = 1, 100 do t[i] = ARGV[1] end return t";
-    assertThat(client.call(List.of("EVAL", script, "0", MEGABYTE)))
+    assertThat(client.summarize(List.of("EVAL", script, "0", MEGABYTE)))
         .startsWith("-ERR the command was executed");
-    assertThat(client.call("GET n")).isEqualTo("1");
+    assertThat(client.summarize("GET n")).isEqualTo("1");
 
-    client.call("MULTI");
+    client.summarize("MULTI");
     for (int i = 0; i < 4000; i++) {
-      client.call("GETRANGE text 0 30000");
+      client.summarize("GETRANGE text 0 30000");
     }
-    assertThat(client.call("EXEC")).startsWith("*4000\n$30001").contains("-OOM the reply");
+    assertThat(client.summarize("EXEC")).startsWith("*4000\n$30001").contains("-OOM the reply");
 
-    assertThat(client.call("CONFIG SET sync-replicas 1")).isEqualTo("+OK"); // Replies are held now.
+    assertThat(client.summarize("CONFIG SET sync-replicas 1"))
+        .isEqualTo("+OK"); // Replies are held now.
     assertOnlyTheLargeReplyIsRefused();
   }
 
@@ -64,92 +66,93 @@ final class RefusalTest {
     await().atMost(PATIENCE).until(() -> Long.parseLong(client.info("used_memory")) < 8 << 20);
     for (String line :
         List.of("ECHO a", TOO_MUCH, "MULTI", "GET text", TOO_MUCH, "ECHO b", "EXEC")) {
-      client.send(List.of(line.split(" ")));
+      client.queue(List.of(line.split(" ")));
     }
-    assertThat(client.receive()).isEqualTo("a");
-    assertThat(client.receive()).startsWith("-OOM the reply");
+    assertThat(client.receiveSummary()).isEqualTo("a");
+    assertThat(client.receiveSummary()).startsWith("-OOM the reply");
     for (int i = 0; i < 4; i++) {
-      assertThat(client.receive()).isIn("+OK", "+QUEUED");
+      assertThat(client.receiveSummary()).isIn("+OK", "+QUEUED");
     }
-    assertThat(client.receive()).matches("\\*3\n\\$1000000\n-OOM the reply.*\nb");
+    assertThat(client.receiveSummary()).matches("\\*3\n\\$1000000\n-OOM the reply.*\nb");
   }
 
   @Test
   void changesInPlaceAreUndoneAndNeverAnnounced() throws IOException {
-    client.call("HSET hash field " + MEGABYTE);
-    client.call("XGROUP CREATE stream g 0 MKSTREAM");
+    client.summarize("HSET hash field " + MEGABYTE);
+    client.summarize("XGROUP CREATE stream g 0 MKSTREAM");
     for (int i = 1; i <= 300; i++) {
-      client.call("XADD stream " + i + " f v");
+      client.summarize("XADD stream " + i + " f v");
     }
-    client.call("CONFIG SET notify-keyspace-events EA");
+    client.summarize("CONFIG SET notify-keyspace-events EA");
     List<String> before = state();
-    try (SummaryClient subscriber = new SummaryClient(server.port())) {
-      subscriber.call("PSUBSCRIBE *");
-      client.call("WATCH hash stream");
+    try (RawClient subscriber = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      subscriber.summarize("PSUBSCRIBE *");
+      client.summarize("WATCH hash stream");
 
-      assertThat(client.call("HGETEX hash EX 999 FIELDS 100" + " field".repeat(100)))
+      assertThat(client.summarize("HGETEX hash EX 999 FIELDS 100" + " field".repeat(100)))
           .startsWith("-OOM");
       // The consumer's name is propagated with every entry.
-      assertThat(client.call("XREADGROUP GROUP g " + "c".repeat(200_000) + " STREAMS stream >"))
+      assertThat(
+              client.summarize("XREADGROUP GROUP g " + "c".repeat(200_000) + " STREAMS stream >"))
           .startsWith("-OOM");
 
       assertThat(state()).isEqualTo(before);
-      client.call("MULTI");
-      client.call("PUBLISH first message");
-      assertThat(client.call("EXEC")).isEqualTo("*1\n:1");
-      assertThat(subscriber.receive()).endsWith("first\nmessage");
+      client.summarize("MULTI");
+      client.summarize("PUBLISH first message");
+      assertThat(client.summarize("EXEC")).isEqualTo("*1\n:1");
+      assertThat(subscriber.receiveSummary()).endsWith("first\nmessage");
     }
-    assertThat(client.call("XREADGROUP GROUP g c STREAMS stream >")).contains("*300");
-    assertThat(client.call("MEMORY USAGE stream")).isNotIn(before);
-    String pending = client.call("XPENDING stream g");
-    assertThat(client.call("DEBUG LOADAOF")).isEqualTo("+OK");
-    assertThat(client.call("XPENDING stream g")).isEqualTo(pending);
+    assertThat(client.summarize("XREADGROUP GROUP g c STREAMS stream >")).contains("*300");
+    assertThat(client.summarize("MEMORY USAGE stream")).isNotIn(before);
+    String pending = client.summarize("XPENDING stream g");
+    assertThat(client.summarize("DEBUG LOADAOF")).isEqualTo("+OK");
+    assertThat(client.summarize("XPENDING stream g")).isEqualTo(pending);
   }
 
   private List<String> state() throws IOException {
     return List.of(
-        client.call("DEBUG DIGEST"),
-        client.call("XINFO STREAM stream FULL"),
-        client.call("MEMORY USAGE stream"),
+        client.summarize("DEBUG DIGEST"),
+        client.summarize("XINFO STREAM stream FULL"),
+        client.summarize("MEMORY USAGE stream"),
         client.info("aof_current_size"),
         client.info("rdb_changes_since_last_save"));
   }
 
   @Test
   void populateIsRefusedBeforeItsFirstKey() throws IOException {
-    assertThat(client.call("DEBUG POPULATE 10000000")).startsWith("-OOM");
-    assertThat(client.call("DEBUG POPULATE 1 key 100000000")).startsWith("-OOM");
-    assertThat(client.call("DBSIZE")).isEqualTo(":1");
+    assertThat(client.summarize("DEBUG POPULATE 10000000")).startsWith("-OOM");
+    assertThat(client.summarize("DEBUG POPULATE 1 key 100000000")).startsWith("-OOM");
+    assertThat(client.summarize("DBSIZE")).isEqualTo(":1");
   }
 
   @Test
   void largeValuesAreReplayedFromAnAofOfCommands() throws IOException {
-    assertThat(client.call("SETRANGE long 15000000 end")).isEqualTo(":15000003");
-    client.call("SETRANGE long 0 start");
+    assertThat(client.summarize("SETRANGE long 15000000 end")).isEqualTo(":15000003");
+    client.summarize("SETRANGE long 0 start");
     for (int i = 1; i <= 64; i++) {
-      assertThat(client.call("RPUSH list " + i + "x".repeat(340_000))).isEqualTo(":" + i);
+      assertThat(client.summarize("RPUSH list " + i + "x".repeat(340_000))).isEqualTo(":" + i);
     }
-    String digest = client.call("DEBUG DIGEST");
-    client.call("CONFIG SET aof-use-rdb-preamble no");
-    client.call("BGREWRITEAOF");
+    String digest = client.summarize("DEBUG DIGEST");
+    client.summarize("CONFIG SET aof-use-rdb-preamble no");
+    client.summarize("BGREWRITEAOF");
     await().atMost(PATIENCE).until(() -> client.info("aof_rewrite_in_progress").equals("0"));
     assertThat(client.info("aof_last_bgrewrite_status")).isEqualTo("ok");
     stop();
     start();
 
-    assertThat(client.call("DEBUG DIGEST")).isEqualTo(digest);
+    assertThat(client.summarize("DEBUG DIGEST")).isEqualTo(digest);
   }
 
   @Test
   void replicaThatReadsNothingIsDisconnectedBeforeTheHeapIsFull() throws IOException {
-    try (SummaryClient replica = new SummaryClient(server.port())) {
-      replica.call("PSYNC ? -1");
+    try (RawClient replica = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      replica.summarize("PSYNC ? -1");
       await().atMost(PATIENCE).until(() -> client.info("connected_slaves").equals("1"));
       List<String> write = List.of("SET", "key", "x".repeat(30_000));
       for (int i = 0; i < 4000; i++) {
-        client.call(write);
+        client.summarize(write);
       }
-      await().atMost(PATIENCE).until(() -> client.call(write).equals("+OK"));
+      await().atMost(PATIENCE).until(() -> client.summarize(write).equals("+OK"));
       assertThat(client.info("connected_slaves")).isEqualTo("0");
     }
   }

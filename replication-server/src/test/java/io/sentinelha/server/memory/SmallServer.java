@@ -5,11 +5,15 @@ import io.sentinelha.testkit.ForkedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Starts a server that, as under the launcher, exits when its heap runs out. */
 final class SmallServer {
+
+  /** A full heap makes some commands slow. */
+  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private SmallServer() {}
 

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.engine.TestClient;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.sentinelha.server.persist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;

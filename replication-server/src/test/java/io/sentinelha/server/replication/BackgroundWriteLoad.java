@@ -1,6 +1,6 @@
 package io.sentinelha.server.replication;
 
-import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;

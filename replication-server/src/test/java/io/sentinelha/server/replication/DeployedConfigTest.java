@@ -3,11 +3,11 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

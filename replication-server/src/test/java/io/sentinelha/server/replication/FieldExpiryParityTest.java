@@ -2,8 +2,8 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Path;

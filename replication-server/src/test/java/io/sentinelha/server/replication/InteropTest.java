@@ -3,8 +3,8 @@ package io.sentinelha.server.replication;
 import static io.sentinelha.server.replication.RealMasterTest.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

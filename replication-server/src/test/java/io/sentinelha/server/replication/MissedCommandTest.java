@@ -3,8 +3,8 @@ package io.sentinelha.server.replication;
 import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.rdb.RdbBuilder;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewChange;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.util.List;

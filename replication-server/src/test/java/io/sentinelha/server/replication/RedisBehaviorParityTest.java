@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -3,9 +3,9 @@ package io.sentinelha.server.replication;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;

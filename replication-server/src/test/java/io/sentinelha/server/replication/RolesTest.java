@@ -4,9 +4,9 @@ import static io.sentinelha.server.replication.RealMasterTest.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.sentinelha.server.replication;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.TestCertificate;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.TestAuthority;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,25 +15,25 @@ final class TlsLinkTest {
 
   @TempDir private Path folder;
 
-  private static String[] directives(TestCertificate own, int tlsPort, String... more) {
+  private static String[] directives(TestAuthority own, int tlsPort, String... more) {
     java.util.List<String> all =
         new java.util.ArrayList<>(
             java.util.List.of(
                 "--tls-port",
                 Integer.toString(tlsPort),
                 "--tls-cert-file",
-                own.certificate().toString(),
+                own.certificateFile().toString(),
                 "--tls-key-file",
-                own.key().toString(),
+                own.keyFile().toString(),
                 "--tls-ca-cert-file",
-                own.certificate().toString()));
+                own.certificateFile().toString()));
     all.addAll(java.util.List.of(more));
     return all.toArray(String[]::new);
   }
 
   @Test
   void theStreamComesOverTls() throws Exception {
-    TestCertificate own = TestCertificate.make(folder);
+    TestAuthority own = TestAuthority.loopback(folder, "test");
     int tlsPort = FreePorts.next();
     int otherPort = FreePorts.next();
     try (ReplicationTestNode master =
@@ -52,9 +52,9 @@ final class TlsLinkTest {
 
   @Test
   void untrustedMasterCertificateIsRejected() throws Exception {
-    TestCertificate own = TestCertificate.make(folder);
+    TestAuthority own = TestAuthority.loopback(folder, "test");
     Path elsewhere = java.nio.file.Files.createDirectory(folder.resolve("other"));
-    TestCertificate other = TestCertificate.make(elsewhere);
+    TestAuthority other = TestAuthority.loopback(elsewhere, "test");
     int tlsPort = FreePorts.next();
     try (ReplicationTestNode master =
             ReplicationTestNode.bundled(folder.resolve("master"), directives(own, tlsPort));

@@ -2,9 +2,9 @@ package io.sentinelha.server.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.ServerMain;
 import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.sentinelha.server.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RawClient;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,9 +3,9 @@ package io.sentinelha.server.warmup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.rdb.Crc64;
+import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

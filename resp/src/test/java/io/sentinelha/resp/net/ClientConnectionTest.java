@@ -3,10 +3,10 @@ package io.sentinelha.resp.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.logs.Logs;
 import io.sentinelha.resp.server.DeferredReply;
 import io.sentinelha.resp.server.PipelinedReply;
+import io.sentinelha.testkit.RawClient;
 import java.io.UncheckedIOException;
 import java.net.SocketException;
 import java.util.Map;
@@ -26,22 +26,22 @@ final class ClientConnectionTest {
   }
 
   @BeforeEach
-  void clearLogs() {
+  void clearLogs() throws Exception {
     Logs.clear();
   }
 
   @AfterEach
-  void end() {
+  void end() throws Exception {
     server.close();
   }
 
   @Test
-  void requestMayArriveInPieces() {
-    try (SocketTestClient slow = server.client();
-        SocketTestClient other = server.client()) {
+  void requestMayArriveInPieces() throws Exception {
+    try (RawClient slow = server.client();
+        RawClient other = server.client()) {
       String request = "*2\r\n$4\r\nECHO\r\n$5\r\nhello\r\n";
       for (int i = 0; i < request.length(); i++) {
-        slow.send(request.substring(i, i + 1));
+        slow.sendRaw(request.substring(i, i + 1));
         other.expect("+PONG\r\n", "ping");
       }
       slow.expect("$5\r\nhello\r\n");
@@ -49,32 +49,31 @@ final class ClientConnectionTest {
   }
 
   @Test
-  void halfClosedClientGetsAllItsReplies() {
-    try (SocketTestClient client = server.client()) {
-      client.send("PING\r\n".repeat(5000)).endOutput();
+  void halfClosedClientGetsAllItsReplies() throws Exception {
+    try (RawClient client = server.client()) {
+      client.sendRaw("PING\r\n".repeat(5000)).endOutput();
       client.expect("+PONG\r\n".repeat(5000)).expectEnd();
     }
   }
 
   @Test
-  void partialRequestIsDiscardedOnDisconnect() {
-    try (SocketTestClient client = server.client()) {
-      client.send("*2\r\n$4\r\nECHO\r\n$5\r\nhe").endOutput().expectEnd();
+  void partialRequestIsDiscardedOnDisconnect() throws Exception {
+    try (RawClient client = server.client()) {
+      client.sendRaw("*2\r\n$4\r\nECHO\r\n$5\r\nhe").endOutput().expectEnd();
     }
     assertAlone();
   }
 
-  private void assertAlone() {
-    try (SocketTestClient client = server.client()) {
-      await()
-          .until(() -> ((RespValue.Bulk) client.ask("client", "list")).text().lines().count() == 1);
+  private void assertAlone() throws Exception {
+    try (RawClient client = server.client()) {
+      await().until(() -> client.summarize("client list").lines().count() == 1);
     }
   }
 
   @Test
   void closingConnectionWaitsForItsLastReply() throws Exception {
-    try (SocketTestClient client = server.client()) {
-      client.send("last\r\nping\r\n");
+    try (RawClient client = server.client()) {
+      client.sendRaw("last\r\nping\r\n");
       server.promise().complete(reply -> reply.simple("now"));
       client.expect("+now\r\n").expectEnd();
     }
@@ -82,9 +81,9 @@ final class ClientConnectionTest {
 
   @Test
   void deferredReplyBlocksLaterRequests() throws Exception {
-    try (SocketTestClient client = server.client();
-        SocketTestClient other = server.client()) {
-      client.send("ping a\r\nlater\r\nping b\r\n").expect("$1\r\na\r\n");
+    try (RawClient client = server.client();
+        RawClient other = server.client()) {
+      client.sendRaw("ping a\r\nlater\r\nping b\r\n").expect("$1\r\na\r\n");
       DeferredReply promise = server.promise();
       other.expect("+PONG\r\n", "ping");
       promise.complete(reply -> reply.simple("now"));
@@ -94,8 +93,8 @@ final class ClientConnectionTest {
 
   @Test
   void deferredReplyReachesAHalfClosedClient() throws Exception {
-    try (SocketTestClient client = server.client()) {
-      client.send("later\r\nping\r\n").endOutput();
+    try (RawClient client = server.client()) {
+      client.sendRaw("later\r\nping\r\n").endOutput();
       server.promise().complete(reply -> reply.simple("now"));
       client.expect("+now\r\n+PONG\r\n").expectEnd();
     }
@@ -103,8 +102,8 @@ final class ClientConnectionTest {
 
   @Test
   void pipelinedRepliesKeepTheirOrderWhileLaterRequestsRun() throws Exception {
-    try (SocketTestClient client = server.client()) {
-      client.send("ping a\r\nsoon\r\nping b\r\nsoon\r\nping c\r\n").expect("$1\r\na\r\n");
+    try (RawClient client = server.client()) {
+      client.sendRaw("ping a\r\nsoon\r\nping b\r\nsoon\r\nping c\r\n").expect("$1\r\na\r\n");
       PipelinedReply first = server.openReply();
       server.openReply().complete(reply -> reply.simple("second"));
       first.complete(reply -> reply.simple("first"));
@@ -115,8 +114,8 @@ final class ClientConnectionTest {
 
   @Test
   void connectionClosesOnlyAfterPipelinedReplies() throws Exception {
-    try (SocketTestClient client = server.client()) {
-      client.send("soon\r\nsoon\r\nquit\r\n");
+    try (RawClient client = server.client()) {
+      client.sendRaw("soon\r\nsoon\r\nquit\r\n");
       PipelinedReply first = server.openReply();
       server.openReply().complete(reply -> reply.error("ERR second"));
       first.complete(reply -> reply.simple("first"));
@@ -126,8 +125,8 @@ final class ClientConnectionTest {
 
   @Test
   void clientReplyModeAlsoSuppressesLateReplies() throws Exception {
-    try (SocketTestClient client = server.client()) {
-      client.send("client reply skip\r\nsoon\r\nping\r\n");
+    try (RawClient client = server.client()) {
+      client.sendRaw("client reply skip\r\nsoon\r\nping\r\n");
       server.openReply().complete(reply -> reply.simple("now"));
       client.expect("+PONG\r\n");
     }
@@ -136,8 +135,8 @@ final class ClientConnectionTest {
   @Test
   void replyForADisconnectedClientIsDropped() throws Exception {
     DeferredReply promise;
-    try (SocketTestClient client = server.client()) {
-      client.send("later\r\n");
+    try (RawClient client = server.client()) {
+      client.sendRaw("later\r\n");
       promise = server.promise();
     }
     promise.complete(reply -> reply.simple("now"));
@@ -146,39 +145,39 @@ final class ClientConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"POST / HTTP/1.1\r\n", "host: example.org\r\n", "*1\r\n$4\r\npost\r\n"})
-  void httpClientIsDisconnectedWithoutAReply(String bytes) {
+  void httpClientIsDisconnectedWithoutAReply(String bytes) throws Exception {
     for (int i = 0; i < 3; i++) {
-      try (SocketTestClient client = server.client()) {
-        client.send(bytes + "\r\nPING\r\n").expectEnd();
+      try (RawClient client = server.client()) {
+        client.sendRaw(bytes + "\r\nPING\r\n").expectEnd();
       }
     }
     assertThat(Logs.lines()).filteredOn(line -> line.contains("sent an HTTP request")).hasSize(1);
   }
 
   @Test
-  void protocolErrorFollowsEarlierRepliesAndClosesTheConnection() {
-    try (SocketTestClient client = server.client()) {
+  void protocolErrorFollowsEarlierRepliesAndClosesTheConnection() throws Exception {
+    try (RawClient client = server.client()) {
       client
-          .send("PING\r\n*1\r\nPING\r\nPING\r\n")
+          .sendRaw("PING\r\n*1\r\nPING\r\nPING\r\n")
           .expect("+PONG\r\n-ERR Protocol error: expected '$', got 'P'\r\n")
           .expectEnd();
     }
   }
 
   @Test
-  void aLargeArgumentArrivesWhole() {
-    try (SocketTestClient client = server.client()) {
+  void aLargeArgumentArrivesWhole() throws Exception {
+    try (RawClient client = server.client()) {
       String large = "0123456789abcdef".repeat(1 << 20);
-      client.request("echo", large).expect("$" + large.length() + "\r\n");
+      client.send("echo", large).expect("$" + large.length() + "\r\n");
       assertThat(client.take(large.length()).equals(large)).isTrue();
     }
   }
 
   @Test
-  void clientDataIsNotLogged() {
-    try (SocketTestClient client = server.client()) {
-      client.request("auth", "s3cret").read();
-      client.request("s3cret", "s3cret").read();
+  void clientDataIsNotLogged() throws Exception {
+    try (RawClient client = server.client()) {
+      client.send("auth", "s3cret").receive();
+      client.send("s3cret", "s3cret").receive();
       client.expect("-ERR internal error\r\n", "fail", "s3cret");
     }
     assertThat(Logs.lines())
@@ -187,43 +186,50 @@ final class ClientConnectionTest {
   }
 
   @Test
-  void clientsAreKilledByAddressIdAndType() {
-    try (SocketTestClient killer = server.client();
-        SocketTestClient one = server.client().expect("+PONG\r\n", "ping");
-        SocketTestClient two = server.client();
-        SocketTestClient three = server.client()) {
-      killer.expect("+OK\r\n", "client", "kill", one.address());
+  void clientsAreKilledByAddressIdAndType() throws Exception {
+    try (RawClient killer = server.client();
+        RawClient one = server.client().expect("+PONG\r\n", "ping");
+        RawClient two = server.client();
+        RawClient three = server.client()) {
+      killer.expect(
+          "+OK\r\n",
+          "client",
+          "kill",
+          SocketAddresses.of(one.socket().getLocalSocketAddress(), null));
       one.expectEnd();
-      long id = ((RespValue.Int) two.ask("client", "id")).value();
+      long id = Long.parseLong(two.summarize("client id").substring(1));
       killer.expect(":1\r\n", "client", "kill", "id", "" + id);
       killer.expect(":0\r\n", "client", "kill", "id", "" + id);
       two.expectEnd();
-      three.request("subscribe", "x").read();
+      three.send("subscribe", "x").receive();
       killer.expect(":1\r\n", "client", "kill", "type", "pubsub");
       three.expectEnd();
-      killer.send("ping\r\nclient kill type normal skipme no\r\nping\r\n");
+      killer.sendRaw("ping\r\nclient kill type normal skipme no\r\nping\r\n");
       killer.expect("+PONG\r\n:1\r\n").expectEnd();
     }
   }
 
   @Test
-  void clientSetinfoRecordsTheLibrary() {
-    try (SocketTestClient client = server.client()) {
+  void clientSetinfoRecordsTheLibrary() throws Exception {
+    try (RawClient client = server.client()) {
       client.expect("+OK\r\n", "client", "setinfo", "lib-name", "jedis");
       client.expect("+OK\r\n", "client", "setinfo", "LIB-VER", "8.0.2");
-      assertThat(((RespValue.Bulk) client.ask("client", "info")).text())
-          .contains("addr=" + client.address(), "laddr=" + client.server(), "cmd=client|info")
-          .endsWith("lib-name=jedis lib-ver=8.0.2\n");
+      assertThat(client.call("client", "info"))
+          .contains(
+              "addr=" + SocketAddresses.of(client.socket().getLocalSocketAddress(), null),
+              "laddr=" + SocketAddresses.of(client.socket().getRemoteSocketAddress(), null),
+              "cmd=client|info")
+          .endsWith("lib-name=jedis lib-ver=8.0.2\n\r\n");
     }
   }
 
   @Test
   void aRequestBeyondTheLimitEndsTheConnection() throws Exception {
     try (SocketTestServer small = new SocketTestServer(Map.of("client-query-buffer-limit", "1mb"));
-        SocketTestClient client = small.client()) {
-      client.send("*3\r\n$4\r\necho\r\n$900000\r\n" + "x".repeat(900_000) + "\r\n");
+        RawClient client = small.client()) {
+      client.sendRaw("*3\r\n$4\r\necho\r\n$900000\r\n" + "x".repeat(900_000) + "\r\n");
       try {
-        client.send("$900000\r\n" + "x".repeat(400_000));
+        client.sendRaw("$900000\r\n" + "x".repeat(400_000));
       } catch (UncheckedIOException e) {
         // The server has already closed it.
         assertThat(e).hasCauseInstanceOf(SocketException.class);

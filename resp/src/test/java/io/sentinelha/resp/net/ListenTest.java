@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.server.ListenException;
+import io.sentinelha.testkit.RawClient;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -19,7 +19,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,29 +42,33 @@ final class ListenTest {
   }
 
   @Test
-  void oneIterationAcceptsAllWaitingClients() throws Exception {
-    List<SocketTestClient> waiting = new ArrayList<>();
+  void oneIterationAcceptsAllWaitingClients() throws Throwable {
+    List<RawClient> waiting = new ArrayList<>();
     try (SocketTestServer server = new SocketTestServer();
-        SocketTestClient busy = server.client()) {
-      busy.request("hold");
+        RawClient busy = server.client()) {
+      busy.send("hold");
       server.whileHeld(
           () -> {
-            Stream.generate(server::client).limit(100).forEach(waiting::add);
-            busy.request("hold");
+            for (int i = 0; i < 100; i++) {
+              waiting.add(server.client());
+            }
+            busy.send("hold");
           });
-      server.whileHeld(() -> busy.request("client", "list"));
+      server.whileHeld(() -> busy.send("client", "list"));
 
-      RespValue list = busy.expect("+OK\r\n+OK\r\n").read();
-      assertThat(((RespValue.Bulk) list).text().lines()).hasSize(101);
+      String list = busy.expect("+OK\r\n+OK\r\n").receive();
+      assertThat(list.lines().filter(line -> line.startsWith("id="))).hasSize(101);
     } finally {
-      waiting.forEach(SocketTestClient::close);
+      for (RawClient client : waiting) {
+        client.close();
+      }
     }
   }
 
   @Test
   void unavailableOptionalAddressIsSkipped() throws Exception {
     try (SocketTestServer server = new SocketTestServer(Map.of("bind", "-192.0.2.77 127.0.0.1"));
-        SocketTestClient client = server.client()) {
+        RawClient client = server.client()) {
       client.expect("+PONG\r\n", "ping");
     }
   }
@@ -94,8 +97,8 @@ final class ListenTest {
       ByteBuffer reply = ByteBuffer.allocate(64);
       assertThat(client.read(reply)).isPositive();
       assertThat(US_ASCII.decode(reply.flip()).toString()).isEqualTo("+PONG\r\n");
-      try (SocketTestClient other = server.client()) {
-        assertThat(other.ask("client", "list").toString())
+      try (RawClient other = server.client()) {
+        assertThat(other.call("client", "list"))
             .contains(" addr=" + socket + ":0 laddr=" + socket + ":0 ", " flags=U ");
       }
     }

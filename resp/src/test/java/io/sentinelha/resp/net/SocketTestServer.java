@@ -7,6 +7,8 @@ import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.resp.server.PipelinedReply;
 import io.sentinelha.resp.server.ServerIdentity;
 import io.sentinelha.resp.standin.StandIn;
+import io.sentinelha.testkit.RawClient;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.function.Executable;
 
 /** A test server with commands that fail, defer their replies, or send large replies. */
 final class SocketTestServer implements AutoCloseable {
@@ -75,12 +78,12 @@ final class SocketTestServer implements AutoCloseable {
   }
 
   /** Waits until HOLD blocks the event loop, runs the action, and lets the loop continue. */
-  void whileHeld(Runnable action) throws InterruptedException {
+  void whileHeld(Executable action) throws Throwable {
     try {
       if (!held.tryAcquire(10, TimeUnit.SECONDS)) {
         throw new AssertionError("HOLD was not run");
       }
-      action.run();
+      action.execute();
     } finally {
       released.release();
     }
@@ -104,9 +107,8 @@ final class SocketTestServer implements AutoCloseable {
     return next;
   }
 
-  SocketTestClient client() {
-    return SocketTestClient.of(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+  RawClient client() throws IOException {
+    return new RawClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
   }
 
   @Override

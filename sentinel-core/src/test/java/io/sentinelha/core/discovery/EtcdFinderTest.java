@@ -12,6 +12,7 @@ import io.sentinelha.core.cluster.Discovery.EtcdLogin;
 import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -251,26 +252,27 @@ final class EtcdFinderTest {
   @Test
   void mutualTlsWorks() throws Exception {
     etcd.close();
-    Certificate server = Certificate.make(folder, "server");
-    Certificate client = Certificate.make(folder, "client");
+    TestAuthority server = TestAuthority.loopback(folder, "server");
+    TestAuthority client = TestAuthority.loopback(folder, "client");
     Path traditional = folder.resolve("traditional.key");
     Process openssl =
         new ProcessBuilder(
-                "openssl", "ec", "-in", client.key().toString(), "-out", traditional.toString())
+                "openssl", "ec", "-in", client.keyFile().toString(), "-out", traditional.toString())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     assertThat(openssl.waitFor()).isZero();
-    Files.copy(traditional, client.key(), StandardCopyOption.REPLACE_EXISTING);
-    assertThat(client.key()).content().contains("BEGIN EC PRIVATE KEY");
+    Files.copy(traditional, client.keyFile(), StandardCopyOption.REPLACE_EXISTING);
+    assertThat(client.keyFile()).content().contains("BEGIN EC PRIVATE KEY");
     Path both = folder.resolve("both.crt"); // The server is a client of its own, too.
     Files.writeString(
-        both, Files.readString(server.certificate()) + Files.readString(client.certificate()));
+        both,
+        Files.readString(server.certificateFile()) + Files.readString(client.certificateFile()));
     etcd =
         start(
             "secure",
             "https",
-            "--cert-file=" + server.certificate(),
-            "--key-file=" + server.key(),
+            "--cert-file=" + server.certificateFile(),
+            "--key-file=" + server.keyFile(),
             "--client-cert-auth",
             "--trusted-ca-file=" + both);
 
@@ -289,14 +291,14 @@ final class EtcdFinderTest {
         .isInstanceOf(IOException.class);
   }
 
-  private Discovery.Etcd secure(Certificate authority, Optional<Certificate> own) {
+  private Discovery.Etcd secure(TestAuthority authority, Optional<TestAuthority> own) {
     return new Discovery.Etcd(
         List.of(URI.create("https://127.0.0.1:" + port)),
         "sentinel",
         LONG,
-        Optional.of(authority.certificate()),
-        own.map(Certificate::certificate),
-        own.map(Certificate::key));
+        Optional.of(authority.certificateFile()),
+        own.map(TestAuthority::certificateFile),
+        own.map(TestAuthority::keyFile));
   }
 
   @Test

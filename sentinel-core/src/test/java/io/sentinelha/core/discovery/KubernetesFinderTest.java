@@ -10,6 +10,7 @@ import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Discovery.AddressType;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,8 +63,8 @@ final class KubernetesFinderTest {
       """;
 
   @TempDir private static Path certificates;
-  private static Certificate certificate;
-  private static Certificate other;
+  private static TestAuthority certificate;
+  private static TestAuthority other;
 
   @TempDir private Path account;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -77,16 +78,16 @@ final class KubernetesFinderTest {
 
   @BeforeAll
   static void makeCertificates() throws Exception {
-    certificate = Certificate.make(certificates, "api");
-    other = Certificate.make(certificates, "other");
+    certificate = TestAuthority.loopback(certificates, "api");
+    other = TestAuthority.loopback(certificates, "other");
   }
 
   @BeforeEach
   void start() throws Exception {
     Files.writeString(account.resolve("token"), "first\n");
-    Files.copy(certificate.certificate(), account.resolve("ca.crt"));
+    Files.copy(certificate.certificateFile(), account.resolve("ca.crt"));
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
+    server.setHttpsConfigurator(new HttpsConfigurator(certificate.context(certificate)));
     server.setExecutor(threads);
     server.createContext("/", this::answer);
     server.start();
@@ -285,13 +286,14 @@ final class KubernetesFinderTest {
   void theServerCertificateIsVerifiedUnlessInsecure() throws IOException {
     KubernetesFinder finder = finder();
     KubernetesFinder trusting = finder("https", AddressType.IP, "", false, true);
-    Files.copy(other.certificate(), account.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(
+        other.certificateFile(), account.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);
     assertFails(finder, "no TLS connection");
     assertThat(trusting.find()).hasSize(2);
     Files.delete(account.resolve("ca.crt"));
     assertFails(finder, "ca.crt cannot be read");
     assertThat(trusting.find()).hasSize(2);
-    Files.copy(certificate.certificate(), account.resolve("ca.crt"));
+    Files.copy(certificate.certificateFile(), account.resolve("ca.crt"));
     assertThat(finder.find()).hasSize(2);
     asked = "";
     assertFails(finder("http", AddressType.IP, "", false, false), "must use https");

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.sentinelha.core.cluster.PodLabels;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +41,7 @@ final class PodLabelClientTest {
       """;
 
   @TempDir private static Path account;
-  private static Certificate certificate;
+  private static TestAuthority certificate;
   private final List<String> patches = new CopyOnWriteArrayList<>();
   private volatile int patchStatus = 200;
   private volatile UnaryOperator<String> listByQuery = query -> PODS;
@@ -48,8 +49,8 @@ final class PodLabelClientTest {
 
   @BeforeAll
   static void makeAccount() throws Exception {
-    certificate = Certificate.make(account, "api");
-    Files.copy(certificate.certificate(), account.resolve("ca.crt"));
+    certificate = TestAuthority.loopback(account, "api");
+    Files.copy(certificate.certificateFile(), account.resolve("ca.crt"));
     Files.writeString(account.resolve("token"), "secret");
     Files.writeString(account.resolve("namespace"), "prod");
   }
@@ -57,7 +58,7 @@ final class PodLabelClientTest {
   @BeforeEach
   void start() throws Exception {
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
+    server.setHttpsConfigurator(new HttpsConfigurator(certificate.context(certificate)));
     server.createContext("/api/v1/namespaces/prod/pods", this::answer);
     server.start();
   }
