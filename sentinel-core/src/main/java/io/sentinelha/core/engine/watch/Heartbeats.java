@@ -68,7 +68,8 @@ public final class Heartbeats {
               settings.auth(),
               settings.renamedCommands(),
               downAfter,
-              PollIntervals.reconnect(ctx, downAfter, refused),
+              // After the first refusal, only the attempt at the deadline matters.
+              PollIntervals.reconnect(ctx, downAfter, node.link.isRefused() ? 0 : refused),
               refused,
               PollIntervals.hello(ctx, nodes.count())),
           deadline);
