@@ -109,7 +109,7 @@ public record Images(String supervisor, String redis, String network) {
   /** The JDK that runs this test, and the other programs that the Dockerfile calls. */
   private static Rootfs developmentKit() throws IOException {
     Rootfs kit = system("cp mv chmod ldd");
-    for (String directory : List.of("bin", "conf", "jmods", "legal", "lib")) {
+    for (String directory : List.of("bin", "conf", "include", "jmods", "legal", "lib", "man")) {
       if (Files.isDirectory(JAVA_HOME.resolve(directory))) {
         kit.tree(JAVA_HOME.resolve(directory), "/usr/local/" + directory);
       }

@@ -45,6 +45,7 @@ final class MemoryStress {
   private static final int MAX_STALLED = 4 * SUBSCRIBERS;
   private static final int INCIDENT_MILLIS = 3_000;
   private static final int PING_MILLIS = 50;
+  private static final int SLOW_PING_MILLIS = 400;
   private static final int PATIENCE_MILLIS = 120_000;
 
   private enum Incident {
@@ -135,7 +136,13 @@ final class MemoryStress {
         long began = System.nanoTime();
         client.send("PING");
         client.receive(PATIENCE_MILLIS);
-        slowestPingMillis.merge(server.name, (System.nanoTime() - began) / 1_000_000, Math::max);
+        long millis = (System.nanoTime() - began) / 1_000_000;
+        slowestPingMillis.merge(server.name, millis, Math::max);
+        if (millis >= SLOW_PING_MILLIS) {
+          System.out.printf(
+              "stress: %tT PING took %d ms on the %s%n",
+              System.currentTimeMillis(), millis, server.name);
+        }
         Thread.sleep(PING_MILLIS);
       }
     }
