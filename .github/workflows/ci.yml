@@ -18,18 +18,18 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest]
-        java: [17, 21]
+        java: [17, 21, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
       - run: bin/test --lint
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ matrix.os }}-${{ matrix.java }}
@@ -48,13 +48,13 @@ jobs:
     steps:
       # Hide the runner's Docker engine: the tests mount local paths and connect to container addresses.
       - run: umount /var/run/docker.sock && rm -f /var/run/docker.sock
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/install-packages bzip2
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/run
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-all
