@@ -68,7 +68,10 @@ public final class DirectiveTables {
   }
 
   private static void ineffective(StringBuilder page, List<Directive> directives) {
-    page.append("## Accepted without effect\n\n| subject | directives |\n| --- | --- |\n");
+    page.append(
+        "## Accepted without effect\n\nTwo values stop the start, because they promise a protection: a `socket-mark-id`\n");
+    page.append(
+        "other than 0, and `tls-cluster yes` in a cluster without `tls-replication yes`.\n\n| subject | directives |\n| --- | --- |\n");
     Map<String, List<String>> byTopic = new TreeMap<>();
     for (Directive directive : directives) {
       if (directive.effect() == Effect.NONE) {
