@@ -19,14 +19,14 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bounds that every build checks. {@link LargeBounds} has those that take minutes. */
-@Slow
+/** The bounds that CI checks. {@link LargeBounds} has those that take minutes. */
 final class ProtocolCheckTest {
 
   static Stream<Arguments> bounds() {
@@ -34,7 +34,6 @@ final class ProtocolCheckTest {
     Bounds single = group(3, 1).leaders(2).allow(WRITE);
     return Stream.of(
         arguments(competing.allow(WRITE), 13_000),
-        arguments(competing.allow(CRASH), 10_000),
         arguments(competing.allow(LOSE_DISK), 43_000),
         arguments(competing.allow(REBOOT), 28_000),
         arguments(competing.allow(INTERRUPTED_SYNC), 19_000),
@@ -60,6 +59,12 @@ final class ProtocolCheckTest {
         arguments(group(2, 1).leaders(2, 3, 4).allow(WRITE, CRASH), 20_000));
   }
 
+  @Test
+  void twoCompetingLeadersLoseNoWriteAcrossACrash() {
+    noReachableStateViolatesAGuarantee(group(3, 1).leaders(2, 3).allow(WRITE, CRASH), 10_000);
+  }
+
+  @Slow
   @ParameterizedTest
   @MethodSource("bounds")
   void noReachableStateViolatesAGuarantee(Bounds bounds, int minimumStates) {
@@ -69,6 +74,7 @@ final class ProtocolCheckTest {
     assertThat(result.states()).isGreaterThan(minimumStates);
   }
 
+  @Slow
   @ParameterizedTest
   @EnumSource
   void theCheckCatchesTheMutation(ProtocolMutation mutation, @TempDir Path directory)
