@@ -1,6 +1,7 @@
 package io.sentinelha.server.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.testkit.ForkedServer;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What gives way when the data reaches the limit of the heap. */
 @Slow
@@ -27,6 +30,22 @@ final class DatasetLimitTest {
     for (int i = 0; i < 50 * megabytes; i++) {
       assertThat(client.summarize(List.of("SET", "key" + i, VALUE))).isEqualTo("+OK");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"no", "yes"})
+  void filesThatDoNotFitEndTheStartWithAMessage(String appendOnly) throws IOException {
+    String[] files = {"--appendonly", appendOnly, "--auto-aof-rewrite-percentage", "0"};
+    try (ForkedServer server = SmallServer.start(2 * MEGABYTES, directory, files);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      write(client, 70);
+      assertThat(client.summarize("SAVE")).isEqualTo("+OK");
+    }
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> SmallServer.start(MEGABYTES, directory, files))
+        .withMessageContaining("the data does not fit in memory")
+        .withMessageNotContaining("OutOfMemoryError");
   }
 
   @Test

@@ -81,6 +81,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
   @Override
   public boolean step(long endNanos) throws IOException {
     do {
+      LoadMemory.FILES.require(0);
       if (!runSome()) {
         end();
         channel.close();
@@ -172,6 +173,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
     long needed = Math.max(reader.expectedBytes(), end + 1L);
     if (needed > buffer.length || (needed < CHUNK && buffer.length > 4 * CHUNK)) {
       int wanted = (int) Math.min(Math.max(needed + CHUNK, end + end / 4L), end + left);
+      LoadMemory.FILES.require(wanted);
       buffer = Arrays.copyOf(buffer, wanted);
     }
     int free = (int) Math.min(Math.min(buffer.length - end, CHUNK), left);

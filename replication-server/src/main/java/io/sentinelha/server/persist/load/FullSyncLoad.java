@@ -1,7 +1,5 @@
 package io.sentinelha.server.persist.load;
 
-import io.sentinelha.resp.Allocations;
-import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.FunctionSources;
@@ -12,7 +10,6 @@ import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.rdb.RdbValueReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -27,10 +24,6 @@ public final class FullSyncLoad {
 
   /** How often to poll the helper thread for completion. */
   private static final long POLL_MILLIS = 1;
-
-  private static final String NO_MEMORY =
-      "it does not fit in memory beside the current data. Restart this replica with a larger -Xmx,"
-          + " or without its data if the master has all of it";
 
   /** Is notified once when the load ends, unless it is cancelled. */
   @FunctionalInterface
@@ -106,26 +99,19 @@ public final class FullSyncLoad {
             yielder.yieldIfDue();
           }
         };
-    Allocations.listen(FullSyncLoad::requireHeap);
+
     try (in) {
-      new RdbReader(input, values, batches).read();
-      batches.flush();
+      LoadMemory.FULL_SYNC.watch(
+          () -> {
+            new RdbReader(input, values, batches).read();
+            batches.flush();
+          });
       complete = true;
     } catch (IOException e) {
       failure = e;
-    } catch (UncheckedIOException e) {
-      failure = e.getCause();
+
     } catch (RuntimeException e) {
       failure = new IOException(e);
-    } finally {
-      Allocations.listen(bytes -> {});
-    }
-  }
-
-  /** Fails the load before the heap runs out, which would end the process. */
-  private static void requireHeap(long bytes) {
-    if (!HeapHeadroom.OF_PROCESS.fitsBeforeReserve(bytes)) {
-      throw new UncheckedIOException(new IOException(NO_MEMORY));
     }
   }
 

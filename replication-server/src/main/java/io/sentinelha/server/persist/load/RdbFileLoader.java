@@ -47,7 +47,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
   private void read(InputStream in, RdbInput input, RdbValueReader values, LoadProgress progress) {
     Queued batches = new Queued(input, progress);
     try (in) {
-      new RdbReader(input, values, batches).read();
+      LoadMemory.FILES.watch(new RdbReader(input, values, batches)::read);
       batches.flush();
       complete = true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -86,6 +86,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
       Throwable wasFailure = failure;
       Object[] batch = queue.poll();
       if (batch != null) {
+        LoadMemory.FILES.require(0);
         loader.applyBatch(batch);
         continue;
       }
