@@ -31,14 +31,26 @@ class FullDiskTest {
 
   @BeforeEach
   void fillTheDiskAfterOneVote() throws Exception {
-    disk = new SmallDisk(directory.resolve("disk"));
+    disk = new SmallDisk(directory.resolve("disk"), 64);
     disk.mount();
     List<Integer> ports = Ports.free(2);
     voter = VoterProcess.start(disk.directory(), directory, ports.get(0), ports.get(1));
     started.add(voter);
     voter.awaitReady();
     assertThat(ask(5, FIRST)).isEqualTo(new ReportedVote(FIRST, 5));
+    Await.until(
+        "the configuration has the vote",
+        VoterProcess.START_MILLIS,
+        () -> Files.readString(voter.conf()).contains("current-epoch 5"));
+    try (RespClient client = voter.connect()) {
+      client.call("SENTINEL", "FLUSHCONFIG"); // No write is under way after this.
+    }
+    Files.delete(votes());
     disk.fillAll();
+  }
+
+  private Path votes() {
+    return voter.conf().resolveSibling("sentinel.conf.votes");
   }
 
   @AfterEach
@@ -95,12 +107,17 @@ class FullDiskTest {
   void reservedSpaceIsEnoughForTheVotesOfAFailover() throws Exception {
     disk.free();
     Await.until("it votes again", VoterProcess.START_MILLIS, () -> ask(6, SECOND).hasCandidate());
+    assertThat(votes()).exists();
     disk.fill();
 
     for (int epoch = 7; epoch < 12; epoch++) {
       assertThat(ask(epoch, FIRST)).isEqualTo(new ReportedVote(FIRST, epoch));
     }
     assertThat(voter.savedEpoch()).isEqualTo(11);
+    try (RespClient client = voter.connect()) {
+      assertThat(RespClient.text(client.call("SENTINEL", "FLUSHCONFIG"))).isEqualTo("OK");
+    }
+    assertThat(voter.conf()).content().contains("current-epoch 11");
   }
 
   @Test

@@ -1,5 +1,9 @@
 package io.sentinelha.it.durability;
 
+import io.sentinelha.core.config.ConfigException;
+import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.ConfigSource;
+import io.sentinelha.core.runtime.Supervisor;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
@@ -17,7 +21,6 @@ final class VoterProcess implements AutoCloseable {
   static final String MASTER = "orders";
   static final int START_MILLIS = 60_000;
 
-  private static final String EPOCH_LINE = "sentinel current-epoch ";
   private static final Path PROGRAM = Path.of("..", "bin", "sentinel");
 
   private final Path conf;
@@ -80,13 +83,10 @@ final class VoterProcess implements AutoCloseable {
     return ReportedVote.of(client.receive(START_MILLIS));
   }
 
-  /** The current epoch in its file. */
-  long savedEpoch() throws IOException {
-    return Files.readAllLines(conf).stream()
-        .filter(line -> line.startsWith(EPOCH_LINE))
-        .mapToLong(line -> Long.parseLong(line.substring(EPOCH_LINE.length())))
-        .findFirst()
-        .orElse(0);
+  /** The current epoch that a restart would read from its files. */
+  long savedEpoch() throws ConfigException {
+    ConfigFile files = ConfigFile.open(ConfigSource.of(conf.toString()), Supervisor::newId);
+    return files.config().state().currentEpoch().value();
   }
 
   String id() throws IOException {

@@ -89,7 +89,7 @@ public final class ConfigFileStateStore implements StateStore {
       try {
         rewrite(state);
       } catch (IOException e) {
-        rewriteFailed(state);
+        rewriteFailed();
         throw e;
       }
       synchronized (this) {
@@ -128,9 +128,12 @@ public final class ConfigFileStateStore implements StateStore {
     return !isClear && votes.exists() && !StateDelta.of(saved).isIncludedIn(state);
   }
 
-  /** The file may have been replaced all the same, with changes that the engine later reverts. */
-  private synchronized void rewriteFailed(DurableState state) {
-    base = base.filter(earlier -> StateDelta.between(earlier, state).isPresent());
+  /**
+   * The file may have been replaced all the same. Saves now rewrite it until that succeeds, or one
+   * without changes would report a broken disk as repaired.
+   */
+  private synchronized void rewriteFailed() {
+    base = Optional.empty();
     isBehind = true;
   }
 

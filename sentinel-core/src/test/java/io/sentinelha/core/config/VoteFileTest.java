@@ -197,11 +197,20 @@ class VoteFileTest {
 
     store.save(with(FIRST, 0, 1), false);
     assertThatIOException().isThrownBy(store::compact);
-    assertThatIOException().isThrownBy(() -> store.save(with(FIRST, 0, 1), true));
     store.save(with(SECOND, 1, 1), false);
     store.close();
 
     assertThat(afterKill()).isEqualTo(with(SECOND, 1, 1));
+  }
+
+  @Test
+  void afterAFailedSaveOnlyARewriteSucceeds() throws Exception {
+    FailingFileOps files = new FailingFileOps(() -> {});
+    ConfigFileStateStore store = start(files);
+    files.failAt(Step.RENAME);
+    assertThatIOException().isThrownBy(() -> store.save(initial, true));
+
+    assertThatIOException().isThrownBy(() -> store.save(initial, false));
   }
 
   @Test
