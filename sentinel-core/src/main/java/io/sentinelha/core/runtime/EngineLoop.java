@@ -24,6 +24,13 @@ final class EngineLoop {
 
   private static final Logger log = LoggerFactory.getLogger(EngineLoop.class);
   private static final int BATCH = 1_000;
+
+  /**
+   * Beyond this many queued events, hellos are dropped; their senders repeat them. Every other
+   * event answers a request, of which each connection has a limited number.
+   */
+  static final int MAX_QUEUED_HELLOS = 100_000;
+
   private static final long VIEW_PERIOD_MILLIS = 100;
   private static final long LONGEST_VIEW_PERIOD_MILLIS = 1_000;
   private static final long VIEW_COST_FACTOR = 100;
@@ -37,6 +44,9 @@ final class EngineLoop {
 
   private static final long MAX_BATCH_DELAY_NANOS = 20_000_000;
   private static final long SHORTEST_REST_NANOS = 500_000;
+
+  /** After a save, a failover may be waiting for routine replies, so they are not batched. */
+  private static final long UNBATCHED_NANOS = 100_000_000;
 
   /** Within a long batch, effects are held for at most the time that a few views take to build. */
   private static final long SHORTEST_HOLD_NANOS = 1_000_000;
@@ -77,6 +87,7 @@ final class EngineLoop {
   private long barrierSentAt;
   private boolean isBarrierPending;
   private long tookAt = System.nanoTime();
+  private long savedAt = tookAt - UNBATCHED_NANOS;
 
   /**
    * @param ioBarrier the I/O barrier: calls back once all pending network I/O has been processed
@@ -106,6 +117,10 @@ final class EngineLoop {
 
   /** Thread-safe; never blocks. */
   void post(Event event) {
+    boolean isHello = event instanceof Event.HelloHeard || event instanceof Event.HelloTold;
+    if (isHello && events.size() >= MAX_QUEUED_HELLOS) {
+      return;
+    }
     events.add(event);
     if (!canWait(event)) {
       isUrgent = true;
@@ -178,7 +193,7 @@ final class EngineLoop {
 
   /** Waits for the rest of the batching delay, counted from the start of the last batch. */
   private void delayBatch() {
-    int masters = view().primaries().size();
+    int masters = tookAt - savedAt < UNBATCHED_NANOS ? 0 : view().primaries().size();
     long moment = Math.min(MAX_BATCH_DELAY_NANOS, BATCH_DELAY_NANOS_PER_MASTER * masters);
     long rest = tookAt + moment - System.nanoTime();
     while (rest > SHORTEST_REST_NANOS && !isUrgent && !stopped) {
@@ -200,6 +215,7 @@ final class EngineLoop {
     }
     for (Event event : batch) {
       isBarrierPending &= !(event instanceof Event.Heard);
+      savedAt = event instanceof Event.Saved ? tookAt : savedAt;
       held.addAll(stepper.step(now, event));
       if (!held.isEmpty() && System.nanoTime() - heldSince > longestHold) {
         perform();
