@@ -68,7 +68,7 @@ chaos: ## inject random faults into containers for MINUTES (default 30) from SEE
 
 memory-stress: ## load two bundled servers in containers of MB (256) for MINUTES (15) from SEED (1); IMAGE (this build's)
 	.ci/ensure-docker
-	$(MVN) package -pl it-tests -am -Dtest=MemoryStress -Dstress.mb=$(or $(MB),256) -Dstress.seconds=$$((60 * $(or $(MINUTES),15))) -Dstress.seed=$(or $(SEED),1) -Dstress.image=$(IMAGE) -Dsurefire.failIfNoSpecifiedTests=false
+	$(MVN) package -pl it-tests -am -Dtest=MemoryStressTest -Dstress.mb=$(or $(MB),256) -Dstress.seconds=$$((60 * $(or $(MINUTES),15))) -Dstress.seed=$(or $(SEED),1) -Dstress.image=$(IMAGE) -Dsurefire.failIfNoSpecifiedTests=false
 
 history-check: ## check client histories under faults; MINUTES (30), SEED (1), LEVEL (lossless), ARGS
 	bin/checker history --minutes $(or $(MINUTES),30) --seed $(or $(SEED),1) --level $(or $(LEVEL),lossless) $(ARGS)

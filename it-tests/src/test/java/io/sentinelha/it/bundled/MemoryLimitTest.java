@@ -54,7 +54,7 @@ final class MemoryLimitTest {
       Matcher shares = SHARES.matcher(server.output());
       assertThat(shares.find()).isTrue();
       assertThat(Integer.parseInt(shares.group(1)) + Integer.parseInt(shares.group(2)))
-          .isLessThan(256 - 88);
+          .isLessThan(256 - 104);
     }
   }
 

@@ -25,6 +25,7 @@ final class LimitedServer implements AutoCloseable {
     this.name = name;
     container = new GenericContainer<>(DockerImageName.parse(image));
     container.withLabels(DockerEngine.labels());
+    container.withEnv("SENTINEL_JAVA_OPTS", System.getenv().getOrDefault("STRESS_JAVA_OPTS", ""));
     container.withCommand("server --bind 0.0.0.0 --protected-mode no --enable-debug-command yes");
     container.withCreateContainerCmdModifier(
         command -> command.getHostConfig().withMemory(bytes).withMemorySwap(bytes));

@@ -18,7 +18,7 @@ public record MemoryShares(long heap, long direct) {
   public static final long MIN_LIMIT_BYTES = 250 << 20;
 
   /** What the JVM needs for itself at any size. The launcher divides a limit in the same way. */
-  private static final long JVM_BYTES = 88 << 20;
+  private static final long JVM_BYTES = 104 << 20;
 
   /** The launcher repeats -XX:MaxDirectMemorySize in a property; its default is the heap's size. */
   private static final String DIRECT_PROPERTY = "sentinel.direct-memory";

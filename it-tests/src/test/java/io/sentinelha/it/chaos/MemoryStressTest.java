@@ -25,14 +25,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Loads a master and a replica in containers with a memory limit. Only {@code make memory-stress}
- * runs it, because it checks the time of PING. The seed reproduces the requests and the incidents,
- * but not their timing.
+ * checks the time of PING, which needs an idle machine. The seed reproduces the requests and the
+ * incidents, but not their timing.
  */
-final class MemoryStress {
+final class MemoryStressTest {
 
   private static final long SEED = Long.getLong("stress.seed", 1);
   private static final long LIMIT_BYTES = Long.getLong("stress.mb", 256) << 20;
-  private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("stress.seconds", 900));
+  private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("stress.seconds", 60));
+  private static final boolean IS_TIMED = System.getProperty("stress.seconds") != null;
   private static final String IMAGE = System.getProperty("stress.image", "");
 
   /** A replica must hold two such data sets in a full sync. */
@@ -84,7 +85,9 @@ final class MemoryStress {
       }
     }
     assertThat(outcomes).containsKey("ok").doesNotContainKey("ERR");
-    assertThat(slowestPingMillis.values()).as("the slowest PINGs").allMatch(ms -> ms < 1_000);
+    if (IS_TIMED) {
+      assertThat(slowestPingMillis.values()).as("the slowest PINGs").allMatch(ms -> ms < 1_000);
+    }
   }
 
   private static void replicate(LimitedServer master, LimitedServer replica) throws IOException {
