@@ -81,6 +81,8 @@ public final class Eviction {
   private boolean scheduled;
   private int nextDb;
 
+  private BooleanSupplier mustKeepAll = () -> false;
+
   public Eviction(
       CommandServer server,
       CommandExecution executor,
@@ -133,6 +135,11 @@ public final class Eviction {
           }
           scheduleEviction();
         });
+  }
+
+  /** While this holds, a replica evicts nothing, whatever replica-ignore-maxmemory says. */
+  public void keepAllOnReplica(BooleanSupplier condition) {
+    mustKeepAll = condition;
   }
 
   private void policyChanged() {
@@ -243,7 +250,7 @@ public final class Eviction {
   private boolean isExempt() {
     return server.pause().isActive()
         || keys.isLoading()
-        || (!keys.mayExpire() && replicaIgnoresMaxmemory.value());
+        || (!keys.mayExpire() && (replicaIgnoresMaxmemory.value() || mustKeepAll.getAsBoolean()));
   }
 
   private boolean isOverLimit() {

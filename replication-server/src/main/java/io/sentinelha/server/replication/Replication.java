@@ -28,6 +28,7 @@ import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import io.sentinelha.server.replication.view.LosslessParticipant;
+import io.sentinelha.server.replication.view.MemberGuard;
 import io.sentinelha.server.replication.wire.ReplicationDialer;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -101,6 +102,7 @@ public final class Replication implements CommandFamily {
         .guard(CommandGuard.GuardStage.FEED, Replication::rejectKeyspaceCommand)
         .set(true);
     upstream.register(registry);
+    MemberGuard.register(registry, settings, participant);
     ViewCommands views = new ViewCommands(parts, upstream, keeper);
     registry
         .on("replication|promise", views::promise)

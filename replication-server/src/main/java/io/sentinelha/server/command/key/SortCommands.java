@@ -1,6 +1,7 @@
 package io.sentinelha.server.command.key;
 
 import static io.sentinelha.server.keyspace.NotificationClass.LIST;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.CommandError;
@@ -28,6 +29,8 @@ public final class SortCommands implements CommandFamily {
   private static final CommandError NOT_A_NUMBER =
       CommandError.of("ERR One or more scores can't be converted into double");
   private static final byte[] NOTHING = new byte[0];
+  private static final byte[] DEL = "DEL".getBytes(US_ASCII);
+  private static final byte[] RPUSH = "RPUSH".getBytes(US_ASCII);
 
   /** An element with its sort key. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared with equals.
@@ -61,10 +64,11 @@ public final class SortCommands implements CommandFamily {
     if (!sorts && options.descending() && !(value instanceof SetValue)) {
       Collections.reverse(elements);
     }
+    SortPattern patterns = new SortPattern(call);
     if (sorts) {
-      elements = sorted(call, elements, options);
+      elements = sorted(patterns, elements, options);
     }
-    answer(call, options.slice(elements), options);
+    answer(call, patterns, options.slice(elements), options);
   }
 
   private static List<byte[]> elements(
@@ -93,11 +97,12 @@ public final class SortCommands implements CommandFamily {
     return elements;
   }
 
-  private static List<byte[]> sorted(DataCall call, List<byte[]> elements, SortOptions options) {
+  private static List<byte[]> sorted(
+      SortPattern patterns, List<byte[]> elements, SortOptions options) {
     List<Sorted> all = new ArrayList<>();
     for (byte[] element : elements) {
       Slice by = options.by();
-      byte[] text = by == null ? element : SortPattern.lookUp(call, by, element);
+      byte[] text = by == null ? element : patterns.lookUp(by, element);
       double weight = 0;
       if (!options.alpha() && text != null) {
         weight = FloatParser.weight(text);
@@ -139,17 +144,21 @@ public final class SortCommands implements CommandFamily {
     return text.length;
   }
 
-  private static void answer(DataCall call, List<byte[]> elements, SortOptions options) {
+  private static void answer(
+      DataCall call, SortPattern patterns, List<byte[]> elements, SortOptions options) {
     List<byte @Nullable []> result = new ArrayList<>();
     for (byte[] element : elements) {
       if (options.gets().isEmpty()) {
         result.add(element);
       }
       for (Slice pattern : options.gets()) {
-        result.add(SortPattern.lookUp(call, pattern, element));
+        result.add(patterns.lookUp(pattern, element));
       }
     }
     if (options.store() > 0) {
+      if (patterns.hasHiddenField()) {
+        propagateResult(call, call.args().bytes(options.store()), result);
+      }
       store(call, options.store(), result);
       return;
     }
@@ -161,6 +170,13 @@ public final class SortCommands implements CommandFamily {
       } else {
         reply.bulk(each);
       }
+    }
+  }
+
+  private static void propagateResult(DataCall call, byte[] key, List<byte @Nullable []> result) {
+    call.propagate(DEL, key);
+    for (byte @Nullable [] each : result) {
+      call.propagate(RPUSH, key, each == null ? NOTHING : each);
     }
   }
 

@@ -14,10 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class SortPattern {
 
-  private SortPattern() {}
+  private final DataCall call;
+  private boolean hasHiddenField;
+
+  SortPattern(DataCall call) {
+    this.call = call;
+  }
+
+  /** Whether a field had expired. Replicas and the AOF have no clock, and would still see it. */
+  boolean hasHiddenField() {
+    return hasHiddenField;
+  }
 
   /** The value that a pattern refers to for an element; null if it does not exist. */
-  static byte @Nullable [] lookUp(DataCall call, Slice pattern, byte[] element) {
+  byte @Nullable [] lookUp(Slice pattern, byte[] element) {
     byte[] text = pattern.toArray();
     if (text.length > 0 && text[0] == '#' && (text.length == 1 || text[1] == 0)) {
       return element;
@@ -45,11 +55,13 @@ final class SortPattern {
         : null;
   }
 
-  private static byte @Nullable [] field(HashValue hash, byte[] text, int from, long now) {
+  private byte @Nullable [] field(HashValue hash, byte[] text, int from, long now) {
     ElementView found = new ElementView();
-    return hash.get(text, from, text.length - from, found)
-            && !hash.isExpired(text, from, text.length - from, now)
-        ? found.toArray()
-        : null;
+    if (!hash.get(text, from, text.length - from, found)) {
+      return null;
+    }
+    boolean isExpired = hash.isExpired(text, from, text.length - from, now);
+    hasHiddenField |= isExpired;
+    return isExpired ? null : found.toArray();
   }
 }
