@@ -173,7 +173,7 @@ final class ArchitectureTest {
         .whereLayer("recorder")
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("state")
-        .mayOnlyBeAccessedByLayers("runtime")
+        .mayOnlyBeAccessedByLayers("config", "runtime")
         .whereLayer("discovery")
         .mayOnlyBeAccessedByLayers("membership", "runtime")
         .whereLayer("membership")

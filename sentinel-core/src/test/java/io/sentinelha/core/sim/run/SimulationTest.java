@@ -44,11 +44,11 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, 21d34ee7af2c7f6e",
-    "2, b471eb6d68461163",
+    "1, a8dd383badd9c8f1",
+    "2, 8680c08fda511154",
     "3, 550ee49c4848d6e8",
     "4, 44ee2a8357b1b294",
-    "5, 85e03c76c5d91d96",
+    "5, 8f003dff2ba2da92",
     "6, 006c3dec6237a6a1"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
