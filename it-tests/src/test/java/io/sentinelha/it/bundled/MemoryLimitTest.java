@@ -49,6 +49,9 @@ final class MemoryLimitTest {
             assertThat(RespClient.text(client.call("SET", size + ":" + i, value))).isEqualTo("OK");
           }
         }
+        assertThat(Long.parseLong(RespClient.text(client.call("DBSIZE"))))
+            .as("4 kB values in 80 MB")
+            .isGreaterThan(12_000);
       }
 
       Matcher shares = SHARES.matcher(server.output());

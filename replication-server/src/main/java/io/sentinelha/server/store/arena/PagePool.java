@@ -16,8 +16,12 @@ import org.jspecify.annotations.Nullable;
  * released gradually. Thread-safe, because a background thread fills arenas during a full sync.
  */
 public final class PagePool {
-  /** Slightly under 512 KiB, to leave space for malloc's or the array's header. */
-  static final int BYTES = (512 << 10) - 64;
+  /**
+   * Slightly under a power of two, to leave space for malloc's or the array's header. In a heap
+   * under 128 MB, ZGC gives an array above 256 KiB a region of 2 MB.
+   */
+  static final int BYTES =
+      (Runtime.getRuntime().maxMemory() < 128 << 20 ? 256 << 10 : 512 << 10) - 64;
 
   private static final Consumer<ByteBuffer> FREE = freeing();
 
