@@ -206,7 +206,7 @@ public final class ConfigFile {
    *
    * @param on false to release the space before the process exits
    */
-  void keepRoom(boolean on) {
+  public void keepRoom(boolean on) {
     try {
       deleteLeftovers();
       Path written = sources.isReadOnly() ? sources.stateFile() : sources.file();
