@@ -41,6 +41,9 @@ public final class Eviction {
   /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
 
+  private static final Set<String> REGISTERS_NAMES =
+      Set.of("subscribe", "psubscribe", "ssubscribe", "watch");
+
   /** Keys evicted between two checks of the time budget. */
   private static final int KEYS_PER_TIME_CHECK = 16;
 
@@ -123,6 +126,7 @@ public final class Eviction {
     policyName.onChange(this::policyChanged);
     guard = registry.guard(CommandGuard.GuardStage.MEMORY, this::check);
     registry.cron(this::measure);
+    registry.endOfIteration(this::watchHeap);
     maxmemory.onChange(
         () -> {
           guard.set(true);
@@ -175,6 +179,9 @@ public final class Eviction {
     if (oomError == null && isHeapNearlyFull && growsMemory(client, command) && isHeapExhausted()) {
       return HEAP_FULL;
     }
+    if (isHeapNearlyFull && growsClient(command) && isHeapExhausted()) {
+      return CommandError.HEAP_EXHAUSTED;
+    }
     return oomError != null && growsMemory(client, command) ? oomError : null;
   }
 
@@ -210,6 +217,15 @@ public final class Eviction {
         maxmemory.value() > 0 || isHeapNearlyFull || measured > heapBytes / 2 || oomError != null);
   }
 
+  /**
+   * No data structure reports what clients register, which can fill the heap between two cron runs.
+   */
+  private void watchHeap() {
+    if (!isHeapNearlyFull && HeapHeadroom.OF_PROCESS.isNearlyFull()) {
+      measure();
+    }
+  }
+
   /** The bytes that the dataset may still grow by; negative if writes are refused. */
   public long free() {
     return heapBytes - memory.used();
@@ -231,6 +247,11 @@ public final class Eviction {
   /** The part of -Xmx that the dataset did not use at the last measurement. */
   public long unusedHeap() {
     return heapBytes / 3 * 4 - measured;
+  }
+
+  /** Whether the server may keep the arguments for as long as the client is connected. */
+  private static boolean growsClient(Command command) {
+    return command.has(CommandFlag.BLOCKING) || REGISTERS_NAMES.contains(command.name());
   }
 
   private static boolean growsMemory(ServerClient client, Command command) {

@@ -12,6 +12,7 @@ import io.sentinelha.resp.server.CommandObserver;
 import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.resp.server.spec.KeySpec;
 import io.sentinelha.server.observe.InfoText;
@@ -38,6 +39,10 @@ public final class TrackingInvalidations implements CommandObserver {
   private final CommandExecution executor;
   private final LongSetting maxKeys =
       LongSetting.of("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
+
+  /** A tracked key takes about 400 bytes, and all of them may take a sixteenth of the heap. */
+  private final long fittingKeys = MemoryShares.ofProcess().heap() / 16 / 400;
+
   private final Set<ServerClient> trackers = new HashSet<>();
   private final Map<ServerClient, List<byte[]>> prefixes = new LinkedHashMap<>();
 
@@ -116,7 +121,8 @@ public final class TrackingInvalidations implements CommandObserver {
     if (caller != null && reads && TrackingOptions.of(caller).tracksReads()) {
       remember(caller, command, args);
     }
-    while (maxKeys.value() > 0 && readers.size() > maxKeys.value()) {
+    while (readers.size()
+        > (maxKeys.value() > 0 ? Math.min(maxKeys.value(), fittingKeys) : fittingKeys)) {
       invalidateReaders(readers.keySet().iterator().next(), null);
     }
     if (!client.isInTransaction() && !server.isInTransaction()) {

@@ -245,6 +245,10 @@ public final class NetServer {
       server.rejected("max_clients");
       return "-ERR max number of clients reached\r\n";
     }
+    if (!HeapHeadroom.OF_PROCESS.fitsBeforeReserve(0)) {
+      server.rejected("max_clients");
+      return "-ERR max number of clients reached: no memory is left for another\r\n";
+    }
     if (settings.protectedMode.value()
         && server.access().isOpen()
         && !SocketAddresses.isLocal(channel)) {

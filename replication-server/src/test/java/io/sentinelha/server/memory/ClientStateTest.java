@@ -1,0 +1,65 @@
+package io.sentinelha.server.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.Slow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the server keeps for its clients cannot fill the heap. */
+@Slow
+final class ClientStateTest {
+
+  private static final int NAMES = 100;
+
+  @TempDir private Path directory;
+
+  private static List<String> request(String command, int number) {
+    List<String> words = new ArrayList<>(List.of(command));
+    for (int i = 0; i < NAMES; i++) {
+      words.add("a-name-of-ordinary-length:" + number + ":" + i);
+    }
+    return words;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SUBSCRIBE", "WATCH"})
+  void furtherNamesAreRefused(String command) throws IOException {
+    try (ForkedServer server = SmallServer.start(64, directory);
+        RawClient other = new RawClient(server.port(), SmallServer.PATIENCE);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      String reply = "";
+      for (int i = 0; i < 10_000 && !reply.startsWith("-"); i++) {
+        reply = client.summarize(request(command, i));
+        for (int left = NAMES - 1; reply.startsWith("*") && left > 0; left--) {
+          client.receive();
+        }
+      }
+
+      assertThat(reply).startsWith("-OOM");
+      assertThat(other.summarize("PING")).isEqualTo("+PONG");
+    }
+  }
+
+  @Test
+  void theOldestTrackedKeysAreInvalidated() throws IOException {
+    try (ForkedServer server = SmallServer.start(64, directory);
+        RawClient other = new RawClient(server.port(), SmallServer.PATIENCE);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      client.call("CLIENT", "TRACKING", "ON");
+      for (int i = 0; i < 300; i++) {
+        client.summarize(request("MGET", i));
+      }
+
+      assertThat(Long.parseLong(other.info("tracking_total_keys"))).isBetween(5_000L, 15_000L);
+    }
+  }
+}
