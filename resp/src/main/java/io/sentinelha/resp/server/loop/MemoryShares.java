@@ -20,6 +20,12 @@ public record MemoryShares(long heap, long direct) {
   /** What the JVM needs for itself at any size. The launcher divides a limit in the same way. */
   private static final long JVM_BYTES = 104 << 20;
 
+  /**
+   * In the smallest containers, the JVM's objects and some thousand clients need more than a
+   * quarter.
+   */
+  private static final long RESERVED_HEAP_BYTES = 48 << 20;
+
   /** The launcher repeats -XX:MaxDirectMemorySize in a property; its default is the heap's size. */
   private static final String DIRECT_PROPERTY = "sentinel.direct-memory";
 
@@ -55,7 +61,8 @@ public record MemoryShares(long heap, long direct) {
 
   /** The largest data set. The garbage collector, snapshots and requests need the rest. */
   public long dataset() {
-    return heap / 4 * 3;
+    long share = heap / 4 * 3;
+    return isSumBounded() ? Math.min(share, heap - RESERVED_HEAP_BYTES) : share;
   }
 
   /** The direct memory for small values. Further ones are stored on the heap. */
