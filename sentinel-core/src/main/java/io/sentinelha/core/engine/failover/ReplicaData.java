@@ -103,9 +103,9 @@ final class ReplicaData {
     return c.master().isDown() && r.info().promotedAt() > c.master().link().lastValidReply();
   }
 
-  /** How much of the group's history it has, in bytes. */
+  /** How much of the group's history it has, in bytes; or of its own, if the two are not linked. */
   static long progress(NodeSnapshot r, SelectionContext c) {
-    return c.byRank() ? r.offset() : r.data().progressIn(c.groupData()).orElse(0);
+    return c.byRank() ? r.offset() : r.data().progressIn(c.groupData()).orElse(r.offset());
   }
 
   /** Whether another replica has more, and this one is not known to be within priority-max-lag. */
@@ -115,9 +115,14 @@ final class ReplicaData {
     }
     long own = progress(r, c);
     return c.replicas().stream()
-        .anyMatch(
-            o ->
-                !o.isDown() && progress(o, c) > own && (!c.byRank() || o.data().hasIdOf(r.data())));
+        .anyMatch(o -> !o.isDown() && progress(o, c) > own && areComparable(o, r, c));
+  }
+
+  private static boolean areComparable(NodeSnapshot one, NodeSnapshot other, SelectionContext c) {
+    return one.data().hasIdOf(other.data())
+        || (!c.byRank()
+            && one.data().progressIn(c.groupData()).isPresent()
+            && other.data().progressIn(c.groupData()).isPresent());
   }
 
   private static boolean isCurrent(NodeSnapshot r, SelectionContext c) {

@@ -452,4 +452,22 @@ final class ReplicaSelectionTest {
         .containsExactly(Judgement.CHOSEN, Judgement.PASSED_OVER, Judgement.EXCLUDED);
     assertThat(verdicts().get(0).replica()).isEqualTo(replicas.get(2).address);
   }
+
+  @Test
+  void moreOfAnEarlierHistoryCountsAlthoughTheMasterHasANewOne() {
+    replica(
+        r -> {
+          r.history = Optional.of(new History("earlier", "", 25, -1));
+          r.offset = 25;
+          r.isSyncing = true;
+        });
+    DataNode ahead =
+        replica(
+            r -> {
+              r.history = Optional.of(new History("earlier", "", 64, -1));
+              r.offset = 64;
+            });
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(ahead.address);
+  }
 }
