@@ -115,7 +115,7 @@ final class ServerCommand implements Callable<Integer> {
       log.info(
           "Their sum is not fitted to the container or the machine, because the JVM was sized by"
               + " hand, or the memory limit is unknown or below 250 MB. Leave room for both and"
-              + " 90 MB more");
+              + " 105 MB more");
     }
   }
 

@@ -29,6 +29,7 @@ final class SmallServer {
             "-Xmx" + megabytes + "m",
             "-XX:+Use" + System.getProperty("memory.gc", "G1") + "GC",
             "-XX:+ExitOnOutOfMemoryError",
+            "-Dlogback.configurationFile=logback-forked.xml",
             "-XX:TieredStopAtLevel=" + (megabytes > 128 ? 4 : 1));
     return ForkedServer.java(
         options, ServerMain.class, directory, arguments.toArray(String[]::new));
