@@ -121,7 +121,8 @@ final class ServerMigrationTest {
   private static Map<String, String> info(ProcessGroup group, ServerProcess node)
       throws IOException {
     try (RespClient client = group.connect(node)) {
-      return RespClient.info(client.call("INFO"));
+      client.send("INFO"); // A JVM that has just started can need seconds on a busy machine.
+      return RespClient.info(client.receive(WAIT_MILLIS));
     }
   }
 }

@@ -39,7 +39,9 @@ final class MemoryStressTest {
   /** A replica must hold two such data sets in a full sync. */
   private static final long DATA_BYTES = LIMIT_BYTES / 8;
 
-  private static final int THREADS = 4;
+  /** Beside other tests, one burst at a time leaves them a core. */
+  private static final int THREADS = IS_TIMED ? 4 : 1;
+
   private static final int CLIENTS = 2_000;
   private static final int SUBSCRIBERS = 50;
   private static final int SLOW_READERS = 5;
