@@ -65,14 +65,14 @@ final class MemoryLimitTest {
   void theDirectiveLowersTheShares() throws IOException {
     int port = Ports.free(1).get(0);
     List<String> command =
-        List.of(Product.launcher(), "server", "--port", "" + port, "--memory-limit", "288mb");
+        List.of(Product.launcher(), "server", "--port", "" + port, "--memory-limit", "344mb");
     try (ServerProcess server = ServerProcess.start(command, directory, "server", port)) {
       Await.until("the shares are logged", 60_000, () -> SHARES.matcher(server.output()).find());
 
-      assertThat(server.output()).contains("120 MB of data, in a heap of 160 MB and 34 MB");
+      assertThat(server.output()).contains("144 MB of data, in a heap of 192 MB and 40 MB");
       try (RespClient client = new RespClient(port, GroupWorkload.WAIT_MILLIS)) {
         assertThat(RespClient.info(client.call("INFO", "memory")))
-            .containsEntry("java_dataset_max", Long.toString(120 << 20));
+            .containsEntry("java_dataset_max", Long.toString(144 << 20));
       }
     }
   }

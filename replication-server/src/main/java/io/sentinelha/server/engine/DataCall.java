@@ -425,6 +425,9 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
       boolean gone,
       long millis,
       Consumer<ReplyBuffer> onTimeout) {
+    if (!keys.isEmpty() && !client().isBlocked()) {
+      engine.eviction().requireRoomToBlock();
+    }
     blocked = true;
     engine.blocking().block(this, keys, type, gone, millis, onTimeout);
   }

@@ -41,6 +41,7 @@ public final class Eviction {
   /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
 
+  /** The server keeps their arguments for as long as the client is connected. */
   private static final Set<String> REGISTERS_NAMES =
       Set.of("subscribe", "psubscribe", "ssubscribe", "watch");
 
@@ -179,7 +180,7 @@ public final class Eviction {
     if (oomError == null && isHeapNearlyFull && growsMemory(client, command) && isHeapExhausted()) {
       return HEAP_FULL;
     }
-    if (isHeapNearlyFull && growsClient(command) && isHeapExhausted()) {
+    if (isHeapNearlyFull && REGISTERS_NAMES.contains(command.name()) && isHeapExhausted()) {
       return CommandError.HEAP_EXHAUSTED;
     }
     return oomError != null && growsMemory(client, command) ? oomError : null;
@@ -200,6 +201,13 @@ public final class Eviction {
   /** Sets what to try before a full heap refuses a write. It returns whether it freed memory. */
   public void beforeRefusal(BooleanSupplier abandonSnapshot) {
     this.abandonSnapshot = abandonSnapshot;
+  }
+
+  /** Throws an OOM error if the heap has no room for another blocked client. */
+  public void requireRoomToBlock() {
+    if (isHeapNearlyFull && isHeapExhausted()) {
+      throw CommandError.HEAP_EXHAUSTED;
+    }
   }
 
   /** Throws an OOM error if memory was full when the running command began. */
@@ -247,11 +255,6 @@ public final class Eviction {
   /** The part of -Xmx that the dataset did not use at the last measurement. */
   public long unusedHeap() {
     return heapBytes / 3 * 4 - measured;
-  }
-
-  /** Whether the server may keep the arguments for as long as the client is connected. */
-  private static boolean growsClient(Command command) {
-    return command.has(CommandFlag.BLOCKING) || REGISTERS_NAMES.contains(command.name());
   }
 
   private static boolean growsMemory(ServerClient client, Command command) {
