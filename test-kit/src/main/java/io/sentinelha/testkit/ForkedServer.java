@@ -79,14 +79,17 @@ public class ForkedServer implements AutoCloseable {
     }
   }
 
-  /** Any reply but LOADING counts, because the server may require a password. */
+  /**
+   * Any reply but LOADING or a refused connection counts, because the server may require a
+   * password.
+   */
   private boolean isReady() {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout((int) START_TIMEOUT.toMillis());
       socket.getOutputStream().write("*1\r\n$4\r\nPING\r\n".getBytes(ISO_8859_1));
       String reply =
           new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1)).readLine();
-      return reply != null && !reply.startsWith("-LOADING");
+      return reply != null && !reply.startsWith("-LOADING") && !reply.startsWith("-ERR max number");
     } catch (IOException e) {
       return false; // Not listening yet.
     }
