@@ -134,8 +134,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
   /**
    * Whether the other replica certainly has less data than the chosen one. Its offset must be
    * lower, and the offsets must be comparable: it has the same replication ID, its history precedes
-   * the failed master's, it has restarted, or it is a master and the failed master's history is
-   * unknown.
+   * the failed master's, or it has restarted.
    */
   private boolean hasLess(
       SimulatedSupervisor leader, Endpoint address, NodeInfo chosen, Optional<History> lost) {
@@ -146,10 +145,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     return has.isPresent()
         && kept.isPresent()
         && has.get().offset() < kept.get().offset()
-        && (server.wasRestarted()
-            || (lost.isEmpty() && server.isMaster())
-            || isPrior
-            || has.get().id().equals(kept.get().id()));
+        && (server.wasRestarted() || isPrior || has.get().id().equals(kept.get().id()));
   }
 
   private String describe(SimulatedSupervisor leader, Endpoint address, Optional<History> lost) {
@@ -205,7 +201,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     }
     Optional<Kinship> kinship = kinship(lost, report.get());
     return kinship.isEmpty()
-        ? lost.isEmpty()
+        ? lost.isEmpty() && report.get().role().equals(Optional.of(Role.REPLICA))
         : kinship.get() == Kinship.SAME || (chosenIsForeign && kinship.get() == Kinship.PRIOR);
   }
 }
