@@ -159,6 +159,20 @@ final class StockPromisesTest {
     awaitMaster(world.data(3), 2 * FAILOVER_MILLIS);
   }
 
+  @Test
+  void anEmptyNodeThatWasPromotedByHandDoesNotEndTheWaitForAnotherReplica() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.servers().forEach(SimulatedHost::kill);
+    world.data(2).restart(StartupData.EMPTY);
+    world.data(3).restart();
+    world.run(3_000);
+
+    world.data(2).promoteByHand();
+    world.run(DELAY_MILLIS / 2);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+  }
+
   // All waits share one deadline, and an operator can end them.
 
   @ParameterizedTest
@@ -456,6 +470,27 @@ final class StockPromisesTest {
     world.run(30_000);
 
     assertThat(hanging.data().contains(1)).isTrue();
+  }
+
+  @Test
+  void aReplicaThatRestartsAfterAnUnconfirmedPromotionIsStillAMember() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer replica = world.data(2);
+    master.kill();
+    while (events().stream().noneMatch(e -> e.startsWith("+selected-slave"))) {
+      world.run(1);
+    }
+    world.isolate(replica);
+    replica.promoteByHand(); // As if only the reply were lost.
+    replica.kill();
+    master.restart();
+    world.run(5_000);
+    world.network.heal();
+    assertThat(world.allAgreeOn(master)).isTrue();
+
+    replica.restart();
+
+    world.runUntil("it is a replica again", replica::isLinked, 30_000);
   }
 
   @Test

@@ -68,11 +68,8 @@ final class FailoverDelay {
     SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
     List<NodeSnapshot> eligible =
         c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
-    if (master.topology.hasLostData()
-        || eligible.stream().anyMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE)) {
-      return Optional.empty();
-    }
     return ReplicaSelection.best(eligible, c)
+        .filter(best -> !master.topology.hasLostData() && isDoubtful(best, eligible, c))
         .map(
             best ->
                 "%s (%s: %s)"
@@ -80,6 +77,14 @@ final class FailoverDelay {
                         Restraint.AWAITS_MASTER,
                         ctx.announced(best.address()),
                         ReplicaData.doubt(best, c).text));
+  }
+
+  /** A replica without doubt vouches for the best one only if their data can be compared. */
+  private static boolean isDoubtful(
+      NodeSnapshot best, List<NodeSnapshot> eligible, SelectionContext c) {
+    return eligible.stream()
+        .filter(r -> ReplicaData.lineage(r, c) == ReplicaData.lineage(best, c))
+        .noneMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE);
   }
 
   /**

@@ -27,7 +27,7 @@ public enum Affiliation {
    * @param isRelated it replicates from the master, or has a replication ID of the master or of its
    *     predecessor
    * @param isLinkedOutside it replicates from or to a server that the group does not know
-   * @param wasMaster clients may know its address as the master's
+   * @param wasMaster it may have taken writes as the master, under an ID that was never seen
    */
   Affiliation updatedBy(
       LastInfo info, boolean isRelated, boolean isLinkedOutside, boolean wasMaster) {

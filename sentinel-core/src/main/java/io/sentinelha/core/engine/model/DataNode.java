@@ -60,7 +60,7 @@ public final class DataNode {
 
   Affiliation affiliation = Affiliation.UNKNOWN;
 
-  /** Whether it was ever the group's master, so that clients may still write to its address. */
+  /** Whether it may have been the group's master, with writes and a replication ID of its own. */
   boolean hasBeenMaster;
 
   /** Whether it holds data of the group that the master has never received. */
@@ -394,6 +394,7 @@ public final class DataNode {
 
   public void beingPromoted(boolean isChosen) {
     task = task.withPromotion(isChosen, task.refusedPromotion());
+    hasBeenMaster |= isChosen;
   }
 
   /** A request of the lossless protocol was sent. */
