@@ -30,63 +30,63 @@ final class PrincipleMutationTest {
             "DataOrder",
             "? AHEAD : UNKNOWN;",
             "? AHEAD : EMPTY;",
-            "aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted"),
+            "LeftAloneTest.aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted"),
         mutation(
             "rank: a doubt excludes",
             "failover.ReplicaSelection",
             "if (c.occasion() == Occasion.PLANNED) {",
             "if (c.now() > 0) {",
-            "aFormerMasterTakesOverWhenItsSuccessorDiesBeforeItsFullSync"),
+            "FailoverDelayTest.aFormerMasterTakesOverWhenItsSuccessorDiesBeforeItsFullSync"),
         mutation(
             "wait: an error is taken for silence",
             "failover.ReplicatedWrites",
             "&& !link.view().isRefusing(ctx.now)",
             "",
-            "aMasterThatAnswersWithAnErrorIsNotAwaited"),
+            "FailoverDelayTest.aMasterThatAnswersWithAnErrorIsNotAwaited"),
         mutation(
             "wait: expiries count as writes",
             "model.WriteProgress",
             "changes + expired",
             "changes",
-            "expiriesAreNoClientWrites"),
+            "FailoverDelayTest.expiriesAreNoClientWrites"),
         mutation(
             "proof: key counts decide",
             "DataOrder",
             "if (!data.startedEmpty() || data.keys().isEmpty()) {",
             "if (data.keys().isPresent()) { return 2 * data.keys().getAsLong() < other.keys().orElse(0); } else if (data.keys().isEmpty()) {",
-            "aMasterWhoseKeysExpiredDuringItsRestartStays"),
+            "AnsweringMasterTest.aMasterWhoseKeysExpiredDuringItsRestartStays"),
         mutation(
             "proof: no pause before the decision",
             "failover.RoleReconciler",
             "pause(ctx, master, current);",
             "",
-            "aMasterThatLostItsDataAcknowledgesNothingWhileTheLeaderIsSlow"),
+            "AnsweringMasterTest.aMasterThatLostItsDataAcknowledgesNothingWhileTheLeaderIsSlow"),
         mutation(
             "operator: an import is cut short",
             "watch.DownDetection",
             "&& master.topology.importer().isEmpty()",
             "",
-            "aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel"),
+            "ManualRoleChangeTest.aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel"),
         mutation(
             "operator: no adoption",
             "failover.SelectionContext",
             "return adopted.equals(Optional.of(node.address()));",
             "return false;",
-            "theNodeFromWhichAllOthersReplicateIsAdoptedWhateverItsPriority",
+            "ManualRoleChangeTest.theNodeFromWhichAllOthersReplicateIsAdoptedWhateverItsPriority",
             false),
         mutation(
             "reconciler: the only copy is forgotten",
             "model.DataNode",
             "(holdsOnlyCopy && !other.holdsOnlyCopy) ||",
             "",
-            "theOnlyCopyIsLeftAloneUntilOneCommandDecides",
+            "LeftAloneTest.theOnlyCopyIsLeftAloneUntilOneCommandDecides",
             true),
         mutation(
             "reconciler: non-voters confirm",
             "model.MonitoredMaster",
             "ctx.isVoter(o.peer.runId) && condition",
             "condition",
-            "aNonVoterDoesNotConfirmTheConfigurationForAnEarlyDemotion"));
+            "LeftAloneTest.aNonVoterDoesNotConfirmTheConfigurationForAnEarlyDemotion"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -100,9 +100,8 @@ final class PrincipleMutationTest {
   @Slow
   void isCaught(String name, SourceMutation mutation, Object[] arguments)
       throws ReflectiveOperationException {
-    assertThat(
-            Mutant.of(mutation)
-                .fails("io.sentinelha.core.sim.StockPromisesTest", mutation.breaks(), arguments))
+    String[] test = mutation.breaks().split("\\.", 2);
+    assertThat(Mutant.of(mutation).fails("io.sentinelha.core.sim." + test[0], test[1], arguments))
         .as(name)
         .isTrue();
   }
