@@ -1,4 +1,4 @@
-# The supervisor, with a JVM reduced to the modules that it needs.
+# The supervisor, the proxy and the data server, with a JVM reduced to the modules that they need.
 #
 #   mvn -B package -DskipTests
 #   docker build -f deploy/Dockerfile -t sentinel-ha .
@@ -19,7 +19,7 @@ FROM ${BUILD_BASE} AS build
 ARG BASE
 COPY . /src
 COPY deploy/image.conf /data/sentinel.conf
-RUN /src/deploy/scripts/make-tree /opt/sentinel run && mkdir /base \
+RUN /src/deploy/scripts/make-tree /opt/sentinel run server && mkdir /base \
  && if [ "$BASE" = scratch ]; then /src/deploy/scripts/make-base /base /opt/sentinel; fi
 
 FROM ${BASE}
