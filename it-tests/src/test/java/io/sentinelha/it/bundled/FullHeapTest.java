@@ -57,7 +57,7 @@ final class FullHeapTest {
       answer = ask("SET", "key" + key, value);
     }
 
-    assertThat(answer).startsWith("OOM").contains("-Xmx");
+    assertThat(answer).startsWith("OOM").contains("more memory");
     assertThat(ask("GET", "key0")).isEqualTo(value);
     assertThat(ask("FLUSHALL")).isEqualTo("OK");
     assertThat(ask("SET", "key0", value)).isEqualTo("OK");

@@ -36,7 +36,7 @@ public final class Eviction {
       CommandError.of("OOM command not allowed when used memory > 'maxmemory'.");
   public static final CommandError HEAP_FULL =
       CommandError.of(
-          "OOM the dataset has reached the JVM's memory limit: delete keys or restart with a larger -Xmx");
+          "OOM the dataset has reached the JVM's memory limit: delete keys or give the server more memory");
 
   /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
@@ -50,6 +50,9 @@ public final class Eviction {
 
   /** In a small heap, the JVM's own objects are a large part of what the data leaves. */
   private static final long MIN_MARGIN = 8 << 20;
+
+  /** Clients wait while this many bytes are evicted to relieve a full heap. */
+  private static final long MAX_HEAP_EVICTION = 32 << 20;
 
   private final CommandServer server;
   private final CommandExecution executor;
@@ -174,28 +177,52 @@ public final class Eviction {
   }
 
   private @Nullable CommandError check(ServerClient client, Command command, Args args) {
-    if (!executor.isInScript()) {
+    boolean mayEvict = !executor.isInScript();
+    if (mayEvict) {
       oomError = !evictToLimit() ? OOM : memory.used() > heapBytes ? HEAP_FULL : null;
     }
-    if (oomError == null && isHeapNearlyFull && growsMemory(client, command) && isHeapExhausted()) {
+    if (oomError == null
+        && isHeapNearlyFull
+        && growsMemory(client, command)
+        && isHeapExhausted(mayEvict)) {
       return HEAP_FULL;
     }
-    if (isHeapNearlyFull && REGISTERS_NAMES.contains(command.name()) && isHeapExhausted()) {
+    if (isHeapNearlyFull && REGISTERS_NAMES.contains(command.name()) && isHeapExhausted(mayEvict)) {
       return CommandError.HEAP_EXHAUSTED;
     }
     return oomError != null && growsMemory(client, command) ? oomError : null;
   }
 
-  private boolean isHeapExhausted() {
+  /** Abandons a snapshot first, and evicts if no command is in progress. */
+  private boolean isHeapExhausted(boolean mayEvict) {
     HeapHeadroom heap = HeapHeadroom.OF_PROCESS;
-    if (!heap.isExhausted()) {
+    while (heap.isExhausted()) {
+      if (!abandonSnapshot.getAsBoolean() && !(mayEvict && evictForHeap())) {
+        return true;
+      }
+      heap.released(Long.MAX_VALUE);
+    }
+    return false;
+  }
+
+  /**
+   * The collector leaves gaps between values, so the heap can be full below maxmemory. With less
+   * than three quarters of the data's share in use, something else fills it, and no key is evicted.
+   *
+   * @return whether any key was evicted
+   */
+  private boolean evictForHeap() {
+    if (limit() == 0 || policy == EvictionPolicy.NOEVICTION || isExempt()) {
       return false;
     }
-    if (!abandonSnapshot.getAsBoolean()) {
-      return true;
+    long before = memory.used();
+    long target = Math.max(before - Math.min(heapBytes / 16, MAX_HEAP_EVICTION), heapBytes / 4 * 3);
+    boolean found = true;
+    while (found && memory.used() > target) {
+      found = evictOne();
     }
-    heap.released(Long.MAX_VALUE);
-    return heap.isExhausted();
+    blocking.serve();
+    return memory.used() < before;
   }
 
   /** Sets what to try before a full heap refuses a write. It returns whether it freed memory. */
@@ -205,7 +232,7 @@ public final class Eviction {
 
   /** Throws an OOM error if the heap has no room for another blocked client. */
   public void requireRoomToBlock() {
-    if (isHeapNearlyFull && isHeapExhausted()) {
+    if (isHeapNearlyFull && isHeapExhausted(false)) {
       throw CommandError.HEAP_EXHAUSTED;
     }
   }
@@ -252,7 +279,7 @@ public final class Eviction {
     return measured > heapBytes + heapBytes / 16;
   }
 
-  /** The part of -Xmx that the dataset did not use at the last measurement. */
+  /** The part of the heap that the dataset did not use at the last measurement. */
   public long unusedHeap() {
     return heapBytes / 3 * 4 - measured;
   }

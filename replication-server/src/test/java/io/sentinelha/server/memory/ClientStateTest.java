@@ -30,22 +30,42 @@ final class ClientStateTest {
     return words;
   }
 
+  private static String registerUntilRefused(RawClient client, String command) throws IOException {
+    String reply = "";
+    for (int i = 0; i < 10_000 && !reply.startsWith("-"); i++) {
+      reply = client.summarize(request(command, i));
+      for (int left = NAMES - 1; reply.startsWith("*") && left > 0; left--) {
+        client.receive();
+      }
+    }
+    return reply;
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"SUBSCRIBE", "WATCH"})
   void furtherNamesAreRefused(String command) throws IOException {
     try (ForkedServer server = SmallServer.start(64, directory);
         RawClient other = new RawClient(server.port(), SmallServer.PATIENCE);
         RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
-      String reply = "";
-      for (int i = 0; i < 10_000 && !reply.startsWith("-"); i++) {
-        reply = client.summarize(request(command, i));
-        for (int left = NAMES - 1; reply.startsWith("*") && left > 0; left--) {
-          client.receive();
-        }
-      }
-
-      assertThat(reply).startsWith("-OOM");
+      assertThat(registerUntilRefused(client, command)).startsWith("-OOM");
       assertThat(other.summarize("PING")).isEqualTo("+PONG");
+    }
+  }
+
+  @Test
+  void aCacheEvictsPartOfItsDataBeforeAFullHeapRefusesAnything() throws IOException {
+    String[] cache = {"--maxmemory", "110mb", "--maxmemory-policy", "allkeys-lru"};
+    try (ForkedServer server = SmallServer.start(160, directory, cache);
+        RawClient other = new RawClient(server.port(), SmallServer.PATIENCE);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      for (int i = 0; i < 10_000; i++) {
+        other.call("SET", "key" + i, "x".repeat(10_000));
+      }
+      assertThat(other.info("evicted_keys")).isEqualTo("0");
+
+      assertThat(registerUntilRefused(client, "SUBSCRIBE")).startsWith("-OOM");
+
+      assertThat(Long.parseLong(other.info("evicted_keys"))).isBetween(1L, 5_000L);
     }
   }
 
