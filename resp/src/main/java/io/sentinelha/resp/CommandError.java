@@ -21,7 +21,7 @@ public final class CommandError extends RuntimeException {
       of("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
   public static final CommandError HEAP_EXHAUSTED =
       of(
-          "OOM too much at once for the free JVM heap: send smaller requests, or restart with a larger -Xmx");
+          "OOM too much at once for the free JVM heap: send smaller requests, or give the server more memory");
 
   private static final long serialVersionUID = 1L;
 

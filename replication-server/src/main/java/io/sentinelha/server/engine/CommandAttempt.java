@@ -20,11 +20,11 @@ final class CommandAttempt {
 
   private static final CommandError REPLY_REFUSED =
       CommandError.of(
-          "OOM the reply does not fit in the JVM's memory: ask for less at once, or restart with a larger -Xmx");
+          "OOM the reply does not fit in the JVM's memory: ask for less at once, or give the server more memory");
 
   private static final CommandError REPLY_DROPPED =
       CommandError.of(
-          "ERR the command was executed, but its reply does not fit in the JVM's memory: ask for less at once, or restart with a larger -Xmx");
+          "ERR the command was executed, but its reply does not fit in the JVM's memory: ask for less at once, or give the server more memory");
 
   private record Checkpoint(HeapEntry entry, Value value) {}
 

@@ -96,7 +96,7 @@ final class MemoryCommands {
       found.add(
           "maxmemory is above the largest data set that fits, so a limit of "
               + InfoSections.human(engine.eviction().limit())
-              + " applies. Raise -Xmx or lower maxmemory.");
+              + " applies. Give the server more memory, or lower maxmemory.");
     }
     if (engine.memory().clients() > used / 2) {
       found.add("Client buffers use most of the memory. Run CLIENT LIST to find the largest.");

@@ -10,7 +10,7 @@ enum LoadMemory {
   FILES(
       "the data does not fit in memory. Give the server more; its log states the largest data set"),
   FULL_SYNC(
-      "it does not fit in memory beside the current data. Restart this replica with a larger -Xmx,"
+      "it does not fit in memory beside the current data. Restart this replica with more memory,"
           + " or without its data if the master has all of it");
 
   /** Work that reports its allocations. */

@@ -219,7 +219,7 @@ public final class ConnectedReplicas {
           && !replica.client().isClosing()
           && !HeapHeadroom.OF_PROCESS.fits(replica.pending() / 4)) {
         log.warn(
-            "Disconnecting replica {}: the {} bytes that it has not read fill the heap; raise -Xmx",
+            "Disconnecting replica {}: the {} bytes that it has not read fill the heap; give the server more memory",
             replica.name(),
             replica.pending());
         replica.close();
