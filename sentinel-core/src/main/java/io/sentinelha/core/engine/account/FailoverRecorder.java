@@ -96,13 +96,13 @@ public final class FailoverRecorder implements FailoverObserver {
     boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
     long lastServed = why == Cause.ISOLATED ? master.writeRefusal.since() : lastHeard;
     outageLog.begin(why, isDemoted ? lastAsMaster : lastServed);
-    outageLog(What.DOWN, ctx.myId, TimelineDetails.of(why, master, ctx.now));
+    noteOutage(What.DOWN, ctx.myId, TimelineDetails.of(why, master, ctx.now));
   }
 
   @Override
   public void up() {
     if (!outageLog.isEmpty()) {
-      outageLog(What.UP_AGAIN, ctx.myId, "");
+      noteOutage(What.UP_AGAIN, ctx.myId, "");
       if (master.isIdle()) {
         close("the master answers again");
       }
@@ -113,13 +113,13 @@ public final class FailoverRecorder implements FailoverObserver {
   public void peerReported(PeerSupervisor peer, boolean down) {
     boolean watched = open || !outageLog.isEmpty();
     if (watched && outageLog.peerReportChanged(peer.runId, down)) {
-      outageLog(down ? What.PEER_SAYS_DOWN : What.PEER_SAYS_UP, peer.runId, "");
+      noteOutage(down ? What.PEER_SAYS_DOWN : What.PEER_SAYS_UP, peer.runId, "");
     }
   }
 
   @Override
   public void agreed(int agreeing, int quorum) {
-    outageLog(What.AGREED, "", agreeing + " of " + master.voters() + " agree, quorum " + quorum);
+    noteOutage(What.AGREED, "", agreeing + " of " + master.voters() + " agree, quorum " + quorum);
   }
 
   @Override
@@ -127,18 +127,18 @@ public final class FailoverRecorder implements FailoverObserver {
     if (outageLog.isEmpty()) {
       return; // The master's recovery was already recorded.
     }
-    outageLog(What.NOT_AGREED, "", "the quorum no longer agrees that it is down");
+    noteOutage(What.NOT_AGREED, "", "the quorum no longer agrees that it is down");
   }
 
   @Override
   public void blocked(String why) {
-    outageLog(What.HELD_BACK, "", why);
+    noteOutage(What.HELD_BACK, "", why);
   }
 
   @Override
   public void noteDuringOutage(What what, String subject, String details) {
     if ((open || !outageLog.isEmpty()) && !outageLog.has(what, subject, details)) {
-      outageLog(what, subject, details);
+      noteOutage(what, subject, details);
       master.viewChanged();
       if (open) {
         emitRecord();
@@ -151,7 +151,7 @@ public final class FailoverRecorder implements FailoverObserver {
     return master.isDown() ? List.copyOf(outageLog.moments()) : List.of();
   }
 
-  private void outageLog(What what, String subject, String details) {
+  private void noteOutage(What what, String subject, String details) {
     if (!outageLog.note(ctx.now, what, subject, details)) {
       omitted++;
     }
@@ -399,7 +399,7 @@ public final class FailoverRecorder implements FailoverObserver {
     Account account = account();
     ctx.emit(new Effect.RecordFailover(account));
     if (how == Outcome.ABORTED && isOwn() && !outageLog.isEmpty()) {
-      outageLog(What.ABORTED, "", "epoch " + epoch + ": " + why); // Shown in later attempts.
+      noteOutage(What.ABORTED, "", "epoch " + epoch + ": " + why); // Shown in later attempts.
     }
     if (how == Outcome.SWITCHED) {
       lossTracker.ended(account);

@@ -90,22 +90,22 @@ public final class LosslessMaintenance {
   }
 
   private static void reelect(
-      EngineContext ctx, MonitoredMaster primary, List<DataNode> reachable, NextDeadline deadline) {
-    DataNode master = primary.node();
+      EngineContext ctx, MonitoredMaster master, List<DataNode> reachable, NextDeadline deadline) {
+    DataNode current = master.node();
     long voters =
-        1 + primary.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
+        1 + master.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
     boolean mayBeReplaced =
         reachable.stream()
-            .anyMatch(n -> ServerViews.rank(n).compareTo(ServerViews.rank(master)) > 0);
-    if (voters < Math.max(Ballot.majority(primary.voters()), primary.settings.quorum())
-        || !ServerViews.hasQuorum(primary)
-        || (mayBeReplaced && FailoverInhibitors.of(ctx, primary).isPresent())) {
-      primary.candidacy.blocked();
-    } else if (ctx.mayLead() && Candidacy.isDue(ctx, primary, GRACE_MILLIS, deadline)) {
-      if (master.hasInfoSince(ctx.now, FRESH_MILLIS)) {
-        MasterReelection.start(ctx, primary);
+            .anyMatch(n -> ServerViews.rank(n).compareTo(ServerViews.rank(current)) > 0);
+    if (voters < Math.max(Ballot.majority(master.voters()), master.settings.quorum())
+        || !ServerViews.hasQuorum(master)
+        || (mayBeReplaced && FailoverInhibitors.of(ctx, master).isPresent())) {
+      master.candidacy.blocked();
+    } else if (ctx.mayLead() && Candidacy.isDue(ctx, master, GRACE_MILLIS, deadline)) {
+      if (current.hasInfoSince(ctx.now, FRESH_MILLIS)) {
+        MasterReelection.start(ctx, master);
       } else {
-        master.scheduleInfo(); // A leader may have finished since the last INFO.
+        current.scheduleInfo(); // A leader may have finished since the last INFO.
       }
     }
   }

@@ -84,10 +84,7 @@ public final class RemovalHandler {
     } else {
       // First the replica set: as long as the server is a member, a view change may need it.
       String id = member.get().id();
-      master
-          .node()
-          .link
-          .send(ctx, new LinkRequest.RemoveMember(id), master.settings.renamedCommands());
+      master.send(master.node(), new LinkRequest.RemoveMember(id));
       master.removalRequest =
           Optional.of(
               new LeavingReplicaSet(command.requestId(), removal, id, ctx.now + WAIT_MILLIS));

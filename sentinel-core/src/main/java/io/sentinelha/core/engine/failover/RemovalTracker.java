@@ -88,7 +88,7 @@ public final class RemovalTracker {
   }
 
   public static void run(
-      EngineContext ctx, MasterRegistry directory, MonitoredMaster master, NextDeadline deadline) {
+      EngineContext ctx, MasterRegistry registry, MonitoredMaster master, NextDeadline deadline) {
     if (master.removals.all().isEmpty()) {
       return;
     }
@@ -96,7 +96,7 @@ public final class RemovalTracker {
       String id = peerState.peer.runId;
       if (master.removals.find(Kind.SUPERVISOR, id).filter(Removal::isInEffect).isPresent()) {
         master.events.publish(EventName.SENTINEL_REMOVED, peerState.peer);
-        directory.removePeer(master, peerState);
+        registry.removePeer(master, peerState);
       } else {
         forward(ctx, master, peerState, deadline);
       }

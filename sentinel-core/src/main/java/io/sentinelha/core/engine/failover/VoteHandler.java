@@ -28,15 +28,15 @@ public final class VoteHandler {
   private static final String NO_VOTE = "*";
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
 
-  public VoteHandler(EngineContext ctx, MasterRegistry directory) {
+  public VoteHandler(EngineContext ctx, MasterRegistry registry) {
     this.ctx = ctx;
-    this.directory = directory;
+    this.registry = registry;
   }
 
   public void asked(Event.IsDownAsked query) {
-    Optional<MonitoredMaster> found = directory.masterAt(query.ip(), query.port());
+    Optional<MonitoredMaster> found = registry.masterAt(query.ip(), query.port());
     boolean down = found.map(MonitoredMaster::isDown).orElse(false) && !ctx.tilt.isActive();
     found.filter(master -> !master.isDown()).ifPresent(this::refreshInfo);
     if (found.isEmpty()) {

@@ -35,19 +35,19 @@ final class LinkEvents {
   private static final long SUBSCRIBING_MILLIS = 500;
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
   private final HelloHandler hellos;
   private final VoteHandler voting;
   private final OperatorCommands operations;
 
   LinkEvents(
       EngineContext ctx,
-      MasterRegistry directory,
+      MasterRegistry registry,
       HelloHandler hellos,
       VoteHandler voting,
       OperatorCommands operations) {
     this.ctx = ctx;
-    this.directory = directory;
+    this.registry = registry;
     this.hellos = hellos;
     this.voting = voting;
     this.operations = operations;
@@ -136,12 +136,12 @@ final class LinkEvents {
       } else {
         node.hello.sendNow(); // The peers reply to a new sender's hello at once.
       }
-      directory.masterOf(node).scheduleEvaluation();
+      registry.masterOf(node).scheduleEvaluation();
     }
     for (PeerSupervisor peer : peer(e.link(), e.kind(), e.attempt())) {
       peer.link.opened(ctx, e.kind(), e.localHost());
       peer.connectionRenewed();
-      directory
+      registry
           .mastersOf(peer)
           .forEach(m -> m.stateOf(peer).ifPresent(PeerState::connectionRenewed));
       touch(peer);
@@ -151,7 +151,7 @@ final class LinkEvents {
   private void onClosed(Event.ChannelClosed e) {
     for (DataNode node : node(e.link(), e.kind(), e.attempt())) {
       node.link.closed(ctx, e.kind(), e.cause());
-      directory.masterOf(node).scheduleEvaluation();
+      registry.masterOf(node).scheduleEvaluation();
     }
     for (PeerSupervisor peer : peer(e.link(), e.kind(), e.attempt())) {
       peer.link.closed(ctx, e.kind(), e.cause());
@@ -161,14 +161,14 @@ final class LinkEvents {
 
   private void touch(PeerSupervisor peer) {
     ctx.timers.set(peer, ctx.now);
-    directory.mastersOf(peer).forEach(MonitoredMaster::scheduleEvaluation);
+    registry.mastersOf(peer).forEach(MonitoredMaster::scheduleEvaluation);
   }
 
   private void onPing(Event.PingAnswered e) {
     nodeReplied(e.link(), e.attempt(), (master, node) -> onPing(master, node, e.reply()));
     for (PeerSupervisor peer : replyingPeer(e.link(), e.attempt())) {
       peer.link.pingAnswered(ctx.now, e.reply());
-      for (MonitoredMaster master : directory.mastersOf(peer)) {
+      for (MonitoredMaster master : registry.mastersOf(peer)) {
         onValidReply(master, master.stateOf(peer).filter(PeerState::isDown).isPresent(), peer.link);
       }
       if (peer.link.isBacklogged()) {
@@ -212,7 +212,7 @@ final class LinkEvents {
       peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
       peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
       peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
-      directory.mastersOf(peer).forEach(MonitoredMaster::viewChanged);
+      registry.mastersOf(peer).forEach(MonitoredMaster::viewChanged);
     }
   }
 
@@ -229,7 +229,7 @@ final class LinkEvents {
         e.attempt(),
         (master, node) -> {
           node.link.pingSubstituteAnswered(ctx, e.accepted());
-          long period = PollIntervals.hello(ctx, directory.nodes().count());
+          long period = PollIntervals.hello(ctx, registry.nodes().count());
           long next = node.helloAnswered(ctx, e.accepted(), period);
           onValidReply(master, node.isDown(), node.link);
           master.wakeBy(next);
@@ -260,14 +260,14 @@ final class LinkEvents {
   private void published(LinkId link, long attempt, BiConsumer<MonitoredMaster, DataNode> then) {
     for (DataNode node : node(link, ChannelKind.PUBSUB, attempt)) {
       node.link.receivedOnPubsub(ctx.now);
-      then.accept(directory.masterOf(node), node);
+      then.accept(registry.masterOf(node), node);
     }
   }
 
   private void nodeReplied(LinkId link, long attempt, BiConsumer<MonitoredMaster, DataNode> then) {
     for (DataNode node : node(link, ChannelKind.COMMAND, attempt)) {
       node.link.answered();
-      then.accept(directory.masterOf(node), node);
+      then.accept(registry.masterOf(node), node);
     }
   }
 
@@ -275,7 +275,7 @@ final class LinkEvents {
   private void peerReplied(
       LinkId link, long attempt, long masterId, BiConsumer<MonitoredMaster, PeerState> then) {
     for (PeerSupervisor peer : replyingPeer(link, attempt)) {
-      directory.master(masterId).ifPresent(m -> m.stateOf(peer).ifPresent(s -> then.accept(m, s)));
+      registry.master(masterId).ifPresent(m -> m.stateOf(peer).ifPresent(s -> then.accept(m, s)));
     }
   }
 
@@ -287,7 +287,7 @@ final class LinkEvents {
 
   /** The node whose current connection this is, or none. */
   private List<DataNode> node(LinkId link, ChannelKind kind, long attempt) {
-    return directory
+    return registry
         .nodes()
         .find(link)
         .filter(n -> n.link.isCurrent(kind, attempt))
@@ -296,7 +296,7 @@ final class LinkEvents {
   }
 
   private List<PeerSupervisor> peer(LinkId link, ChannelKind kind, long attempt) {
-    return directory
+    return registry
         .peerOf(link)
         .filter(p -> p.link.isCurrent(kind, attempt))
         .map(List::of)

@@ -41,15 +41,15 @@ final class OperatorCommands {
   private static final String NO_SUCH_MASTER = "ERR No such master with that name";
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
 
-  OperatorCommands(EngineContext ctx, MasterRegistry directory) {
+  OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     this.ctx = ctx;
-    this.directory = directory;
+    this.registry = registry;
   }
 
   void monitor(Event.Monitor command) {
-    if (directory.master(command.name()).isPresent()) {
+    if (registry.master(command.name()).isPresent()) {
       ctx.answer(command.requestId(), new EngineReply.Refused("ERR Duplicate master name."));
       return;
     }
@@ -64,7 +64,7 @@ final class OperatorCommands {
             .withDownAfterMillis(ctx.tuning.of(TunablePeriod.DEFAULT_DOWN_AFTER))
             .withFailoverTimeoutMillis(ctx.tuning.of(TunablePeriod.DEFAULT_FAILOVER_TIMEOUT));
     MonitoredMaster added =
-        directory.add(
+        registry.add(
             new DurableState.Primary(
                 command.name(),
                 command.address(),
@@ -80,12 +80,12 @@ final class OperatorCommands {
   void start() {
     ctx.tilt.started(ctx.now);
     resetDownTimers();
-    directory.masters().forEach(master -> announceMonitored(ctx, master));
+    registry.masters().forEach(master -> announceMonitored(ctx, master));
   }
 
   /** Restarts all down-after timers, so that startup time does not count against the nodes. */
   void resetDownTimers() {
-    for (MonitoredMaster master : directory.masters()) {
+    for (MonitoredMaster master : registry.masters()) {
       master.nodes().forEach(node -> node.link.resetDownTimer(ctx.now));
       master.peerStates().forEach(peerState -> peerState.peer.link.resetDownTimer(ctx.now));
     }
@@ -104,7 +104,7 @@ final class OperatorCommands {
           FailoverAbort.cancel(ctx, p);
           FailoverPauses.answer(ctx, p);
           RemovalHandler.answer(ctx, p, new EngineReply.Refused(NO_SUCH_MASTER));
-          directory.remove(p);
+          registry.remove(p);
           ctx.answerWhenSaved(command.requestId());
         });
   }
@@ -138,7 +138,7 @@ final class OperatorCommands {
   }
 
   void refresh(Event.Refresh request) {
-    directory
+    registry
         .master(request.name())
         .ifPresent(
             master -> {
@@ -152,10 +152,10 @@ final class OperatorCommands {
   void reset(Event.Reset command) {
     long count = 0;
     for (String name : command.names()) {
-      Optional<MonitoredMaster> master = directory.master(name);
+      Optional<MonitoredMaster> master = registry.master(name);
       if (master.isPresent()) {
         List.copyOf(master.get().peerStates())
-            .forEach(state -> directory.removePeer(master.get(), state));
+            .forEach(state -> registry.removePeer(master.get(), state));
         master.get().reset();
         master.get().scheduleEvaluation();
         master.get().events.publish(EventName.RESET_MASTER);
@@ -244,9 +244,9 @@ final class OperatorCommands {
             command.resolvesNames().orElse(me.resolvesNames()),
             command.announcesNames().orElse(me.announcesNames()),
             me.zone());
-    directory.masters().forEach(MonitoredMaster::viewChanged);
+    registry.masters().forEach(MonitoredMaster::viewChanged);
     if (newAuth) {
-      for (PeerSupervisor peer : directory.peers()) {
+      for (PeerSupervisor peer : registry.peers()) {
         peer.link.closeAll(ctx);
         ctx.timers.set(peer, ctx.now);
       }
@@ -265,19 +265,16 @@ final class OperatorCommands {
       }
       ctx.addressesChanged();
       ctx.durability.changeLowPriority();
-      directory.masters().forEach(MonitoredMaster::viewChanged);
+      registry.masters().forEach(MonitoredMaster::viewChanged);
     }
     for (String name : ctx.names.completePending(result.name())) {
-      directory
-          .master(name)
-          .filter(p -> address.isPresent())
-          .ifPresent(OperatorCommands::pollAgain);
+      registry.master(name).filter(p -> address.isPresent()).ifPresent(OperatorCommands::pollAgain);
     }
   }
 
   /** Publishes +switch-master for masters whose host name resolves to a new address. */
   private void announceAddressChange(String name, String from, String to) {
-    for (MonitoredMaster master : directory.masters()) {
+    for (MonitoredMaster master : registry.masters()) {
       Endpoint address = master.address();
       if (address.equals(new Endpoint(name, address.port()))) {
         Endpoint before = new Endpoint(from, address.port());
@@ -305,23 +302,23 @@ final class OperatorCommands {
       if (electorate.version() > 0) {
         forgetFormer(before, electorate);
       }
-      directory.masters().forEach(master -> LeaderElection.votersChanged(ctx, master));
+      registry.masters().forEach(master -> LeaderElection.votersChanged(ctx, master));
     }
   }
 
   /** Forgets peers that are no longer members, except redis-sentinels that were never counted. */
   private void forgetFormer(Optional<Electorate> before, Electorate now) {
     List<PeerSupervisor> former =
-        directory.peers().stream()
+        registry.peers().stream()
             .filter(peer -> !now.counts(peer.runId))
             .filter(p -> !p.hasNoMemberList || before.filter(b -> b.counts(p.runId)).isPresent())
             .toList();
-    former.forEach(directory::removePeerEverywhere);
+    former.forEach(registry::removePeerEverywhere);
   }
 
   void retune(Event.Retune command) {
     command.periods().forEach(ctx.tuning::set);
-    directory.masters().forEach(MonitoredMaster::scheduleEvaluation);
+    registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
     ctx.answer(command.requestId(), EngineReply.OK);
   }
 
@@ -332,7 +329,7 @@ final class OperatorCommands {
   }
 
   private Optional<MonitoredMaster> find(long requestId, String name) {
-    Optional<MonitoredMaster> master = directory.master(name);
+    Optional<MonitoredMaster> master = registry.master(name);
     if (master.isEmpty()) {
       ctx.answer(requestId, new EngineReply.Refused(NO_SUCH_MASTER));
     }

@@ -32,15 +32,15 @@ import io.sentinelha.core.engine.watch.HelloHandler;
 final class RuleRunner {
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
   private final Heartbeats heartbeats;
   private final HelloHandler hellos;
 
-  RuleRunner(EngineContext ctx, MasterRegistry directory) {
+  RuleRunner(EngineContext ctx, MasterRegistry registry) {
     this.ctx = ctx;
-    this.directory = directory;
-    this.hellos = new HelloHandler(ctx, directory);
-    this.heartbeats = new Heartbeats(ctx, directory.nodes());
+    this.registry = registry;
+    this.hellos = new HelloHandler(ctx, registry);
+    this.heartbeats = new Heartbeats(ctx, registry.nodes());
   }
 
   /** Returns when to run the rules for this master or peer again. */
@@ -49,7 +49,7 @@ final class RuleRunner {
     if (scheduled instanceof MonitoredMaster master) {
       evaluate(master, deadline);
     } else if (scheduled instanceof PeerSupervisor peer) {
-      heartbeats.run(peer, directory.mastersOf(peer), deadline);
+      heartbeats.run(peer, registry.mastersOf(peer), deadline);
     } else {
       throw new AssertionError("no rules for " + scheduled);
     }
@@ -60,7 +60,7 @@ final class RuleRunner {
     master.evaluated();
     hellos.review(master, deadline);
     FailoverAbort.reportInterruption(ctx, master);
-    RemovalTracker.run(ctx, directory, master, deadline);
+    RemovalTracker.run(ctx, registry, master, deadline);
     RemovalHandler.run(ctx, master, deadline);
     FailoverPauses.run(ctx, master, deadline);
     ProxyCoordinator.beforeFailover(ctx, master, deadline);

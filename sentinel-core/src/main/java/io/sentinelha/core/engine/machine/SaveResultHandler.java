@@ -21,11 +21,11 @@ import java.util.Optional;
 final class SaveResultHandler {
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
 
-  SaveResultHandler(EngineContext ctx, MasterRegistry directory) {
+  SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
     this.ctx = ctx;
-    this.directory = directory;
+    this.registry = registry;
   }
 
   /**
@@ -35,7 +35,7 @@ final class SaveResultHandler {
     if (!ctx.durability.isFailing()) {
       ctx.announce(EventName.STATE_SAVE_FAILED.with("reason=" + TextValidator.quoted(e.reason())));
     }
-    for (MonitoredMaster master : directory.masters()) {
+    for (MonitoredMaster master : registry.masters()) {
       if (!ctx.durability.isSaved(master.votedVersion)) {
         master.observer.noteDuringOutage(Account.What.NOT_SAVED, ctx.myId, e.reason());
       }
@@ -51,7 +51,7 @@ final class SaveResultHandler {
     if (wasFailing && !ctx.durability.isFailing()) {
       ctx.announce(EventName.STATE_SAVED.with(""));
     }
-    for (MonitoredMaster master : directory.masters()) {
+    for (MonitoredMaster master : registry.masters()) {
       DurableState.Primary was = before.get(master.name);
       DurableState.Primary is = ctx.durability.savedByName().get(master.name);
       if (is != null && (was == null || hasNewConfiguration(was, is))) {

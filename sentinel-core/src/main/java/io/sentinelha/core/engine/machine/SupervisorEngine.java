@@ -33,7 +33,7 @@ public final class SupervisorEngine {
   private static final long HEARTBEAT_MILLIS = 100;
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
   private final HelloHandler hellos;
   private final VoteHandler voting;
   private final OperatorCommands operations;
@@ -52,15 +52,15 @@ public final class SupervisorEngine {
   public SupervisorEngine(DurableState loaded, int listenPort, RandomGenerator random, long now) {
     this.ctx = new EngineContext(loaded, listenPort, random);
     this.ctx.now = now;
-    this.directory = new MasterRegistry(ctx, FailoverRecorder::new);
-    this.hellos = new HelloHandler(ctx, directory);
-    this.voting = new VoteHandler(ctx, directory);
-    this.operations = new OperatorCommands(ctx, directory);
-    this.saves = new SaveResultHandler(ctx, directory);
-    this.links = new LinkEvents(ctx, directory, hellos, voting, operations);
-    this.rules = new RuleRunner(ctx, directory);
-    this.views = new SupervisorViewBuilder(ctx, directory);
-    loaded.primaries().forEach(directory::add);
+    this.registry = new MasterRegistry(ctx, FailoverRecorder::new);
+    this.hellos = new HelloHandler(ctx, registry);
+    this.voting = new VoteHandler(ctx, registry);
+    this.operations = new OperatorCommands(ctx, registry);
+    this.saves = new SaveResultHandler(ctx, registry);
+    this.links = new LinkEvents(ctx, registry, hellos, voting, operations);
+    this.rules = new RuleRunner(ctx, registry);
+    this.views = new SupervisorViewBuilder(ctx, registry);
+    loaded.primaries().forEach(registry::add);
     ctx.durability.forgetChanges(); // Loading is not a change.
   }
 
@@ -73,11 +73,11 @@ public final class SupervisorEngine {
   public List<Effect> step(long now, Event event) {
     ctx.now = Math.max(ctx.now, now);
     switch (ctx.tilt.observe(ctx.now, ctx.tuning, ctx::announce)) {
-      case ENDED -> directory.masters().forEach(MonitoredMaster::scheduleEvaluation);
+      case ENDED -> registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
       case SLOW_START -> operations.resetDownTimers();
       case NOTHING -> {}
     }
-    ctx.throttle.update(ctx.now, directory.masters().size(), directory::countDown);
+    ctx.throttle.update(ctx.now, registry.masters().size(), registry::countDown);
     dispatch(event);
     ctx.timers.run(ctx.now, rules::evaluate);
     ctx.durability.flush(ctx.now, this::durable, ctx.pending());
@@ -89,7 +89,7 @@ public final class SupervisorEngine {
     archive.value(String.class, ctx.myId);
     archive.integer(ctx.listenPort);
     ctx.checkpoint(archive);
-    directory.checkpoint(archive);
+    registry.checkpoint(archive);
   }
 
   /**
@@ -102,7 +102,7 @@ public final class SupervisorEngine {
         new DurableState(myId, Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
     SupervisorEngine engine = new SupervisorEngine(nothing, listenPort, random, 0);
     engine.ctx.checkpoint(archive);
-    engine.directory.checkpoint(archive);
+    engine.registry.checkpoint(archive);
     return engine;
   }
 
@@ -129,7 +129,7 @@ public final class SupervisorEngine {
 
   /** Runs replica selection now, without acting on it; empty if the master is unknown. */
   public List<Account.Verdict> rankReplicas(String masterName) {
-    return directory
+    return registry
         .master(masterName)
         .map(p -> SelectionContextFactory.of(ctx, p))
         .map(c -> ReplicaSelection.verdicts(c.replicas(), c))
@@ -141,8 +141,8 @@ public final class SupervisorEngine {
         ctx.myId,
         ctx.currentEpoch,
         ctx.identity,
-        directory.masters().stream().map(MonitoredMaster::durable).toList(),
-        ctx.names.remembered(directory.addresses()));
+        registry.masters().stream().map(MonitoredMaster::durable).toList(),
+        ctx.names.remembered(registry.addresses()));
   }
 
   private void dispatch(Event event) {
@@ -165,9 +165,9 @@ public final class SupervisorEngine {
     } else if (event instanceof Event.IsDownAsked e) {
       voting.asked(e);
     } else if (event instanceof Event.ProxyReported e) {
-      directory.master(e.name()).ifPresent(master -> ProxyCoordinator.reported(ctx, master, e));
+      registry.master(e.name()).ifPresent(master -> ProxyCoordinator.reported(ctx, master, e));
     } else if (event instanceof Event.ProxyLeft e) {
-      directory.master(e.name()).ifPresent(master -> ProxyCoordinator.left(ctx, master, e.id()));
+      registry.master(e.name()).ifPresent(master -> ProxyCoordinator.left(ctx, master, e.id()));
     } else if (event instanceof Event.Saved e) {
       saves.done(e);
     } else if (event instanceof Event.SaveFailed e) {

@@ -33,16 +33,16 @@ import java.util.Optional;
 final class SupervisorViewBuilder {
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
 
-  SupervisorViewBuilder(EngineContext ctx, MasterRegistry directory) {
+  SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
     this.ctx = ctx;
-    this.directory = directory;
+    this.registry = registry;
   }
 
   SupervisorView build() {
     Map<String, PrimaryView> masters = new LinkedHashMap<>();
-    for (MonitoredMaster master : directory.masters()) {
+    for (MonitoredMaster master : registry.masters()) {
       masters.put(master.name, master.view(this::of));
     }
     int failures = (ctx.crashAfterElection ? 1 : 0) + (ctx.crashAfterPromotion ? 2 : 0);

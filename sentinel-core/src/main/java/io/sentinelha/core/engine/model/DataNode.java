@@ -366,8 +366,8 @@ public final class DataNode {
   }
 
   /** The node reports a different role; {@code returned} if in its first reply after an outage. */
-  public void changedRole(Role applyInfo, boolean returned, long now) {
-    role = role.changed(applyInfo, returned, now);
+  public void changedRole(Role reported, boolean returned, long now) {
+    role = role.changed(reported, returned, now);
     if (!isMaster()) {
       followsSince(now);
     }

@@ -113,7 +113,7 @@ public final class MonitoredMaster extends Schedulable {
       long id,
       DurableState.Primary from,
       LinkId link,
-      NodeIndex registry,
+      NodeIndex index,
       BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
     this.ctx = ctx;
 
@@ -124,7 +124,7 @@ public final class MonitoredMaster extends Schedulable {
     this.settings = from.settings();
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
-    this.topology = new Topology(ctx, registry, id, from.address(), link);
+    this.topology = new Topology(ctx, index, id, from.address(), link);
     this.events = new GroupEvents(ctx, name, topology, () -> settings);
   }
 

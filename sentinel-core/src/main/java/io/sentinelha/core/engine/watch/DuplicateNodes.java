@@ -16,17 +16,18 @@ final class DuplicateNodes {
   private DuplicateNodes() {}
 
   /** Maps each node's resolved address to the address under which it is known. */
-  static Map<Endpoint, Endpoint> byResolvedAddress(EngineContext ctx, MonitoredMaster primary) {
+  static Map<Endpoint, Endpoint> byResolvedAddress(EngineContext ctx, MonitoredMaster master) {
     if (ctx.names.isEmpty()) {
       return Map.of();
     }
-    Endpoint master = primary.node().address;
+    Endpoint current = master.node().address;
     Map<Endpoint, Endpoint> known = new HashMap<>();
-    for (DataNode node : primary.nodes()) {
+    for (DataNode node : master.nodes()) {
       known.merge(
           ctx.names.resolve(node.address),
           node.address,
-          (first, next) -> !first.equals(master) && ctx.names.isUnresolvable(first) ? next : first);
+          (first, next) ->
+              !first.equals(current) && ctx.names.isUnresolvable(first) ? next : first);
     }
     return known;
   }
@@ -46,17 +47,17 @@ final class DuplicateNodes {
   }
 
   /** If two addresses lead to one process, keeps the one that the master has or lists. */
-  static void removeByRunId(EngineContext ctx, MonitoredMaster primary, DataNode reporting) {
-    if (primary.activeFailover().isPresent()) {
+  static void removeByRunId(EngineContext ctx, MonitoredMaster master, DataNode reporting) {
+    if (master.activeFailover().isPresent()) {
       return;
     }
-    DataNode master = primary.node();
-    for (DataNode other : primary.nodes()) {
+    DataNode current = master.node();
+    for (DataNode other : master.nodes()) {
       if (other.isAliasOf(reporting)) {
         Stream.of(reporting, other)
-            .filter(one -> one != master && !master.info().attached().contains(one.address))
+            .filter(one -> one != current && !current.info().attached().contains(one.address))
             .findFirst()
-            .ifPresent(one -> remove(primary, one));
+            .ifPresent(one -> remove(master, one));
         return;
       }
     }

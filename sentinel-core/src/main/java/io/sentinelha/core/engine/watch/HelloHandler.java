@@ -36,11 +36,11 @@ public final class HelloHandler {
   private static final long SHOWN_MILLIS = 300_000;
 
   private final EngineContext ctx;
-  private final MasterRegistry directory;
+  private final MasterRegistry registry;
 
-  public HelloHandler(EngineContext ctx, MasterRegistry directory) {
+  public HelloHandler(EngineContext ctx, MasterRegistry registry) {
     this.ctx = ctx;
-    this.directory = directory;
+    this.registry = registry;
   }
 
   /** Processes a hello, sent directly by a peer or received through a node's channel. */
@@ -57,7 +57,7 @@ public final class HelloHandler {
     if (!ctx.identity.resolvesNames() && hello.hasNames()) {
       return;
     }
-    Optional<MonitoredMaster> master = directory.master(hello.masterName());
+    Optional<MonitoredMaster> master = registry.master(hello.masterName());
     boolean credible =
         ctx.currentEpoch.believes(hello.currentEpoch())
             && ctx.currentEpoch.believes(hello.configEpoch());
@@ -150,14 +150,12 @@ public final class HelloHandler {
     Epoch config = new Epoch(hello.configEpoch());
     boolean newer = current.isAfter(ctx.currentEpoch) || config.isAfter(master.configEpoch);
     if (current.isAfter(ctx.currentEpoch)) {
-      Effect suffix = master.adopt(current);
-      ctx.durability.whenSaved(ctx.durability.change(), List.of(suffix));
+      Effect event = master.adopt(current);
+      ctx.durability.whenSaved(ctx.durability.change(), List.of(event));
     }
-    if (config.isAfter(master.configEpoch) && hello.master().isReachable()) {
-      if (mayMove) {
-        adoptConfiguration(
-            master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
-      }
+    if (mayMove && config.isAfter(master.configEpoch) && hello.master().isReachable()) {
+      adoptConfiguration(
+          master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
     }
     if (newer || !known || master.hasDrained()) {
       master.scheduleEvaluation();
@@ -176,16 +174,16 @@ public final class HelloHandler {
     RemovalTracker.helloReceived(master, hello.runId());
     boolean moved = known.isPresent();
     if (moved) {
-      directory.removePeer(master, known.get());
+      registry.removePeer(master, known.get());
       String suffix =
           " ip " + hello.from().host() + " port " + hello.from().port() + " for " + hello.runId();
       master.events.publish(EventName.SENTINEL_ADDRESS_SWITCH, suffix);
     } else {
       takeAddressFromOthers(master, hello.from());
     }
-    PeerState peerState = directory.addPeer(master, hello.runId(), hello.from());
+    PeerState peerState = registry.addPeer(master, hello.runId(), hello.from());
     if (moved) {
-      int others = directory.updatePeerAddress(master, peerState.peer);
+      int others = registry.updatePeerAddress(master, peerState.peer);
       if (others > 0) {
         String suffix = " " + others + " additional matching instances";
         master.events.publish(EventName.SENTINEL_ADDRESS_UPDATE, suffix);
@@ -207,7 +205,7 @@ public final class HelloHandler {
     if (other.isPresent()) {
       PeerSupervisor gone = other.get().peer;
       master.events.publish(EventName.SENTINEL_INVALID_ADDR, gone);
-      directory.removePeerEverywhere(gone);
+      registry.removePeerEverywhere(gone);
     }
   }
 
