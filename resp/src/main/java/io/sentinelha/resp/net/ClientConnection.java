@@ -8,7 +8,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
 import io.sentinelha.resp.BufferPool;
@@ -21,7 +20,6 @@ import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.loop.ReplicaFeed;
 import io.sentinelha.resp.server.loop.Transport;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,9 +51,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   private final NetServer server;
   private final Channel channel;
   private final RequestReader reader = new RequestReader();
-  private final ArrayDeque<ByteBuf> pending = new ArrayDeque<>();
+  private final UnsentOutput unsent;
+  private final OutputLimitCheck limitCheck = new OutputLimitCheck();
   private @Nullable ServerClient client;
-  private long pendingBytes;
+
   private boolean flushScheduled;
   private boolean resuming;
   private boolean congested;
@@ -73,11 +72,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   private final QueryBuffer queryBuffer;
   private final InputReservation reservation;
-  private long softSinceMillis;
 
   ClientConnection(NetServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
+    this.unsent = new UnsentOutput(channel);
     this.queryBuffer = new QueryBuffer(server.input());
     this.reservation = new InputReservation(server.input(), this);
     channel.config().setRecvByteBufAllocator(reads);
@@ -105,7 +104,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       server.server().clients().close(gone);
       server.closed(gone);
     }
-    dropPending();
+    unsent.dropUnflushed();
     queryBuffer.clear(buffers());
     reservation.release();
   }
@@ -261,7 +260,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
         if (at < end && at >= lookedUpTo) {
           lookedUpTo = server.prefetcher().prefetch(from, bytes, at, end);
         }
-        if (pendingBytes > server.settings().maxUnreadBytes()) {
+        if (unsent.unflushedBytes() > server.settings().maxUnreadBytes()) {
           applyBackpressure();
         }
         if (server.server().nanos() > sliceEnds && at < end) {
@@ -360,8 +359,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (!acceptsOutput()) {
       return; // A single reply may exceed the limit; do not buffer the rest.
     }
-    pending.add(server.output().allocate(length, pendingBytes).writeBytes(bytes, from, length));
-    pendingBytes += length;
+    unsent.add(
+        server.output().allocate(length, unsent.unflushedBytes()).writeBytes(bytes, from, length));
     flushLater();
     checkLimit();
   }
@@ -372,18 +371,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void retract(long bytes) {
-    if (bytes > pendingBytes) {
+    if (bytes > unsent.unflushedBytes()) {
       closeOverLimit();
-      return;
-    }
-    pendingBytes -= bytes;
-    for (long left = bytes; left > 0; ) {
-      ByteBuf last = pending.getLast();
-      int part = (int) Math.min(left, last.readableBytes());
-      left -= part;
-      if (!last.writerIndex(last.writerIndex() - part).isReadable()) {
-        pending.removeLast().release();
-      }
+    } else {
+      unsent.retract(bytes);
     }
   }
 
@@ -449,7 +440,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public boolean isWritable() {
-    return channel.isWritable() && pendingBytes < HIGH_WATER_BYTES;
+    return channel.isWritable() && unsent.unflushedBytes() < HIGH_WATER_BYTES;
   }
 
   @Override
@@ -458,7 +449,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     flushScheduled = false;
     ServerClient to = client;
     if (to == null) {
-      dropPending();
+      unsent.dropUnflushed();
       return;
     }
     ReplyBuffer reply = to.reply();
@@ -467,26 +458,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (reply.capacity() > server.maxIdleReplyBytes()) {
       reply.release();
     }
-    if (!pending.isEmpty()) {
+    if (unsent.unflushedBytes() > 0) {
       server.server().stats().writes++;
-      server.server().stats().bytesOut += pendingBytes;
-      pendingBytes = 0;
-      for (ByteBuf next = pending.poll(); next != null; next = pending.poll()) {
-        channel.write(next, channel.voidPromise());
-      }
-      channel.flush();
+      server.server().stats().bytesOut += unsent.unflushedBytes();
+      unsent.flush();
       checkLimit();
       server.server().clients().mayHaveGrown(to);
     }
     if (to.isClosing() && to.heldBytes() == 0 && !to.isReplyPending()) {
       channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
     }
-  }
-
-  private void dropPending() {
-    pending.forEach(ByteBuf::release);
-    pending.clear();
-    pendingBytes = 0;
   }
 
   /** Disconnects the client if it exceeds {@code client-output-buffer-limit}. */
@@ -501,18 +482,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     ReplicaFeed feed = to.replicaFeed();
     long bytes = feed == null ? outputBytes() : feed.pending();
-    if (feed != null && bytes <= feed.allowance()) {
-      softSinceMillis = 0;
-      return;
-    }
-    boolean soft = limit.soft() > 0 && bytes > limit.soft();
-    if (!soft) {
-      softSinceMillis = 0;
-    } else if (softSinceMillis == 0) {
-      softSinceMillis = server.server().now();
-    }
-    boolean tooLong = soft && server.server().now() - softSinceMillis > 1000 * limit.softSeconds();
-    if (tooLong || (limit.hard() > 0 && bytes > limit.hard())) {
+    if (limitCheck.isExceeded(limit, feed, bytes, server.server().now())) {
       log.warn(
           "closing client {}: {} unread bytes exceed client-output-buffer-limit", remote(), bytes);
       closeOverLimit();
@@ -537,8 +507,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   /** The output in direct memory. */
   long queuedOutputBytes() {
-    ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
-    return pendingBytes + (queued == null ? 0 : queued.totalPendingWriteBytes());
+    return unsent.totalBytes();
   }
 
   private void closeOverLimit() {
@@ -546,7 +515,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (client != null) {
       client.closeAfterReply(); // Tells the running command to stop.
     }
-    dropPending();
+    unsent.dropUnflushed();
     server.closeLater(this);
   }
 
@@ -596,10 +565,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public long outputBytes() {
-    ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
     ServerClient to = client;
-    return pendingBytes
-        + (to == null ? 0 : to.reply().pending() + to.heldBytes())
-        + (queued == null ? 0 : queued.totalPendingWriteBytes());
+    return unsent.totalBytes() + (to == null ? 0 : to.reply().pending() + to.heldBytes());
   }
 }
