@@ -2,8 +2,8 @@ package io.sentinelha.resp;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +69,14 @@ public final class QuotedTokens {
    *     text remains readable
    */
   public static String inQuotes(byte[] text, boolean keepsNonAscii) {
-    StringBuilder word = new StringBuilder(text.length + 2).append('"');
-    for (byte b : text) {
-      int c = b & 0xff;
+    return '"' + escape(text, 0, text.length, keepsNonAscii) + '"';
+  }
+
+  /** A part of the text between the quotes. */
+  public static String escape(byte[] text, int from, int to, boolean keepsNonAscii) {
+    StringBuilder word = new StringBuilder(to - from);
+    for (int i = from; i < to; i++) {
+      int c = text[i] & 0xff;
       switch (c) {
         case '"', '\\' -> word.append('\\').append((char) c);
         case '\n' -> word.append("\\n");
@@ -83,12 +88,12 @@ public final class QuotedTokens {
           if ((c >= ' ' && c < 0x7f) || (keepsNonAscii && c > 0x7f)) {
             word.append((char) c);
           } else {
-            word.append(String.format(Locale.ROOT, "\\x%02x", c));
+            HexFormat.of().toHexDigits(word.append("\\x"), (byte) c);
           }
         }
       }
     }
-    return word.append('"').toString();
+    return word.toString();
   }
 
   private boolean skipWhitespace() {

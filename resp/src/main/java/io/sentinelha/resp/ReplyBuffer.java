@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The reply buffer of one client, which encodes values in RESP2 or RESP3. RESP3 types are converted
@@ -318,6 +319,15 @@ public final class ReplyBuffer {
     byte[] prefix = ascii(format + ":");
     header('=', (long) prefix.length + length);
     return raw(prefix).raw(text, 0, length).raw(new byte[] {'\r', '\n'});
+  }
+
+  /** As {@link #verbatim(String, String)}, for a text in parts. */
+  public ReplyBuffer verbatim(String format, List<byte[]> parts) {
+    byte[] prefix = resp3 ? ascii(format + ":") : EMPTY;
+    header(resp3 ? '=' : '$', prefix.length + parts.stream().mapToLong(part -> part.length).sum());
+    raw(prefix);
+    parts.forEach(this::raw);
+    return raw(new byte[] {'\r', '\n'});
   }
 
   /** Bytes that are encoded already. */

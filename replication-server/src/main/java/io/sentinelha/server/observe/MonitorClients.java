@@ -16,6 +16,9 @@ import java.util.Set;
 /** Sends every executed command to the clients in MONITOR mode. Costs nothing if there are none. */
 public final class MonitorClients implements CommandObserver {
 
+  /** An argument is escaped in parts, because that makes it up to four times as long. */
+  private static final int PART_BYTES = 8 << 10;
+
   private final CommandServer server;
   private final ArgumentRedactor redaction;
   private final Set<ServerClient> monitors = new LinkedHashSet<>();
@@ -54,16 +57,29 @@ public final class MonitorClients implements CommandObserver {
     if (monitors.isEmpty()) {
       return;
     }
-    byte[] line = line(client, command, args);
+    send(prefix(client));
+    for (int i = 0; i < args.count(); i++) {
+      send(" \"");
+      byte[] argument = redaction.redact(command, args, i);
+      for (int at = 0; at < argument.length; at += PART_BYTES) {
+        send(QuotedTokens.escape(argument, at, Math.min(argument.length, at + PART_BYTES), false));
+      }
+      send("\"");
+    }
+    send("\r\n");
+    monitors.forEach(monitor -> monitor.transport().scheduleFlush());
+  }
+
+  private void send(String text) {
+    byte[] bytes = text.getBytes(ISO_8859_1);
     for (ServerClient monitor : monitors) {
-      monitor.reply().raw(line);
-      monitor.transport().scheduleFlush();
+      monitor.reply().raw(bytes);
     }
   }
 
-  private byte[] line(ServerClient client, Command command, Args args) {
+  private String prefix(ServerClient client) {
     long micros = server.clock().micros();
-    StringBuilder line = new StringBuilder(64 + (int) args.size());
+    StringBuilder line = new StringBuilder();
     line.append(String.format(Locale.ROOT, "+%d.%06d [", micros / 1_000_000, micros % 1_000_000));
     line.append(client.session().database()).append(' ');
     if (client.transport().isUnix()) {
@@ -72,10 +88,6 @@ public final class MonitorClients implements CommandObserver {
     } else {
       line.append(client.transport().remote());
     }
-    line.append(']');
-    for (int i = 0; i < args.count(); i++) {
-      line.append(' ').append(QuotedTokens.inQuotes(redaction.redact(command, args, i)));
-    }
-    return line.append("\r\n").toString().getBytes(ISO_8859_1);
+    return line.append(']').toString();
   }
 }

@@ -1,10 +1,14 @@
 package io.sentinelha.resp.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,11 +60,20 @@ final class ClientCommands {
   }
 
   private static void verbatim(CommandCall call, List<ServerClient> clients) {
-    StringBuilder text = new StringBuilder();
+    List<byte[]> lines = new ArrayList<>();
+    long unchecked = 0;
     for (ServerClient client : clients) {
-      text.append(ClientInfoFormatter.of(call.server(), client)).append('\n');
+      byte[] line = (ClientInfoFormatter.of(call.server(), client) + '\n').getBytes(UTF_8);
+      lines.add(line);
+      unchecked += line.length;
+      if (unchecked > Allocations.STEP_BYTES) {
+        if (!HeapHeadroom.OF_PROCESS.fitsBeforeReserve(unchecked)) {
+          throw CommandError.HEAP_EXHAUSTED;
+        }
+        unchecked = 0;
+      }
     }
-    call.reply().verbatim("txt", text.toString());
+    call.reply().verbatim("txt", lines);
   }
 
   private static void getName(CommandCall call) {
