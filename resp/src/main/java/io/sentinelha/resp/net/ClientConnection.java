@@ -67,6 +67,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Whether it has yielded to other clients and is scheduled to resume. */
   private boolean yielded;
 
+  /** Whether further requests stay in the socket, since they cannot run and memory is short. */
+  private boolean isHeldBack;
+
   /** Whether it has exceeded its output buffer limit and is being closed. */
   private boolean overLimit;
 
@@ -167,7 +170,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     queryBuffer.moveTo(shared, buffers());
     in.readBytes(shared, before, length);
     int rest = run(from, shared, 0, end);
-    boolean mayGrow = reserveInput(rest > 0, end - rest);
+    boolean mayGrow = reserveInput(from, rest > 0, end - rest);
     if (rest < end) {
       int capacity = mayGrow ? Math.min(reader.expectedBytes(), NetServer.READ_BUFFER_BYTES) : 0;
       queryBuffer.copyFrom(shared, rest, end, capacity, buffers());
@@ -187,19 +190,21 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   }
 
   /** Returns whether the client may read on. */
-  private boolean reserveInput(boolean hasRunRequests, int buffered) {
-    boolean mayRead = reservation.update(hasRunRequests, buffered, reader.expectedBytes());
-    if (!mayRead) {
-      channel.config().setAutoRead(false);
+  private boolean reserveInput(ServerClient from, boolean hasRunRequests, int buffered) {
+    boolean isGranted = reservation.update(hasRunRequests, buffered, reader.expectedBytes());
+    boolean wasHeldBack = isHeldBack;
+    isHeldBack = buffered > 0 && from.isSuspended() && server.input().isOverLimit();
+    if (!isGranted || isHeldBack || wasHeldBack) {
+      readIfAllowed();
     }
-    return mayRead;
+    return isGranted && !isHeldBack;
   }
 
   void readIfAllowed() {
-    if (client != null && !client.isClosing()) {
-      channel
-          .config()
-          .setAutoRead(!reservation.isWaiting() && (!congested || server.settings().readsAhead));
+    boolean isStopped =
+        isHeldBack || reservation.isWaiting() || (congested && !server.settings().readsAhead);
+    if (isStopped || (client != null && !client.isClosing())) {
+      channel.config().setAutoRead(!isStopped);
     }
   }
 
@@ -228,7 +233,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     int start = queryBuffer.from();
     int ranTo = run(from, queryBuffer.bytes(), start, queryBuffer.to());
     queryBuffer.consumeTo(ranTo, buffers());
-    reserveInput(ranTo > start, queryBuffer.length());
+    reserveInput(from, ranTo > start, queryBuffer.length());
   }
 
   private BufferPool buffers() {
@@ -333,7 +338,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     if (congested && channel.isWritable()) {
       congested = false;
-      channel.config().setAutoRead(!reservation.isWaiting());
+      channel.config().setAutoRead(!isHeldBack && !reservation.isWaiting());
       resume();
     }
   }

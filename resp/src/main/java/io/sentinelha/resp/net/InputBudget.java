@@ -3,6 +3,7 @@ package io.sentinelha.resp.net;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Bounds the sum of the clients' query buffers. A client reserves a large request before the server
  * reads it. One that does not fit waits, in order of arrival, and its request stays in the socket.
- * Only if the heap is full nevertheless is the client that holds most disconnected.
+ * Only if the heap is full nevertheless are the clients that hold most disconnected.
  */
 final class InputBudget {
 
@@ -83,15 +84,31 @@ final class InputBudget {
     allocated += bytes;
   }
 
+  boolean isOverLimit() {
+    return allocated > limit;
+  }
+
   /** Call after a buffer has grown. Any holder may be evicted, including that one. */
   void enforce() {
-    boolean isOverLimit = allocated > limit || !waiting.isEmpty() || !stalled.isEmpty();
-    if (isOverLimit && isHeapFull.getAsBoolean()) {
-      holders
-          .get()
-          .filter(holder -> holder.heldBytes() > 0)
-          .max(Comparator.comparingLong(Holder::heldBytes))
-          .ifPresent(Holder::evict);
+    if ((isOverLimit() || !waiting.isEmpty() || !stalled.isEmpty()) && isHeapFull.getAsBoolean()) {
+      evictLargest();
+    }
+  }
+
+  /** One buffer would free less than the next read takes, and every read would wait for a GC. */
+  private void evictLargest() {
+    long target = Math.max(limit, allocated - limit / 2);
+    List<? extends Holder> largestFirst =
+        holders
+            .get()
+            .filter(holder -> holder.heldBytes() > 0)
+            .sorted(Comparator.comparingLong(Holder::heldBytes).reversed())
+            .toList();
+    for (Holder next : largestFirst) {
+      next.evict();
+      if (allocated <= target) {
+        return;
+      }
     }
   }
 
