@@ -41,9 +41,15 @@ public final class Eviction {
   /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
 
-  /** The server keeps their arguments for as long as the client is connected. */
+  /** The server keeps their arguments outside the data set. */
   private static final Set<String> REGISTERS_NAMES =
-      Set.of("subscribe", "psubscribe", "ssubscribe", "watch");
+      Set.of("subscribe", "psubscribe", "ssubscribe", "watch", "acl|setuser");
+
+  /** These keep a name too, but are part of a handshake, which must work with a short one. */
+  private static final Set<String> NAMES_CLIENT =
+      Set.of("hello", "client|setname", "client|setinfo");
+
+  private static final int HANDSHAKE_BYTES = 512;
 
   /** Keys evicted between two checks of the time budget. */
   private static final int KEYS_PER_TIME_CHECK = 16;
@@ -187,10 +193,15 @@ public final class Eviction {
         && isHeapExhausted(mayEvict)) {
       return HEAP_FULL;
     }
-    if (isHeapNearlyFull && REGISTERS_NAMES.contains(command.name()) && isHeapExhausted(mayEvict)) {
+    if (isHeapNearlyFull && keepsArguments(command, args) && isHeapExhausted(mayEvict)) {
       return CommandError.HEAP_EXHAUSTED;
     }
     return oomError != null && growsMemory(client, command) ? oomError : null;
+  }
+
+  private static boolean keepsArguments(Command command, Args args) {
+    return REGISTERS_NAMES.contains(command.fullName())
+        || (NAMES_CLIENT.contains(command.fullName()) && args.size() > HANDSHAKE_BYTES);
   }
 
   /** Abandons a snapshot first, and evicts if no command is in progress. */

@@ -9,6 +9,7 @@ import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.SlowCommandObserver;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,10 @@ public final class SlowLog implements SlowCommandObserver {
   private static final int ARGUMENTS = 32;
   private static final int LENGTH = 128;
 
+  // Estimates of the objects' overhead.
+  private static final int ENTRY_BYTES = 200;
+  private static final int ARGUMENT_BYTES = 24;
+
   /**
    * One slow command.
    *
@@ -31,7 +36,14 @@ public final class SlowLog implements SlowCommandObserver {
    * @param name the client's name; may be empty
    */
   public record Entry(
-      long id, long seconds, long micros, List<byte[]> arguments, String client, String name) {}
+      long id, long seconds, long micros, List<byte[]> arguments, String client, String name) {
+
+    private long bytes() {
+      return ENTRY_BYTES
+          + name.length()
+          + arguments.stream().mapToLong(a -> ARGUMENT_BYTES + a.length).sum();
+    }
+  }
 
   private final CommandServer server;
 
@@ -40,6 +52,7 @@ public final class SlowLog implements SlowCommandObserver {
   private final LongSetting maxLength;
   private final Deque<Entry> entries = new ArrayDeque<>();
   private long nextId;
+  private long bytes;
 
   SlowLog(CommandServer server, CommandRegistry registry) {
     this.server = server;
@@ -71,12 +84,13 @@ public final class SlowLog implements SlowCommandObserver {
             loggedArguments(command, args),
             client.transport().remote(),
             client.name()));
+    bytes += entries.getFirst().bytes();
     trim();
   }
 
   private void trim() {
-    while (entries.size() > maxLength.value()) {
-      entries.removeLast();
+    while (entries.size() > maxLength.value() || bytes > MemoryShares.ofProcess().log()) {
+      bytes -= entries.removeLast().bytes();
     }
   }
 
@@ -98,9 +112,9 @@ public final class SlowLog implements SlowCommandObserver {
       return argument;
     }
     byte[] rest = ascii("... (" + (argument.length - LENGTH) + " more bytes)");
-    byte[] loggedArguments = Arrays.copyOf(argument, LENGTH + rest.length);
-    System.arraycopy(rest, 0, loggedArguments, LENGTH, rest.length);
-    return loggedArguments;
+    byte[] truncated = Arrays.copyOf(argument, LENGTH + rest.length);
+    System.arraycopy(rest, 0, truncated, LENGTH, rest.length);
+    return truncated;
   }
 
   private static byte[] ascii(String text) {
@@ -118,5 +132,6 @@ public final class SlowLog implements SlowCommandObserver {
 
   public void clear() {
     entries.clear();
+    bytes = 0;
   }
 }

@@ -82,4 +82,57 @@ final class ClientStateTest {
       assertThat(Long.parseLong(other.info("tracking_total_keys"))).isBetween(5_000L, 15_000L);
     }
   }
+
+  @Test
+  void aMonitorDoesNotMultiplyALargeValueOnTheHeap() throws IOException {
+    try (ForkedServer server = SmallServer.start(64, directory);
+        RawClient monitor = new RawClient(server.port(), SmallServer.PATIENCE);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      monitor.call("MONITOR");
+
+      assertThat(client.summarize(List.of("SET", "key", "\u0001".repeat(5 << 20))))
+          .isEqualTo("+OK");
+      assertThat(client.summarize("PING")).isEqualTo("+PONG");
+    }
+  }
+
+  @Test
+  void theSlowLogDropsItsOldestEntries() throws IOException {
+    String[] keepsAll = {"--slowlog-log-slower-than", "0", "--slowlog-max-len", "1000000"};
+    try (ForkedServer server = SmallServer.start(64, directory, keepsAll);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      for (int i = 0; i < 2_000; i++) {
+        client.summarize(request("MGET", i));
+      }
+
+      assertThat(client.summarize("SLOWLOG LEN")).matches(":[1-9]\\d\\d");
+    }
+  }
+
+  @Test
+  void theAclLogDropsItsOldestEntries() throws IOException {
+    try (ForkedServer server = SmallServer.start(64, directory);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      client.call("ACL", "SETUSER", "default", "resetkeys");
+      for (int i = 0; i < 100; i++) {
+        assertThat(client.summarize(List.of("GET", i + "k".repeat(200_000)))).startsWith("-NOPERM");
+      }
+
+      assertThat(client.summarize("ACL LOG 100")).containsPattern("^\\*[1-9]\\s");
+    }
+  }
+
+  @Test
+  void furtherUsersAreRefused() throws IOException {
+    try (ForkedServer server = SmallServer.start(64, directory);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      String reply = "+OK";
+      for (int i = 0; reply.equals("+OK"); i++) {
+        reply =
+            client.summarize(List.of("ACL", "SETUSER", "user" + i, "~" + i + "k".repeat(10_000)));
+      }
+
+      assertThat(reply).startsWith("-OOM");
+    }
+  }
 }

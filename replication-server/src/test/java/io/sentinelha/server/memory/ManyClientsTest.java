@@ -119,4 +119,50 @@ final class ManyClientsTest {
       assertThat(connect(server).summarize("PING")).isEqualTo("+PONG");
     }
   }
+
+  @Test
+  void longNamesAndTheirListAreRefusedWhenTheyFillTheHeap() throws IOException {
+    List<String> setName = List.of("CLIENT", "SETNAME", "n".repeat(100_000));
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory)) {
+      RawClient operator = connect(server);
+      String reply;
+      do {
+        reply = connect(server).summarize(setName);
+      } while (reply.equals("+OK"));
+
+      assertThat(reply).startsWith("-OOM");
+      assertThat(operator.summarize("CLIENT LIST")).startsWith("-OOM");
+      assertThat(operator.summarize("CLIENT SETNAME operator")).isEqualTo("+OK");
+    }
+  }
+
+  @Test
+  void requestsBehindABlockedOneStayInTheSocket() throws IOException {
+    List<String> set = List.of("SET", "key", "x".repeat(10_000));
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory)) {
+      RawClient operator = connect(server);
+      List<RawClient> consumers = new ArrayList<>();
+      for (int i = 0; i < 1_000; i++) {
+        RawClient consumer = connect(server);
+        consumer.queue(List.of("BLPOP", "jobs", "0"));
+        for (int sent = 0; sent < 6; sent++) {
+          consumer.queue(set);
+        }
+        consumer.flush();
+        consumers.add(consumer);
+        assertThat(operator.summarize("PING")).isEqualTo("+PONG");
+      }
+
+      for (int i = 0; i < consumers.size(); i++) {
+        operator.call("RPUSH", "jobs", "job");
+      }
+
+      for (RawClient consumer : consumers) {
+        assertThat(consumer.receiveSummary()).startsWith("*2");
+        for (int i = 0; i < 6; i++) {
+          assertThat(consumer.receiveSummary()).isEqualTo("+OK");
+        }
+      }
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.resp.acl;
 
+import io.sentinelha.resp.server.loop.MemoryShares;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -14,13 +15,16 @@ public final class AclLog {
 
   private static final long GROUPING_MILLIS = 60_000;
 
+  /** An estimate of the objects' overhead. */
+  private static final long ENTRY_BYTES = 200;
+
   /** A denial and the number of times it occurred. */
   public static final class Entry {
     private final AclDenial.Kind kind;
     private final String context;
     private final String object;
     private final String user;
-    private String client;
+    private final String client;
     private long millis;
     private long count = 1;
 
@@ -38,6 +42,10 @@ public final class AclLog {
           && other.millis - millis <= GROUPING_MILLIS
           && object.equals(other.object)
           && user.equals(other.user);
+    }
+
+    private long bytes() {
+      return ENTRY_BYTES + object.length() + user.length() + client.length();
     }
 
     public long count() {
@@ -75,6 +83,8 @@ public final class AclLog {
 
   private final Deque<Entry> entries = new ArrayDeque<>();
 
+  private long bytes;
+
   AclLog() {}
 
   void add(Entry entry, long nowMillis, long maxEntries) {
@@ -83,21 +93,21 @@ public final class AclLog {
       Entry before = all.next();
       if (before.isRepeatOf(entry)) {
         all.remove();
-        before.count++;
-        before.millis = nowMillis;
-        before.client = entry.client;
-        entries.addFirst(before);
-        return;
+        bytes -= before.bytes();
+        entry.count += before.count;
+        break;
       }
     }
     entries.addFirst(entry);
-    while (entries.size() > maxEntries) {
-      entries.removeLast();
+    bytes += entry.bytes();
+    while (entries.size() > maxEntries || bytes > MemoryShares.ofProcess().log()) {
+      bytes -= entries.removeLast().bytes();
     }
   }
 
   public void clear() {
     entries.clear();
+    bytes = 0;
   }
 
   public List<Entry> newest(long count) {

@@ -93,6 +93,11 @@ public record MemoryShares(long heap, long direct) {
     return Math.min(heap / 64, MAX_ITERATION_BYTES);
   }
 
+  /** The entries of one log that clients can read, such as the slow log. */
+  public long log() {
+    return heap / 64;
+  }
+
   /** The reply buffers that idle clients keep. */
   public long idleReplyBuffers() {
     return heap / 32;
