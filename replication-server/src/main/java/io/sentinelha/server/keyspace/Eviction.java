@@ -15,7 +15,6 @@ import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.observe.LatencyMonitor;
-import io.sentinelha.server.store.Items;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -62,7 +61,6 @@ public final class Eviction {
 
   private final CommandServer server;
   private final CommandExecution executor;
-  private final Databases databases;
   private final KeyLifecycle keys;
   private final BlockedClients blocking;
   private final LatencyMonitor latency;
@@ -80,19 +78,15 @@ public final class Eviction {
 
   private final CommandGuard.Switch guard;
   private final MemoryAccounting memory;
-  private final SplittableRandom random;
-  private final EvictionPool pool = new EvictionPool();
+  private final KeyEvictor evictor;
   private final LongSetting maxmemory;
   private final TextSetting policyName;
-  private final LongSetting samples;
   private final LongSetting tenacity;
-  private final BoolSetting lazy;
   private final BoolSetting replicaIgnoresMaxmemory;
   private final AccessClock frequencies;
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
   private AccessClock accessClock = AccessClock.seconds();
   private boolean scheduled;
-  private int nextDb;
 
   private BooleanSupplier mustKeepAll = () -> false;
 
@@ -107,12 +101,11 @@ public final class Eviction {
       CommandRegistry registry) {
     this.server = server;
     this.executor = executor;
-    this.databases = databases;
     this.keys = keys;
     this.blocking = blocking;
     this.latency = latency;
     this.memory = memory;
-    this.random = new SplittableRandom(server.random().nextLong());
+    SplittableRandom random = new SplittableRandom(server.random().nextLong());
     maxmemory = registry.setting(LongSetting.memory("maxmemory", 0, 0, Long.MAX_VALUE));
     policyName =
         registry.setting(
@@ -121,12 +114,14 @@ public final class Eviction {
                 policy.configName(),
                 EvictionPolicy.configNames(false),
                 EvictionPolicy.configNames(true)));
-    samples = registry.setting(LongSetting.of("maxmemory-samples", 5, 1, Integer.MAX_VALUE));
+    LongSetting samples =
+        registry.setting(LongSetting.of("maxmemory-samples", 5, 1, Integer.MAX_VALUE));
     tenacity = registry.setting(LongSetting.of("maxmemory-eviction-tenacity", 10, 0, 100));
     LongSetting factor =
         registry.setting(LongSetting.of("lfu-log-factor", 10, 0, Integer.MAX_VALUE));
     LongSetting decay = registry.setting(LongSetting.of("lfu-decay-time", 1, 0, Integer.MAX_VALUE));
-    lazy = registry.setting(new BoolSetting("lazyfree-lazy-eviction", false));
+    BoolSetting lazy = registry.setting(new BoolSetting("lazyfree-lazy-eviction", false));
+    evictor = new KeyEvictor(server, databases, keys, random, samples, lazy);
     BoolSetting lazyExpiry = registry.setting(new BoolSetting("lazyfree-lazy-expire", false));
     lazyExpiry.onChange(() -> keys.lazyExpiry(lazyExpiry.value()));
     replicaIgnoresMaxmemory = new BoolSetting("replica-ignore-maxmemory", true);
@@ -159,7 +154,7 @@ public final class Eviction {
   private void policyChanged() {
     policy = EvictionPolicy.named(policyName.value());
     accessClock = policy.isLfu() ? frequencies : AccessClock.seconds();
-    pool.clear();
+    evictor.use(policy, accessClock);
   }
 
   /** The maxmemory in effect, in bytes; 0 for none. */
@@ -230,7 +225,7 @@ public final class Eviction {
     long target = Math.max(before - Math.min(heapBytes / 16, MAX_HEAP_EVICTION), heapBytes / 4 * 3);
     boolean found = true;
     while (found && memory.used() > target) {
-      found = evictOne();
+      found = evictor.evictOne();
     }
     blocking.serve();
     return memory.used() < before;
@@ -336,7 +331,7 @@ public final class Eviction {
     long budget = budgetNanos();
     boolean found = true;
     for (int count = 1; found && isOverLimit(); count++) {
-      found = evictOne();
+      found = evictor.evictOne();
       if (count % KEYS_PER_TIME_CHECK == 0 && server.clock().nanos() - start > budget) {
         scheduleEviction();
         break;
@@ -369,66 +364,5 @@ public final class Eviction {
                 evictToLimit();
               });
     }
-  }
-
-  private boolean evictOne() {
-    return policy.isRandom() ? evictRandom() : evictBest();
-  }
-
-  private boolean evictRandom() {
-    for (int i = 0; i < databases.size(); i++) {
-      nextDb = (nextDb + 1) % databases.size();
-      Database db = databases.get(nextDb);
-      Object item = pick(db);
-      if (item != null) {
-        return evict(db, Items.key(item));
-      }
-    }
-    return false;
-  }
-
-  private @Nullable Object pick(Database db) {
-    return policy.isVolatile() ? db.keys().randomExpiring(random) : db.keys().random(random);
-  }
-
-  private boolean evictBest() {
-    while (true) {
-      boolean any = false;
-      for (Database db : databases) {
-        any |= sample(db);
-      }
-      if (!any) {
-        pool.clear();
-        return false;
-      }
-      for (EvictionPool.Candidate best = pool.pollBest(); best != null; best = pool.pollBest()) {
-        if (evict(best.db(), best.key().toArray())) {
-          return true;
-        }
-      }
-    }
-  }
-
-  private boolean sample(Database db) {
-    if ((policy.isVolatile() ? db.keys().expiring() : db.keys().size()) == 0) {
-      return false;
-    }
-    for (int i = 0; i < samples.value(); i++) {
-      Object item = pick(db);
-      if (item == null) {
-        return false;
-      }
-      pool.offer(policy.score(item, accessClock, server.now()), db, item);
-    }
-    return true;
-  }
-
-  private boolean evict(Database db, byte[] key) {
-    Object item = db.find(key);
-    if (item == null || (policy.isVolatile() && Items.expireAt(item) == Items.NEVER)) {
-      return false; // The candidate was deleted or lost its TTL after it was sampled.
-    }
-    keys.evict(db, key, lazy.value());
-    return true;
   }
 }
