@@ -66,4 +66,20 @@ final class ManualRoleChangeTest extends StockScenario {
     awaitMaster(chosen, 10_000 + FAILOVER_MILLIS);
     assertThat(world.data(2).promotions).isZero();
   }
+
+  @Test
+  void aMasterInACycleGetsItsRoleBackIfItsReplicaLacksWrites() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    cutReplicas();
+    int write = world.newWrite();
+    master.write(write);
+    master.replicaOf(Optional.of(world.data(2).address));
+
+    world.run(10_000 + 2 * FAILOVER_MILLIS);
+    world.network.heal();
+    world.run(5_000);
+
+    assertThat(master.isMaster()).isTrue();
+    assertThat(world.data(2).data().contains(write)).isTrue();
+  }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
@@ -86,7 +87,12 @@ class RedisPromotion implements PromotionStrategy {
     }
     return (!selecting.forced() && DemotedMaster.replicatesFromDownNode(master, master.node()))
         || ReplicaSelection.best(c.replicas(), c)
-            .filter(best -> ReplicaData.doubt(best, c) != ReplicaData.Doubt.NONE)
+            .filter(
+                best ->
+                    ReplicaData.doubt(best, c) != ReplicaData.Doubt.NONE
+                        || (best.isReplica()
+                            && !selecting.forced()
+                            && DataOrder.of(best.data(), c.master().data()).isLess()))
             .isPresent();
   }
 
