@@ -278,4 +278,22 @@ final class LeftAloneTest extends StockScenario {
 
     assertThat(former.isMaster()).isTrue();
   }
+
+  @Test
+  void anUnrelatedServerIsNotErasedBeforeTheMasterHasLoadedItsData() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer other = world.data(2);
+    other.kill();
+    other.giveAddressAway();
+    master.kill();
+    world.supervisors().forEach(SimulatedHost::kill);
+    master.restart();
+    master.loadFor(12_000);
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    world.run(30_000);
+
+    assertThat(other.isMaster()).isTrue();
+    assertThat(status()).contains("left-alone");
+  }
 }

@@ -152,8 +152,10 @@ public final class RoleReconciler {
         && node.roleRetry.isDue(ctx.now);
   }
 
+  /** While the master loads, nothing shows which nodes are related to it. */
   private static boolean looksSane(EngineContext ctx, MonitoredMaster master) {
     return master.node().role().reported() == Role.PRIMARY
+        && !master.node().info().isLoading()
         && !master.isDown()
         && master
             .node()

@@ -184,6 +184,9 @@ public final class Topology {
     if (node == master) {
       node.affiliation = Affiliation.MEMBER;
       node.restartTracker.masterReported(info, reply.changes(), now);
+      if (before.data().keys().isEmpty()) {
+        replicas().forEach(this::compareWithMaster);
+      }
     } else {
       updateAffiliation(node, before);
     }
@@ -197,15 +200,20 @@ public final class Topology {
       node.affiliation =
           node.data().mayBeReloadOf(before.data()) ? Affiliation.MEMBER : Affiliation.NEWCOMER;
     }
-    // Before the master has reported, a member would look like any other server.
-    boolean isRelated = isRelated(node);
-    if (isRelated || master.data().keys().isPresent()) {
-      node.affiliation =
-          node.affiliation.updatedBy(info, isRelated, isLinkedOutside(node), node.hasBeenMaster);
-    }
+    compareWithMaster(node);
 
     if (info.replicationUp() && node.data().hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
+    }
+  }
+
+  /** Before the master has reported its data, a member would look like any other server. */
+  private void compareWithMaster(DataNode node) {
+    boolean isRelated = isRelated(node);
+    if (isRelated || master.data().keys().isPresent()) {
+      node.affiliation =
+          node.affiliation.updatedBy(
+              node.info(), isRelated, isLinkedOutside(node), node.hasBeenMaster);
     }
   }
 

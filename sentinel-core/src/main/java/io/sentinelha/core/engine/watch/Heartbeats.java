@@ -138,7 +138,9 @@ public final class Heartbeats {
         return Timings.DECISION_POLL;
       }
       boolean urgent =
-          master.settings.enforcedGuard().isOn() || node.role().reported() == Role.REPLICA;
+          master.settings.enforcedGuard().isOn()
+              || node.role().reported() == Role.REPLICA
+              || node.info().isLoading();
       return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
     }
     if (node.task().reconfiguration().isUnderWay() || node.pausedUntil() > ctx.now) {
