@@ -24,6 +24,7 @@ import java.util.Optional;
 public final class RespClient implements AutoCloseable {
 
   private static final int CHUNK = 16 * 1024;
+  private static final int MAX_IDLE_BYTES = 4 * CHUNK;
   private static final String LOOPBACK = InetAddress.getLoopbackAddress().getHostAddress();
 
   public final int port;
@@ -110,6 +111,9 @@ public final class RespClient implements AutoCloseable {
         Optional<RespValue> reply = reader.read(buffer);
         if (reply.isPresent()) {
           buffer.discardSomeReadBytes();
+          if (!buffer.isReadable() && buffer.capacity() > MAX_IDLE_BYTES) {
+            buffer.clear().capacity(CHUNK);
+          }
           return reply.get();
         }
         long left = (end - System.nanoTime()) / 1_000_000L;
