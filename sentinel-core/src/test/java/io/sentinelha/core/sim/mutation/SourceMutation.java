@@ -243,14 +243,14 @@ record SourceMutation(
               "equal configuration epoch switches",
               "only a newer configuration is followed",
               "watch.HelloHandler",
-              "if (config.isAfter(master.configEpoch) && hello.master().isReachable()) {",
-              "if (!master.configEpoch.isAfter(config) && hello.master().isReachable()) {"),
+              "mayMove && config.isAfter(master.configEpoch)",
+              "mayMove && !master.configEpoch.isAfter(config)"),
           engine(
               "any configuration switches",
               "only a newer configuration is followed",
               "watch.HelloHandler",
-              "if (config.isAfter(master.configEpoch) && hello.master().isReachable()) {",
-              "if (hello.master().isReachable()) {"),
+              "mayMove && config.isAfter(master.configEpoch)",
+              "mayMove"),
           engine(
               "promotion without a new configuration epoch",
               "a configuration carries the epoch of its failover",
