@@ -16,13 +16,17 @@ public final class BufferPool {
   /** Smaller arrays are not pooled. */
   private static final int MIN_POOLED_SIZE = 4 << 10;
 
-  /** The maximum number of bytes pooled for each size. */
-  private static final int POOLED_BYTES_PER_SIZE = 2 << 20;
+  /** The powers of two between those sizes. */
+  private static final int SIZES = 5;
 
   /** One free list for each power of two. */
   private final List<ArrayDeque<byte[]>> freeLists = new ArrayList<>();
 
-  public BufferPool() {
+  private final long bytesPerSize;
+
+  /** The pool keeps at most this many bytes. */
+  public BufferPool(long maxBytes) {
+    bytesPerSize = maxBytes / SIZES;
     for (int size = MIN_POOLED_SIZE; size <= MAX_POOLED_SIZE; size *= 2) {
       freeLists.add(new ArrayDeque<>());
     }
@@ -43,7 +47,7 @@ public final class BufferPool {
     int size = array.length;
     if (size >= MIN_POOLED_SIZE && size <= MAX_POOLED_SIZE && Integer.bitCount(size) == 1) {
       ArrayDeque<byte[]> others = of(size);
-      if (others.size() < POOLED_BYTES_PER_SIZE / size) {
+      if (others.size() < bytesPerSize / size) {
         others.push(array);
       }
     }

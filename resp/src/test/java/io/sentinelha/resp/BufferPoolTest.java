@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class BufferPoolTest {
 
-  private final BufferPool buffers = new BufferPool();
+  private final BufferPool buffers = new BufferPool(10 << 20);
 
   @ParameterizedTest
   @ValueSource(
@@ -36,5 +36,17 @@ final class BufferPoolTest {
     byte[] odd = new byte[5000];
     buffers.release(odd);
     assertThat(buffers.acquire(5000)).isNotSameAs(odd);
+  }
+
+  @Test
+  void aFullPoolKeepsNoMore() {
+    BufferPool small = new BufferPool(5 * 4096);
+    byte[] kept = new byte[4096];
+    byte[] dropped = new byte[4096];
+    small.release(kept);
+    small.release(dropped);
+
+    assertThat(small.acquire(4096)).isSameAs(kept);
+    assertThat(small.acquire(4096)).isNotSameAs(dropped);
   }
 }

@@ -16,7 +16,7 @@ final class InfoReplyBuilderTest {
   @Test
   void allIncludesTheModulesSection() {
     ByteArrayOutputStream sent = new ByteArrayOutputStream();
-    ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool());
+    ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool(10 << 20));
 
     new InfoReplyBuilder().write(List.of("all"), reply);
     reply.drain();
@@ -45,7 +45,7 @@ final class InfoReplyBuilderTest {
     while (mutable.incrementAndGet() < 200) {
       expected.setLength(0);
       ByteArrayOutputStream sent = new ByteArrayOutputStream();
-      ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool());
+      ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool(10 << 20));
       reply.protocol(2 + random.nextInt(2));
       info.write(List.of("cpu", "server"), reply);
       reply.drain();

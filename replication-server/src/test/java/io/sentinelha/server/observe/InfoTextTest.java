@@ -53,7 +53,7 @@ final class InfoTextTest {
 
   private static String bulkContent(InfoText text) {
     ByteArrayOutputStream sent = new ByteArrayOutputStream();
-    ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool());
+    ReplyBuffer reply = new ReplyBuffer(sent::write, new BufferPool(10 << 20));
     text.writeTo(reply);
     reply.drain();
     return sent.toString(UTF_8).split("\r\n", 2)[1];

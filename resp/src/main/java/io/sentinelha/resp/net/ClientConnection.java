@@ -3,7 +3,6 @@ package io.sentinelha.resp.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -41,13 +40,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Producers that can wait, such as replication, pause while this much output is pending. */
   private static final int HIGH_WATER_BYTES = 1 << 20;
 
-  /** One read of this size per iteration, so that a pipelining client does not delay others. */
-  static final int READ_BYTES = 16 << 10;
-
-  private static final int READS_OF_LARGE_REQUEST = 16;
-
-  private final AdaptiveRecvByteBufAllocator reads =
-      new AdaptiveRecvByteBufAllocator(1024, READ_BYTES, READ_BYTES);
   private final NetServer server;
   private final Channel channel;
   private final RequestReader reader = new RequestReader();
@@ -75,6 +67,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   private final QueryBuffer queryBuffer;
   private final InputReservation reservation;
+  private final ReadSize reads;
 
   ClientConnection(NetServer server, Channel channel) {
     this.server = server;
@@ -82,6 +75,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     this.unsent = new UnsentOutput(channel);
     this.queryBuffer = new QueryBuffer(server.input());
     this.reservation = new InputReservation(server.input(), this);
+    this.reads = new ReadSize(reservation);
     channel.config().setRecvByteBufAllocator(reads);
   }
 
@@ -126,7 +120,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
           server.authenticateByCertificate(client, channel);
         }
         receive(client, in);
-        reads.maxMessagesPerRead(reader.expectedBytes() > READ_BYTES ? READS_OF_LARGE_REQUEST : 1);
+        reads.expect(reader.expectedBytes());
       }
     } finally {
       in.release();
@@ -193,7 +187,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   private boolean reserveInput(ServerClient from, boolean hasRunRequests, int buffered) {
     boolean isGranted = reservation.update(hasRunRequests, buffered, reader.expectedBytes());
     boolean wasHeldBack = isHeldBack;
-    isHeldBack = buffered > 0 && from.isSuspended() && server.input().isOverLimit();
+    isHeldBack = buffered > 0 && from.isSuspended() && !server.input().allowsReadAhead();
     if (!isGranted || isHeldBack || wasHeldBack) {
       readIfAllowed();
     }

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 /**
  * Bounds the sum of the clients' query buffers. A client reserves a large request before the server
- * reads it. One that does not fit waits, in order of arrival, and its request stays in the socket.
- * Only if the heap is full nevertheless are the clients that hold most disconnected.
+ * reads it, and while the budget is short, all but the smallest. One that does not fit waits, in
+ * order of arrival, and its request stays in the socket. Only if the heap is full nevertheless are
+ * the clients that hold most disconnected.
  */
 final class InputBudget {
 
@@ -84,13 +85,20 @@ final class InputBudget {
     allocated += bytes;
   }
 
-  boolean isOverLimit() {
-    return allocated > limit;
+  /** Whether clients whose requests cannot run yet may buffer further ones. */
+  boolean allowsReadAhead() {
+    return allocated <= limit / 4;
+  }
+
+  /** Whether even small requests need a reservation, because many of them add up. */
+  boolean isShort() {
+    return allocated > limit / 2;
   }
 
   /** Call after a buffer has grown. Any holder may be evicted, including that one. */
   void enforce() {
-    if ((isOverLimit() || !waiting.isEmpty() || !stalled.isEmpty()) && isHeapFull.getAsBoolean()) {
+    if ((allocated > limit || !waiting.isEmpty() || !stalled.isEmpty())
+        && isHeapFull.getAsBoolean()) {
       evictLargest();
     }
   }

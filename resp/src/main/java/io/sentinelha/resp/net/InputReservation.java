@@ -3,6 +3,12 @@ package io.sentinelha.resp.net;
 /** One connection's part in the {@link InputBudget}. */
 final class InputReservation implements InputBudget.Holder {
 
+  /** One read of this size per iteration, so that a pipelining client does not delay others. */
+  static final int READ_BYTES = 16 << 10;
+
+  /** What a client may buffer without a reservation while the budget is short. */
+  private static final int SHORT_READ_BYTES = 1 << 10;
+
   private final InputBudget budget;
   private final ClientConnection connection;
   private boolean isKnown;
@@ -22,11 +28,17 @@ final class InputReservation implements InputBudget.Holder {
       release();
     }
     int needed = buffered == 0 ? 0 : Math.max(buffered, expected);
-    if (needed > ClientConnection.READ_BYTES) {
+    if (needed > readBytes()) {
       isKnown = true;
-      isWaiting = !budget.reserve(this, QueryBuffer.footprint(needed));
+      // The last read may bring further requests, for which the buffer doubles.
+      isWaiting = !budget.reserve(this, QueryBuffer.footprint(needed + 2L * READ_BYTES));
     }
     return !isWaiting;
+  }
+
+  /** How much the next read may bring. */
+  int readBytes() {
+    return !isKnown && budget.isShort() ? SHORT_READ_BYTES : READ_BYTES;
   }
 
   void release() {

@@ -26,7 +26,7 @@ final class QueryBuffer {
   }
 
   /** The heap that an array of this length may take. */
-  static long footprint(int length) {
+  static long footprint(long length) {
     return length <= UNPADDED_BYTES ? length : (length / REGION_BYTES + 1) * REGION_BYTES;
   }
 

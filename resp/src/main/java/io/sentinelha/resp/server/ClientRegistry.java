@@ -1,6 +1,7 @@
 package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.BufferPool;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.ReplicaFeed;
 import io.sentinelha.resp.server.loop.Transport;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class ClientRegistry {
   private final List<Consumer<ServerClient>> onClose = new ArrayList<>();
   private final Map<ServerClient, ReplicaFeed> replicas = new HashMap<>();
   private final Set<ServerClient> paused = new LinkedHashSet<>();
-  private final BufferPool buffers = new BufferPool();
+  private final BufferPool buffers = new BufferPool(MemoryShares.ofProcess().pooledBuffers());
   private @Nullable Consumer<ServerClient> onGrowth;
   private long lastId;
 

@@ -38,6 +38,7 @@ final class InputBudgetTest {
     @Override
     public void evict() {
       events.add(name + " is evicted");
+      budget.resized(-bytes);
     }
   }
 
@@ -97,5 +98,20 @@ final class InputBudgetTest {
 
     assertThat(events)
         .containsExactly("small reads", "large reads", "third waits", "large is evicted");
+  }
+
+  @Test
+  void aFullHeapCostsSeveralClientsTheirConnectionAtOnce() {
+    isHeapFull = true;
+    for (int i = 1; i <= 10; i++) {
+      arrive("client " + i, 10 + i);
+      budget.resized(10 + i);
+    }
+    events.clear();
+
+    budget.enforce();
+
+    assertThat(events)
+        .containsExactly("client 10 is evicted", "client 9 is evicted", "client 8 is evicted");
   }
 }

@@ -40,6 +40,8 @@ public record MemoryShares(long heap, long direct) {
   /** Enough to share one fsync among many clients. */
   private static final long MAX_ITERATION_BYTES = 8 << 20;
 
+  private static final long MAX_POOLED_BYTES = 10 << 20;
+
   public static MemoryShares ofProcess() {
     return Objects.requireNonNull(OF_PROCESS.get());
   }
@@ -80,9 +82,14 @@ public record MemoryShares(long heap, long direct) {
     return direct - direct / 64 - (3 << 20);
   }
 
-  /** Large requests that may be received at the same time. */
+  /** The requests that may be received at the same time. */
   public long input() {
-    return heap / 8;
+    return heap / 16;
+  }
+
+  /** The buffers that no client uses, kept to avoid garbage. */
+  public long pooledBuffers() {
+    return Math.min(heap / 64, MAX_POOLED_BYTES);
   }
 
   /**
