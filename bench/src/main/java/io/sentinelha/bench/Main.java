@@ -10,7 +10,6 @@ import io.sentinelha.bench.server.ServerBench;
 import io.sentinelha.bench.server.UsersBench;
 import io.sentinelha.bench.supervisor.FailoverBench;
 import io.sentinelha.bench.supervisor.FootprintBench;
-import io.sentinelha.bench.supervisor.PartitionBench;
 import io.sentinelha.bench.supervisor.RestartsBench;
 import io.sentinelha.bench.supervisor.ScaleBench;
 import io.sentinelha.bench.supervisor.SwitchoverBench;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Command;
       FailoverBench.class,
       SwitchoverBench.class,
       RestartsBench.class,
-      PartitionBench.class,
       ScaleBench.class,
       FootprintBench.class,
       ServerBench.class,

@@ -124,7 +124,7 @@ final class GroupHarness {
   }
 
   /** Parses the values of --data. */
-  static final class DataNodes implements ITypeConverter<ContenderCommands.Servers> {
+  private static final class DataNodes implements ITypeConverter<ContenderCommands.Servers> {
     @Override
     public ContenderCommands.Servers convert(String value) {
       return switch (value.toLowerCase(Locale.ROOT)) {
@@ -208,7 +208,7 @@ final class GroupHarness {
     }
   }
 
-  static String json(Contender contender, int number, RoundResult round)
+  private static String json(Contender contender, int number, RoundResult round)
       throws JsonProcessingException {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("contender", contender.label());

@@ -8,6 +8,7 @@ import io.sentinelha.it.checker.Implementation.BehindProxies;
 import io.sentinelha.it.checker.Implementation.ProxiedRedis;
 import io.sentinelha.it.checker.Implementation.SentinelHa;
 import io.sentinelha.it.checker.Implementation.StockRedis;
+import io.sentinelha.it.checker.Implementation.SupervisedRedis;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
 import io.sentinelha.it.checker.compare.ComparisonCommand;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +45,7 @@ public final class CheckerCommand {
   enum ScheduleName {
     RANDOM,
     SPLIT_BRAIN,
+    PARTITION,
     STALE_REPLICA,
     HIDDEN_MASTER,
     MEMBER_FAULTS
@@ -91,17 +94,20 @@ public final class CheckerCommand {
       @Option(
               names = "--schedule",
               defaultValue = "random",
-              description = "random, split-brain, stale-replica, hidden-master or member-faults.")
+              description =
+                  "random, split-brain, partition, stale-replica, hidden-master or member-faults.")
           ScheduleName name,
       @Option(
               names = "--minutes",
               defaultValue = "30",
-              description = "Length of the random schedule.")
+              description = "Length of the random schedule, or of the partition.")
           double minutes,
       @Option(names = "--seed", defaultValue = "1", description = "Seed of the random schedule.")
           long seed,
       @Option(names = "--redis", description = "Test redis-server and redis-sentinel.")
           boolean redis,
+      @Option(names = "--guarded", description = "Test redis-server at write-safety guarded.")
+          boolean guarded,
       @Option(
               names = "--proxies",
               description = "Test redis-server behind proxies with --wait-replicas 1.")
@@ -118,12 +124,17 @@ public final class CheckerCommand {
         minutes > 0 && downAfter > 0 && failoverTimeout > 0,
         "--minutes, --down-after and --failover-timeout must be positive");
     requireUsage(
-        !proxies || (!redis && level == ConsistencyLevel.LOSSLESS),
-        "--proxies cannot be combined with --redis or --level linearizable");
+        Stream.of(redis, guarded, proxies).filter(given -> given).count() <= 1,
+        "choose one of --redis, --guarded and --proxies");
     requireUsage(
-        name != ScheduleName.MEMBER_FAULTS || !(redis || proxies),
-        "--schedule member-faults needs bundled servers: omit --redis and --proxies");
-    Implementation direct = redis ? new StockRedis() : release(launcher);
+        !proxies || level == ConsistencyLevel.LOSSLESS,
+        "--proxies cannot be combined with --level linearizable");
+    requireUsage(
+        name != ScheduleName.MEMBER_FAULTS || !(redis || guarded || proxies),
+        "--schedule member-faults needs bundled servers: omit --redis, --guarded and --proxies");
+    Implementation ours = guarded ? new SupervisedRedis(launcher) : release(launcher);
+    Implementation direct = redis ? new StockRedis() : ours;
+    Duration length = Duration.ofMillis((long) (minutes * 60_000));
     GroupSpec spec =
         new GroupSpec(
             proxies ? new ProxiedRedis(launcher) : direct,
@@ -133,8 +144,8 @@ public final class CheckerCommand {
             Deployment.PLAIN);
     FaultSchedule schedule =
         switch (name) {
-          case RANDOM ->
-              FaultInjector.randomSchedule(seed, Duration.ofMillis((long) (minutes * 60_000)));
+          case RANDOM -> FaultInjector.randomSchedule(seed, length);
+          case PARTITION -> run -> ScriptedSchedules.partition(run, length);
           case SPLIT_BRAIN -> ScriptedSchedules::splitBrain;
           case STALE_REPLICA -> ScriptedSchedules::staleReplica;
           case HIDDEN_MASTER -> ScriptedSchedules::hiddenMaster;
@@ -144,12 +155,12 @@ public final class CheckerCommand {
         "%s, %s, %s"
             .formatted(
                 redis ? "redis-sentinel" : launcher,
-                level.configValue() + (proxies ? " behind proxies" : ""),
+                (guarded ? "guarded" : level.configValue()) + (proxies ? " behind proxies" : ""),
                 name == ScheduleName.RANDOM ? "seed " + seed : optionValue(name));
     // redis-server cannot refuse a stale command, so supervisors repair its roles only after
     // timeouts.
     Duration recoveryLimit =
-        proxies ? CheckerRun.STUCK_TIMEOUT : spec.downAfter().plus(RECOVERY_ALLOWANCE);
+        proxies || guarded ? CheckerRun.STUCK_TIMEOUT : spec.downAfter().plus(RECOVERY_ALLOWANCE);
     return check(title, spec, schedule, recoveryLimit) ? 0 : 1;
   }
 

@@ -1,6 +1,6 @@
 package io.sentinelha.it.checker;
 
-import io.sentinelha.bench.supervisor.NamespaceNetwork;
+import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.client.RespClient;

@@ -1,7 +1,7 @@
 package io.sentinelha.it.checker;
 
-import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.LocalGroup;
+import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.checker.GroupProcess.Kind;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;

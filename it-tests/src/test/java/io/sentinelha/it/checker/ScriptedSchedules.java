@@ -1,8 +1,12 @@
 package io.sentinelha.it.checker;
 
+import static io.sentinelha.it.checker.OperationHistory.seconds;
+
+import io.sentinelha.it.checker.OperationHistory.Append;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Fixed fault schedules for known ways to lose writes. */
 final class ScriptedSchedules {
@@ -41,6 +45,23 @@ final class ScriptedSchedules {
     }
     run.awaitWrites(WRITES);
     run.heal();
+  }
+
+  /** Isolates the master for a fixed time, and reports how long it went on acknowledging. */
+  static void partition(CheckerRun run, Duration length) throws IOException, InterruptedException {
+    GroupProcess master = run.awaitMaster();
+    run.group().isolate(List.of(master, run.group().supervisorBeside(master)));
+    long isolated = run.now();
+    run.report("isolate " + master);
+    Thread.sleep(length.toMillis());
+    run.heal();
+    run.awaitHealthy();
+    long lastAcknowledged =
+        run.log().toHistory(Map.of()).appends().stream()
+            .filter(append -> append.isAcknowledged() && append.server().equals(master.name()))
+            .mapToLong(Append::end)
+            .reduce(isolated, Math::max);
+    run.report(master + " kept acknowledging for " + seconds(lastAcknowledged - isolated));
   }
 
   /**

@@ -2,12 +2,12 @@ package io.sentinelha.it.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.proxy.Switchovers;
 import io.sentinelha.resp.client.RespClient;

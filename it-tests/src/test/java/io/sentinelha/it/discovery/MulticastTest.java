@@ -3,8 +3,8 @@ package io.sentinelha.it.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.bench.supervisor.NamespaceNetwork;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.NamespaceNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.sentinelha.it.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.supervisor.NamespaceNetwork;
-import io.sentinelha.bench.supervisor.NamespaceNetwork.Host;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.NamespaceNetwork;
+import io.sentinelha.it.NamespaceNetwork.Host;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

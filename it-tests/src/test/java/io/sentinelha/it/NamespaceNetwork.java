@@ -1,4 +1,4 @@
-package io.sentinelha.bench.supervisor;
+package io.sentinelha.it;
 
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
