@@ -12,11 +12,9 @@ import io.netty.handler.codec.DecoderException;
 import io.sentinelha.resp.BufferPool;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ProtocolException;
-import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.RequestReader;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
-import io.sentinelha.resp.server.loop.ReplicaFeed;
 import io.sentinelha.resp.server.loop.Transport;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Netty handler of one client connection: it parses and executes requests, applies backpressure
- * and enforces buffer limits. Requests run in a buffer that the whole event loop shares, and
- * unprocessed bytes are prepended to the next read. Replies are flushed at the end of the loop
- * iteration.
+ * The Netty handler of one client connection: it parses and executes requests, and applies
+ * backpressure. Requests run in a buffer that the whole event loop shares, and unprocessed bytes
+ * are prepended to the next read.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter implements Transport {
 
@@ -37,17 +34,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** A pipelining client yields to other clients after this long. */
   private static final long TIME_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** Producers that can wait, such as replication, pause while this much output is pending. */
-  private static final int HIGH_WATER_BYTES = 1 << 20;
-
   private final NetServer server;
   private final Channel channel;
   private final RequestReader reader = new RequestReader();
-  private final UnsentOutput unsent;
-  private final OutputLimitCheck limitCheck = new OutputLimitCheck();
+  private final ConnectionOutput output;
   private @Nullable ServerClient client;
 
-  private boolean flushScheduled;
   private boolean resuming;
   private boolean congested;
   private boolean inputEnded;
@@ -62,9 +54,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Whether further requests stay in the socket, since they cannot run and memory is short. */
   private boolean isHeldBack;
 
-  /** Whether it has exceeded its output buffer limit and is being closed. */
-  private boolean overLimit;
-
   private final QueryBuffer queryBuffer;
   private final InputReservation reservation;
   private final ReadSize reads;
@@ -72,7 +61,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   ClientConnection(NetServer server, Channel channel) {
     this.server = server;
     this.channel = channel;
-    this.unsent = new UnsentOutput(channel);
+    this.output = new ConnectionOutput(server, channel, this);
     this.queryBuffer = new QueryBuffer(server.input());
     this.reservation = new InputReservation(server.input(), this);
     this.reads = new ReadSize(reservation);
@@ -90,6 +79,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       return;
     }
     client = server.server().clients().open(this);
+    output.opened(client);
     server.opened(client, this);
   }
 
@@ -97,11 +87,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   public void channelInactive(ChannelHandlerContext ctx) {
     ServerClient gone = client;
     client = null;
+    output.closed();
     if (gone != null) {
       server.server().clients().close(gone);
       server.closed(gone);
     }
-    unsent.dropUnflushed();
+
     queryBuffer.clear(buffers());
     reservation.release();
   }
@@ -202,6 +193,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
   }
 
+  ConnectionOutput output() {
+    return output;
+  }
+
   InputReservation reservation() {
     return reservation;
   }
@@ -218,7 +213,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       server.closeLater(this);
     } else {
       from.reply().error(CommandError.HEAP_EXHAUSTED.bytes());
-      flushLater();
+      output.flushLater();
     }
     from.closeAfterReply();
   }
@@ -259,7 +254,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
         if (at < end && at >= lookedUpTo) {
           lookedUpTo = server.prefetcher().prefetch(from, bytes, at, end);
         }
-        if (unsent.unflushedBytes() > server.settings().maxUnreadBytes()) {
+        if (output.unflushedBytes() > server.settings().maxUnreadBytes()) {
           applyBackpressure();
         }
         if (server.server().nanos() > sliceEnds && at < end) {
@@ -276,7 +271,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     reader.releaseBuffer();
     server.countUnflushed((long) at - start + from.reply().pending());
     if (from.reply().pending() > 0) {
-      flushLater();
+      output.flushLater();
     }
     server.scheduleEndOfIteration(); // A command without a reply may still have written data.
     return from.isClosing() ? end : at;
@@ -352,49 +347,27 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public void write(byte[] bytes, int from, int length) {
-    if (acceptsOutput()) {
-      server.output().beforeOutput(this, length);
-    }
-    if (!acceptsOutput()) {
-      return; // A single reply may exceed the limit; do not buffer the rest.
-    }
-    unsent.add(
-        server.output().allocate(length, unsent.unflushedBytes()).writeBytes(bytes, from, length));
-    flushLater();
-    checkLimit();
-  }
-
-  private boolean acceptsOutput() {
-    return channel.isOpen() && !overLimit;
+    output.write(bytes, from, length);
   }
 
   @Override
   public void retract(long bytes) {
-    if (bytes > unsent.unflushedBytes()) {
-      closeOverLimit();
-    } else {
-      unsent.retract(bytes);
-    }
+    output.retract(bytes);
   }
 
   @Override
   public void scheduleFlush() {
-    flushLater();
-    // One command can send a message to every client. The output budget counts what is drained.
-    ServerClient to = client;
-    if (to != null
-        && server.hasManyToFlush()
-        && to.reply().capacity() > server.maxIdleReplyBytes()) {
-      to.reply().drain();
-      to.reply().release();
-    }
+    output.scheduleFlush();
   }
 
-  private void flushLater() {
-    if (!flushScheduled) {
-      flushScheduled = true;
-      server.scheduleFlush(this);
-    }
+  @Override
+  public void flush() {
+    output.flush();
+  }
+
+  @Override
+  public boolean isWritable() {
+    return output.isWritable();
   }
 
   @Override
@@ -438,89 +411,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   }
 
   @Override
-  public boolean isWritable() {
-    return channel.isWritable() && unsent.unflushedBytes() < HIGH_WATER_BYTES;
-  }
-
-  @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
-  public void flush() {
-    flushScheduled = false;
-    ServerClient to = client;
-    if (to == null) {
-      unsent.dropUnflushed();
-      return;
-    }
-    ReplyBuffer reply = to.reply();
-    reply.drain();
-    flushScheduled = false;
-    if (reply.capacity() > server.maxIdleReplyBytes()) {
-      reply.release();
-    }
-    if (unsent.unflushedBytes() > 0) {
-      server.server().stats().writes++;
-      server.server().stats().bytesOut += unsent.unflushedBytes();
-      unsent.flush();
-      checkLimit();
-      server.server().clients().mayHaveGrown(to);
-    }
-    if (to.isClosing() && to.heldBytes() == 0 && !to.isReplyPending()) {
-      channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
-    }
-  }
-
-  /** Disconnects the client if it exceeds {@code client-output-buffer-limit}. */
-  void checkLimit() {
-    ServerClient to = client;
-    if (to == null || overLimit) {
-      return;
-    }
-    OutputLimits.Limit limit = server.settings().outputLimits.of(OutputLimits.Kind.of(to));
-    if (limit.hard() == 0 && limit.soft() == 0) {
-      return;
-    }
-    ReplicaFeed feed = to.replicaFeed();
-    long bytes = feed == null ? outputBytes() : feed.pending();
-    if (limitCheck.isExceeded(limit, feed, bytes, server.server().now())) {
-      log.warn(
-          "closing client {}: {} unread bytes exceed client-output-buffer-limit", remote(), bytes);
-      closeOverLimit();
-    }
-  }
-
-  /** Frees the output at once. Netty reports the end of the connection in a later task. */
-  void closeForMemory() {
-    if (overLimit && !channel.isOpen()) {
-      return;
-    }
-    log.warn(
-        "closing client {}: its unread output does not fit in memory; give the server more",
-        remote());
-    closeOverLimit();
-    channel.unsafe().close(channel.newPromise()); // A TLS handler would first wait for a flush.
-  }
-
-  boolean isReplica() {
-    return client != null && client.replicaFeed() != null;
-  }
-
-  /** The output in direct memory. */
-  long queuedOutputBytes() {
-    return unsent.totalBytes();
-  }
-
-  private void closeOverLimit() {
-    overLimit = true;
-    if (client != null) {
-      client.closeAfterReply(); // Tells the running command to stop.
-    }
-    unsent.dropUnflushed();
-    server.closeLater(this);
-  }
-
-  @Override
   public void closeAfterReply() {
-    flushLater();
+    output.flushLater();
   }
 
   @Override
@@ -564,7 +456,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public long outputBytes() {
-    ServerClient to = client;
-    return unsent.totalBytes() + (to == null ? 0 : to.reply().pending() + to.heldBytes());
+    return output.bytes();
   }
 }

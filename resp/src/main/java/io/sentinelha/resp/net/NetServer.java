@@ -57,7 +57,7 @@ public final class NetServer {
   private final List<Channel> tlsListeners = new ArrayList<>();
   private final List<UnixListener> unixListeners = new ArrayList<>();
   private final Map<ServerClient, ClientConnection> connections = new LinkedHashMap<>();
-  private final ArrayDeque<ClientConnection> toFlush = new ArrayDeque<>();
+  private final ArrayDeque<ConnectionOutput> toFlush = new ArrayDeque<>();
   private final ArrayDeque<ClientConnection> resumed = new ArrayDeque<>();
   private final RequestPrefetcher prefetcher;
   private final MemoryShares shares = MemoryShares.ofProcess();
@@ -66,7 +66,8 @@ public final class NetServer {
           shares.input(),
           () -> !HeapHeadroom.OF_PROCESS.fits(MIN_FREE_HEAP),
           () -> connections.values().stream().map(ClientConnection::reservation));
-  private final OutputBudget output = new OutputBudget(shares, connections.values());
+  private final OutputBudget output =
+      new OutputBudget(shares, () -> connections.values().stream().map(ClientConnection::output));
   private byte[] readBuffer = new byte[READ_BUFFER_BYTES];
   private boolean endOfIterationScheduled;
 
@@ -276,8 +277,8 @@ public final class NetServer {
     connections.remove(client);
   }
 
-  void scheduleFlush(ClientConnection connection) {
-    toFlush.add(connection);
+  void scheduleFlush(ConnectionOutput unflushed) {
+    toFlush.add(unflushed);
     scheduleEndOfIteration();
   }
 
@@ -341,7 +342,7 @@ public final class NetServer {
   private void flush() {
     unflushedBytes = 0;
     server.endIteration();
-    for (ClientConnection next = toFlush.poll(); next != null; next = toFlush.poll()) {
+    for (ConnectionOutput next = toFlush.poll(); next != null; next = toFlush.poll()) {
       next.flush();
     }
   }
@@ -358,8 +359,8 @@ public final class NetServer {
     busyScriptPump.poll(loop);
     server.endIteration();
     for (int waiting = toFlush.size(); waiting > 0; waiting--) {
-      ClientConnection next = toFlush.remove();
-      if (next == busy) {
+      ConnectionOutput next = toFlush.remove();
+      if (next == busy.output()) {
         toFlush.add(next);
       } else {
         next.flush();
@@ -376,7 +377,7 @@ public final class NetServer {
       }
       long idle = 1000 * settings.timeout.value();
       for (ClientConnection connection : List.copyOf(connections.values())) {
-        connection.checkLimit();
+        connection.output().checkLimit();
       }
       if (idle > 0) {
         connections.forEach((client, connection) -> closeIfIdle(client, connection, idle));

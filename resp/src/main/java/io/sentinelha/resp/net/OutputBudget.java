@@ -5,10 +5,11 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.sentinelha.resp.server.loop.MemoryShares;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Allocates the direct memory for unsent output, and bounds its sum. Replies are refused before
@@ -26,7 +27,7 @@ final class OutputBudget {
   /** A short reply, such as a supervisor gets. */
   private static final int SMALL_BYTES = 4 << 10;
 
-  private final Collection<ClientConnection> connections;
+  private final Supplier<Stream<ConnectionOutput>> outputs;
   private final long limit;
 
   /** Further output bypasses the pool, which would keep memory that is needed later. */
@@ -37,8 +38,8 @@ final class OutputBudget {
   private long credit;
   private boolean isPoolFull;
 
-  OutputBudget(MemoryShares shares, Collection<ClientConnection> connections) {
-    this.connections = connections;
+  OutputBudget(MemoryShares shares, Supplier<Stream<ConnectionOutput>> outputs) {
+    this.outputs = outputs;
     this.limit = shares.allocatedDirect();
     this.poolLimit = Math.min(shares.heap() / 16, shares.direct() / 4);
     this.poolLimitOfClient = shares.heap() / 32;
@@ -49,7 +50,7 @@ final class OutputBudget {
   }
 
   /** Makes room for this many bytes of a connection. It may disconnect any client, or that one. */
-  void beforeOutput(ClientConnection writer, int bytes) {
+  void beforeOutput(ConnectionOutput writer, int bytes) {
     credit -= bytes;
     if (credit >= 0) {
       return;
@@ -61,18 +62,19 @@ final class OutputBudget {
     isPoolFull = allocatedBy(POOL) > poolLimit;
   }
 
-  private void disconnectLargest(ClientConnection writer, int bytes) {
-    List<ClientConnection> largestFirst =
-        connections.stream()
-            .filter(connection -> connection.queuedOutputBytes() > 0)
+  private void disconnectLargest(ConnectionOutput writer, int bytes) {
+    List<ConnectionOutput> largestFirst =
+        outputs
+            .get()
+            .filter(output -> output.queuedBytes() > 0)
             .sorted(
-                Comparator.comparing(ClientConnection::isReplica)
+                Comparator.comparing(ConnectionOutput::isReplica)
                     .thenComparing(
-                        Comparator.comparingLong(ClientConnection::queuedOutputBytes).reversed()))
+                        Comparator.comparingLong(ConnectionOutput::queuedBytes).reversed()))
             .toList();
-    for (ClientConnection next : largestFirst) {
+    for (ConnectionOutput next : largestFirst) {
       // Freeing more than is needed spares the next message this search.
-      boolean isLarge = !next.isReplica() && next.queuedOutputBytes() > SMALL_BYTES;
+      boolean isLarge = !next.isReplica() && next.queuedBytes() > SMALL_BYTES;
       if (used() + bytes > (isLarge ? limit - limit / 8 : limit)) {
         next.closeForMemory();
       }
