@@ -176,4 +176,31 @@ final class ForeignHelloTest {
 
     world.runUntil("it has caught up", () -> world.allAgreeOn(master), 5_000);
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void supervisorsWithoutStateLeaveAFormerMasterThatTheGroupHasForgotten(int redeployed) {
+    failOver(world.data(1), world.data(2));
+    for (SimulatedSupervisor supervisor : world.supervisors()) {
+      supervisor.ask(id -> new Event.Reset(id, List.of(MASTER)), reply -> {});
+      world.run(5_000);
+    }
+    List<SimulatedSupervisor> lost = world.supervisors().subList(0, redeployed);
+    lost.forEach(SimulatedSupervisor::kill);
+    world.data(1).restart();
+    lost.forEach(SimulatedSupervisor::restartWithFirstState);
+
+    world.runUntil("they have caught up", () -> world.allAgreeOn(world.data(2)), 5_000);
+    world.runUntil("the old master is a replica", world.data(1)::isLinked, 20_000);
+  }
+
+  @Test
+  void aGroupThatHasNeverFailedOverIgnoresAStrangerThatKnowsItsAddress() {
+    for (int i = 0; i < 3; i++) {
+      world.supervisor(1).feed(new Event.HelloTold(hello(OTHER_MASTER, 5)));
+      world.run(2_000);
+    }
+
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
+  }
 }

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.IgnoredHello.Reason;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
@@ -68,6 +69,9 @@ final class HelloFilter {
             .anyMatch(r -> replicatesFrom(ctx, r, named) && continuesHistory(r, master.node()))) {
       return true;
     }
+    if (isDirect && hello.configEpoch() > 0 && hasNoGroup(master)) {
+      return true;
+    }
     // After a full sync or several failovers, no replication ID links the named server to this
     // group. Then the sender decides, and whether the group's own master is still reachable.
     if (isKnown(ctx, master, hello) && mayMove(ctx, hello)) {
@@ -80,6 +84,17 @@ final class HelloFilter {
         && master.replicas().stream()
             .allMatch(r -> replicatesFrom(ctx, r, named) || isGoneSince(ctx, r, since))
         && (isDirect || master.replicas().stream().anyMatch(r -> replicatesFrom(ctx, r, named)));
+  }
+
+  /**
+   * Whether this supervisor has only its first configuration, and not enough of a group for a
+   * failover. Its master may be one that was replaced, which only its former peers can tell it.
+   */
+  private static boolean hasNoGroup(MonitoredMaster master) {
+    boolean hasNoReplica =
+        master.replicas().isEmpty() && master.node().info().receivedAt() != EngineTime.NEVER;
+    return master.configEpoch.value() == 0
+        && (hasNoReplica || master.voters() < master.settings.quorum());
   }
 
   private static boolean replicatesFrom(EngineContext ctx, DataNode node, Endpoint master) {
