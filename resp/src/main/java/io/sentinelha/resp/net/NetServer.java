@@ -183,7 +183,8 @@ public final class NetServer {
               protected void initChannel(Channel channel) {
                 keepAlive(channel);
                 if (tls) {
-                  channel.pipeline().addLast(settings.tls.context().newHandler(channel.alloc()));
+                  SslHandler handler = settings.tls.context().newHandler(channel.alloc());
+                  channel.pipeline().addLast(TlsRecordBuffer.usedBy(handler));
                 }
                 channel.pipeline().addLast(new ClientConnection(NetServer.this, channel));
               }
