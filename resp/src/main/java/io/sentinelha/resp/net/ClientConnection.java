@@ -236,7 +236,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     long maxBulkBytes = Math.min(server.settings().maxBulk.value(), RequestReader.MAX_BULK_BYTES);
     yielded = false;
     long sliceEnds = server.server().nanos() + TIME_SLICE_NANOS;
-    if (!channel.isWritable() && from.replicaFeed() == null && from.subscriptions() == 0) {
+    if (output.isBackedUp() && from.replicaFeed() == null && from.subscriptions() == 0) {
       applyBackpressure();
     }
     try {
@@ -254,7 +254,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
         if (at < end && at >= lookedUpTo) {
           lookedUpTo = server.prefetcher().prefetch(from, bytes, at, end);
         }
-        if (output.unflushedBytes() > server.settings().maxUnreadBytes()) {
+        if (output.isBatchFull()) {
           applyBackpressure();
         }
         if (server.server().nanos() > sliceEnds && at < end) {
@@ -279,10 +279,19 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   /** Stops executing requests until the client has read its replies. */
   private void applyBackpressure() {
+    if (congested) {
+      return;
+    }
     congested = true;
     if (!server.settings().readsAhead) {
       channel.config().setAutoRead(false);
     }
+    output.whenSent(
+        () -> {
+          congested = false;
+          readIfAllowed();
+          resume();
+        });
   }
 
   private static void heartbeat(ServerClient from) {
@@ -324,11 +333,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     }
     if (channel.isWritable() && client != null && client.replicaFeed() != null) {
       client.replicaFeed().onWritable();
-    }
-    if (congested && channel.isWritable()) {
-      congested = false;
-      channel.config().setAutoRead(!isHeldBack && !reservation.isWaiting());
-      resume();
     }
   }
 

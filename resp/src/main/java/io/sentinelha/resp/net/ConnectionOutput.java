@@ -1,5 +1,6 @@
 package io.sentinelha.resp.net;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.sentinelha.resp.ReplyBuffer;
@@ -20,6 +21,9 @@ final class ConnectionOutput {
   /** Producers that can wait, such as replication, pause while this much output is pending. */
   private static final int HIGH_WATER_BYTES = 1 << 20;
 
+  /** What a pipelining client may leave unread while the memory for output is short. */
+  private static final int SHORT_UNREAD_BYTES = 32 << 10;
+
   private final NetServer server;
   private final Channel channel;
   private final ClientConnection connection;
@@ -27,6 +31,7 @@ final class ConnectionOutput {
   private final OutputLimitCheck limitCheck = new OutputLimitCheck();
   private @Nullable ServerClient client;
   private boolean flushScheduled;
+  private @Nullable Runnable onSent;
 
   /** Whether it has exceeded its output buffer limit and is being closed. */
   private boolean overLimit;
@@ -47,8 +52,25 @@ final class ConnectionOutput {
     unsent.dropUnflushed();
   }
 
-  long unflushedBytes() {
-    return unsent.unflushedBytes();
+  /** Whether the client must read its replies before its next batch of requests runs. */
+  boolean isBackedUp() {
+    return !channel.isWritable() || exceedsShortBudget(unsent.totalBytes());
+  }
+
+  /** Whether the client must read the replies of this batch before the rest of it runs. */
+  boolean isBatchFull() {
+    long unflushed = unsent.unflushedBytes();
+    return unflushed > server.settings().maxUnreadBytes() || exceedsShortBudget(unflushed);
+  }
+
+  private boolean exceedsShortBudget(long bytes) {
+    return bytes > SHORT_UNREAD_BYTES && server.output().isShort();
+  }
+
+  /** Runs the task when the socket has taken everything up to the next flush. */
+  void whenSent(Runnable task) {
+    onSent = task;
+    flushLater();
   }
 
   void write(byte[] bytes, int from, int length) {
@@ -119,6 +141,11 @@ final class ConnectionOutput {
       unsent.flush();
       checkLimit();
       server.server().clients().mayHaveGrown(to);
+    }
+    Runnable task = onSent;
+    if (task != null) {
+      onSent = null;
+      channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> task.run());
     }
     if (to.isClosing() && to.heldBytes() == 0 && !to.isReplyPending()) {
       channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);

@@ -62,6 +62,11 @@ final class OutputBudget {
     isPoolFull = allocatedBy(POOL) > poolLimit;
   }
 
+  /** Whether clients must read their replies before more of their requests run. */
+  boolean isShort() {
+    return allocatedBy(POOL) + allocatedBy(UNPOOLED) > (limit - pageBytes.getAsLong()) / 3;
+  }
+
   private void disconnectLargest(ConnectionOutput writer, int bytes) {
     List<ConnectionOutput> largestFirst =
         outputs
