@@ -1,5 +1,6 @@
 package io.sentinelha.server.script;
 
+import io.sentinelha.resp.server.loop.MemoryShares;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -15,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptCache {
 
-  static final long COMPILED_BYTES = 2 << 20;
-  static final long EVALUATED_BYTES = 32 << 20;
+  private static final long HEAP_BYTES = MemoryShares.ofProcess().heap();
+  static final long COMPILED_BYTES = Math.min(2 << 20, HEAP_BYTES / 256);
+  static final long EVALUATED_BYTES = Math.min(32 << 20, HEAP_BYTES / 64);
 
   /** The overhead per script for its SHA-1 and map entry. */
   private static final int ENTRY_BYTES = 200;
