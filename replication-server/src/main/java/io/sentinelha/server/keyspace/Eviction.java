@@ -37,6 +37,10 @@ public final class Eviction {
       CommandError.of(
           "OOM the dataset has reached the JVM's memory limit: delete keys or give the server more memory");
 
+  private static final CommandError HEAP_IN_USE =
+      CommandError.of(
+          "OOM the data, the clients' requests and any snapshot fill the JVM's memory: retry later, or give the server more memory");
+
   /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
 
@@ -186,7 +190,7 @@ public final class Eviction {
         && isHeapNearlyFull
         && growsMemory(client, command)
         && isHeapExhausted(mayEvict)) {
-      return HEAP_FULL;
+      return HEAP_IN_USE;
     }
     if (isHeapNearlyFull && keepsArguments(command, args) && isHeapExhausted(mayEvict)) {
       return CommandError.HEAP_EXHAUSTED;
