@@ -7,9 +7,11 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -17,7 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,41 +56,101 @@ final class MemoryLimitTest {
 
   @Test
   void pipelinesWaitInTheirSocketsDuringAWritePause() throws Exception {
-    int writers = 300;
-    int writes = 20;
     String value = "x".repeat(10_000);
-    ExecutorService threads = Executors.newCachedThreadPool();
     try (ServerProcess server = startIn256Megabytes();
         RespClient admin = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
-      String fill = "for i = 1, 1000 do redis.call('set', ARGV[1] .. i, ('x'):rep(1000)) end";
-      for (int megabytes = 0; megabytes < 66; megabytes++) {
-        admin.call("EVAL", fill, "0", megabytes + ":");
-      }
-      assertThat(RespClient.text(admin.call("DBSIZE"))).isEqualTo("66000");
+      fill(admin, 66);
       admin.call("CLIENT", "PAUSE", "3000", "WRITE");
-      Callable<Long> pipeline =
+
+      runAtOnce(
+          300,
           () -> {
             try (RespClient writer = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
-              for (int i = 0; i < writes; i++) {
-                writer.send("SET", "key", value);
-              }
-              long acknowledged = 0;
-              for (int i = 0; i < writes; i++) {
-                String reply = RespClient.text(writer.receive(GroupWorkload.WAIT_MILLIS));
-                acknowledged += reply.equals("OK") ? 1 : 0;
-              }
-              return acknowledged;
+              pipeline(writer, 20, "OK", "SET", "key", value);
             }
-          };
-      List<Future<Long>> results =
-          Stream.generate(() -> threads.submit(pipeline)).limit(writers).toList();
+            return null;
+          });
+    }
+  }
 
-      for (Future<Long> result : results) {
-        assertThat(result.get()).isEqualTo(writes);
+  @Test
+  void aReplicaKeepsItsDataIfAFullSyncOfSmallValuesDoesNotFitBesideIt() throws IOException {
+    try (ServerProcess master = startIn256Megabytes("--repl-diskless-sync-delay", "0");
+        ServerProcess replica = startIn256Megabytes();
+        RespClient toMaster = new RespClient(master.port, GroupWorkload.WAIT_MILLIS);
+        RespClient toReplica = new RespClient(replica.port, GroupWorkload.WAIT_MILLIS)) {
+      fill(toMaster, 64);
+      fill(toReplica, 65);
+
+      toReplica.call("REPLICAOF", "127.0.0.1", "" + master.port);
+
+      Await.until(
+          "the sync has failed",
+          GroupWorkload.WAIT_MILLIS,
+          () -> replica.output().contains("does not fit in memory beside the current data"));
+      assertThat(RespClient.text(toReplica.call("DBSIZE"))).isEqualTo("65000");
+    }
+  }
+
+  @Test
+  void tlsClientsMayPipelineMoreThanTheDirectMemoryInBothDirections() throws Exception {
+    TestAuthority authority = TestAuthority.loopback(directory, "tls");
+    SSLSocketFactory sockets = authority.context(authority).getSocketFactory();
+    int port = Ports.free(1).get(0);
+    String certificate = authority.certificateFile().toString();
+    String value = "x".repeat(20_000);
+    Callable<Void> pipelines =
+        () -> {
+          try (RespClient client = new RespClient(sockets.createSocket("127.0.0.1", port))) {
+            pipeline(client, 50, "OK", "SET", "key", value);
+            pipeline(client, 50, value, "GET", "key");
+          }
+          return null;
+        };
+    try (ServerProcess server =
+        startIn256Megabytes(
+            "--tls-port",
+            "" + port,
+            "--tls-cert-file",
+            certificate,
+            "--tls-ca-cert-file",
+            certificate,
+            "--tls-key-file",
+            authority.keyFile().toString())) {
+      runAtOnce(100, pipelines);
+
+      assertThat(server.output()).doesNotContain("OutOfMemoryError");
+    }
+  }
+
+  /** Sends all requests before it reads a reply. */
+  private static void pipeline(RespClient client, int times, String expected, String... request)
+      throws IOException {
+    for (int i = 0; i < times; i++) {
+      client.send(request);
+    }
+    for (int i = 0; i < times; i++) {
+      assertThat(RespClient.text(client.receive(GroupWorkload.WAIT_MILLIS))).isEqualTo(expected);
+    }
+  }
+
+  private static void runAtOnce(int clients, Callable<Void> client) throws Exception {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<Void> result : threads.invokeAll(Collections.nCopies(clients, client))) {
+        result.get();
       }
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  private static void fill(RespClient client, int megabytes) throws IOException {
+    String script = "for i = 1, 1000 do redis.call('set', ARGV[1] .. i, ('x'):rep(1000)) end";
+    for (int i = 0; i < megabytes; i++) {
+      client.call("EVAL", script, "0", i + ":");
+    }
+    assertThat(RespClient.text(client.call("DBSIZE"))).isEqualTo(megabytes + "000");
   }
 
   private ServerProcess startIn256Megabytes(String... options) throws IOException {
@@ -96,7 +158,7 @@ final class MemoryLimitTest {
     List<String> command = new ArrayList<>(List.of("env", "SENTINEL_JAVA_OPTS=-XX:MaxRAM=256m"));
     command.addAll(List.of(Product.launcher(), "server", "--port", "" + port, "--save", ""));
     command.addAll(List.of(options));
-    ServerProcess server = ServerProcess.start(command, directory, "server", port);
+    ServerProcess server = ServerProcess.start(command, directory, "server-" + port, port);
     Await.ready(port);
     return server;
   }

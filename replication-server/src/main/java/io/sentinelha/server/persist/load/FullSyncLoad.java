@@ -94,6 +94,7 @@ public final class FullSyncLoad {
             if (finished) {
               throw new IOException("loading was cancelled");
             }
+            LoadMemory.FULL_SYNC.require(0); // Small values report no allocation.
             loader.applyBatch(full);
             progress.read(input.offset());
             yielder.yieldIfDue();
