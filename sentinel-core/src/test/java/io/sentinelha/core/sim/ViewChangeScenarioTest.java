@@ -332,4 +332,19 @@ final class ViewChangeScenarioTest {
     large.writes.writeUntilAcknowledged(large.server(30));
     large.writes.assertAllAreOn(large.server(30));
   }
+
+  @Test
+  void anIsolatedMasterIsAskedForItsPromiseIfTheOthersAreNoQuorum() {
+    LosslessGroup four = LosslessGroup.of(4).start();
+    SimulatedDataServer master = four.server(1);
+    for (int n = 2; n <= 4; n++) {
+      four.world.network.cut(master, four.server(n));
+    }
+    four.server(2).kill();
+    four.server(2).restart(SimulatedDataServer.StartupData.EMPTY);
+    four.awaitEvent("+master-isolated");
+    four.world.run(10_000);
+
+    four.assertRecovers();
+  }
 }

@@ -63,7 +63,11 @@ public final class PromiseRound {
     this.deadline = deadline;
     this.fencing = Fencing.of(master);
     // An isolated master's promise would force its successor to copy from it, which cannot succeed.
-    boolean withoutMaster = stage.planned().isEmpty() && master.isIsolated();
+    // If a quorum needs it, it is asked: the others refuse its stream once they have promised.
+    boolean withoutMaster =
+        stage.planned().isEmpty()
+            && master.isIsolated()
+            && ServerViews.hasQuorumAmong(master, node -> node != master.node());
     this.servers =
         ServerViews.servers(master).stream()
             .filter(node -> !withoutMaster || node != master.node())

@@ -212,7 +212,7 @@ public final class ServerViews {
         master, node -> node == master.node() || node.info().receivedAt() >= since);
   }
 
-  private static boolean hasQuorumAmong(MonitoredMaster master, Predicate<DataNode> counts) {
+  static boolean hasQuorumAmong(MonitoredMaster master, Predicate<DataNode> counts) {
     Predicate<DataNode> answers =
         counts.and(
             node ->
