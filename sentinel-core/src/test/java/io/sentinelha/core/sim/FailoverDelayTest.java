@@ -78,6 +78,23 @@ final class FailoverDelayTest extends StockScenario {
   }
 
   @Test
+  void aNodeThatWasPromotedByHandDoesNotEndTheWaitForAReplicaWithMore() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.network.cut(master, world.data(2));
+    master.append(4711);
+    world.run(100);
+    world.servers().forEach(SimulatedHost::kill);
+    world.data(2).restart();
+    world.data(3).restart();
+    world.run(3_000);
+
+    world.data(2).promoteByHand();
+    world.run(DELAY_MILLIS / 2);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+  }
+
+  @Test
   void anEmptyNodeThatWasPromotedByHandDoesNotEndTheWaitForAnotherReplica() {
     SimulatedDataServer master = start(2, SETTINGS);
     world.servers().forEach(SimulatedHost::kill);

@@ -79,10 +79,14 @@ final class FailoverDelay {
                         ReplicaData.doubt(best, c).text));
   }
 
-  /** A replica without doubt vouches for the best one only if their data can be compared. */
+  /**
+   * A replica in sync vouches for the best one if their data can be compared. A promoted node
+   * vouches only for itself.
+   */
   private static boolean isDoubtful(
       NodeSnapshot best, List<NodeSnapshot> eligible, SelectionContext c) {
     return eligible.stream()
+        .filter(r -> r.isReplica() || r.equals(best))
         .filter(r -> ReplicaData.lineage(r, c) == ReplicaData.lineage(best, c))
         .noneMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE);
   }
