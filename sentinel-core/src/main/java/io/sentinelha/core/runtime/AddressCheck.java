@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -35,6 +37,8 @@ final class AddressCheck {
   private final int port;
   private final BooleanSupplier isAnnounced;
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+  private final CountDownLatch closed = new CountDownLatch(1);
 
   private volatile Optional<String> outboundHost = Optional.empty();
   private volatile Optional<Finding> finding = Optional.empty();
@@ -58,7 +62,7 @@ final class AddressCheck {
   }
 
   /**
-   * Connects once to each configured address, in the background. Only a refused connection counts,
+   * Connects to each configured address, in the background. Only a refused connection counts,
    * because a network need not route the announced address back to this host.
    */
   void tryAnnounced(DurableState.Identity identity) {
@@ -70,26 +74,52 @@ final class AddressCheck {
     if (now.host().isEmpty() && now.port() == 0) {
       return;
     }
-    Thread trial = new Thread(() -> connect(now), "announced-address");
+    Thread trial = new Thread(() -> check(now), "announced-address");
     trial.setDaemon(true);
     trial.start();
   }
 
-  private void connect(Announced announced) {
-    String host = announced.host().isEmpty() ? localHost() : announced.host();
-    int at = announced.port() == 0 ? port : announced.port();
+  /** A refusal is tried again, because a load balancer may not forward to a new process yet. */
+  private void check(Announced announced) {
+    Endpoint address =
+        new Endpoint(
+            announced.host().isEmpty() ? localHost() : announced.host(),
+            announced.port() == 0 ? port : announced.port());
+    if (!isRefused(address)) {
+      return;
+    }
+    unreachableAt(address);
+    log.warn(
+        "This supervisor announces {}, but connections to that address are refused, so peers"
+            + " cannot reach it. If this lasts, correct 'sentinel announce-ip' and 'sentinel"
+            + " announce-port', or forward that address to this supervisor",
+        address);
+    try {
+      while (!closed.await(TRIAL_MILLIS, TimeUnit.MILLISECONDS) && announced.equals(tried.get())) {
+        if (!isRefused(address)) {
+          finding = Optional.empty();
+          log.info("Connections to the announced address {} are no longer refused", address);
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static boolean isRefused(Endpoint address) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, at), TRIAL_MILLIS);
+      socket.connect(new InetSocketAddress(address.host(), address.port()), TRIAL_MILLIS);
     } catch (ConnectException e) {
-      unreachableAt(new Endpoint(host, at));
-      log.warn(
-          "This supervisor announces {}, but connections to that address are refused, so peers"
-              + " cannot reach it. Correct 'sentinel announce-ip' and 'sentinel announce-port', or"
-              + " forward that address to this supervisor",
-          new Endpoint(host, at));
+      return true;
     } catch (IOException e) {
       log.debug("the announced address could not be tried: {}", e.toString());
     }
+    return false;
+  }
+
+  void close() {
+    closed.countDown();
   }
 
   private String localHost() {

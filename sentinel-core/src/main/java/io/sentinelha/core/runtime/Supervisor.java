@@ -453,6 +453,7 @@ public final class Supervisor implements AutoCloseable {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
+    addresses.close();
     listener.close();
     membership.ifPresent(Membership::close);
     overview.close();

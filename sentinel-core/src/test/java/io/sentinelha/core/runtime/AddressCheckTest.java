@@ -1,18 +1,21 @@
 package io.sentinelha.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -75,6 +78,20 @@ final class AddressCheckTest {
       second.accept().close();
       first.setSoTimeout(200);
       assertThatThrownBy(first::accept).isInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
+  void theWarningEndsWhenTheAddressAcceptsConnections() throws Exception {
+    AddressCheck check = check(new ServerSettings.Tls(0, false, Map.of()));
+    int port = FreePorts.next();
+    check.tryAnnounced(announced(port));
+    await().atMost(Duration.ofSeconds(20)).until(() -> check.finding().isPresent());
+
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      socket.setSoTimeout(20_000);
+      socket.accept().close();
+      await().atMost(Duration.ofSeconds(20)).until(() -> check.finding().isEmpty());
     }
   }
 }
