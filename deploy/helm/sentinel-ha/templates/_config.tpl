@@ -24,7 +24,7 @@ tls-replication yes
 {{- define "ha.redisConf" -}}
 {{- $least := int .Values.replica.minReplicasToWrite -}}
 {{- if and (gt $least 0) (ge (add1 $least) (int .Values.replica.replicaCount)) -}}
-{{- fail "replica.replicaCount must exceed replica.minReplicasToWrite by 2, or every restart of a replica stops all writes: raise the first, or lower the second" -}}
+{{- fail "replica.replicaCount must exceed replica.minReplicasToWrite by at least 2, or every restart of a replica stops all writes: raise the first, or lower the second" -}}
 {{- end -}}
 {{ include "ha.listen" (list . 6379) }}
 {{ include "ha.tlsConf" . }}
