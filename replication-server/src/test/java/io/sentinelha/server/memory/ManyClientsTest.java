@@ -76,14 +76,12 @@ final class ManyClientsTest {
   }
 
   @Test
-  void smallRequestsThatFillTheHeapCostSomeClientsTheirConnection() throws IOException {
+  void smallRequestsThatExceedTheHeapTogetherAreReadInTurn() throws IOException {
     List<String> set = List.of("SET", "key", "x".repeat(15_000));
     try (ForkedServer server = SmallServer.start(FEW_MEGABYTES, directory)) {
-      sendDuringPause(server, 2_000, set);
-
-      RawClient operator = connect(server);
-      assertThat(operator.summarize("PING")).isEqualTo("+PONG");
-      assertThat(Integer.parseInt(operator.info("connected_clients"))).isBetween(100, 2_000);
+      for (RawClient writer : sendDuringPause(server, 2_000, set)) {
+        assertThat(writer.receiveSummary()).isEqualTo("+OK");
+      }
     }
   }
 
