@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
@@ -93,17 +94,22 @@ final class MemoryLimitTest {
   }
 
   @Test
-  void tlsClientsMayPipelineMoreThanTheDirectMemoryInBothDirections() throws Exception {
+  void tlsClientsMayPipelineMoreThanTheDirectMemory() throws Exception {
     TestAuthority authority = TestAuthority.loopback(directory, "tls");
     SSLSocketFactory sockets = authority.context(authority).getSocketFactory();
     int port = Ports.free(1).get(0);
     String certificate = authority.certificateFile().toString();
     String value = "x".repeat(20_000);
+    Phaser connected = new Phaser(150);
     Callable<Void> pipelines =
         () -> {
           try (RespClient client = new RespClient(sockets.createSocket("127.0.0.1", port))) {
+            try {
+              pipeline(client, 1, "PONG", "PING");
+            } finally {
+              connected.arriveAndAwaitAdvance();
+            }
             pipeline(client, 50, "OK", "SET", "key", value);
-            pipeline(client, 50, value, "GET", "key");
           }
           return null;
         };
@@ -117,9 +123,33 @@ final class MemoryLimitTest {
             certificate,
             "--tls-key-file",
             authority.keyFile().toString())) {
-      runAtOnce(100, pipelines);
+      runAtOnce(150, pipelines);
 
       assertThat(server.output()).doesNotContain("OutOfMemoryError");
+    }
+  }
+
+  @Test
+  void pipelinesWaitForClientsThatLeaveMoreUnreadThanTheDirectMemory() throws IOException {
+    String value = "x".repeat(20_000);
+    List<RespClient> readers = new ArrayList<>();
+    try (ServerProcess server = startIn256Megabytes()) {
+      for (int i = 0; i < 20; i++) {
+        RespClient reader = new RespClient(server.port, GroupWorkload.WAIT_MILLIS);
+        readers.add(reader);
+        reader.call("SET", "key", value);
+        for (int n = 0; n < 500; n++) {
+          reader.send("GET", "key");
+        }
+      }
+
+      for (RespClient reader : readers) {
+        for (int n = 0; n < 500; n++) {
+          assertThat(RespClient.text(reader.receive(GroupWorkload.WAIT_MILLIS))).isEqualTo(value);
+        }
+      }
+    } finally {
+      readers.forEach(RespClient::close);
     }
   }
 
