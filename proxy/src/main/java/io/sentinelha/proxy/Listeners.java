@@ -15,6 +15,7 @@ import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.net.BindAddress;
 import io.sentinelha.resp.net.EventLoops;
+import io.sentinelha.resp.net.IncomingTls;
 import io.sentinelha.resp.net.TcpListeners;
 import io.sentinelha.resp.net.UnixListener;
 import io.sentinelha.resp.server.ListenException;
@@ -154,7 +155,7 @@ final class Listeners {
       resources.keepAlive(client.config()::setOption);
     }
     if (tls) {
-      client.pipeline().addLast(config.tls.context().newHandler(client.alloc()));
+      client.pipeline().addLast(IncomingTls.handler(config.tls.context(), client));
     }
     SessionGroup group = Objects.requireNonNull(service.groups.get(client.eventLoop()));
     client.pipeline().addLast(new ProxiedClient(group, client, toReplicas));

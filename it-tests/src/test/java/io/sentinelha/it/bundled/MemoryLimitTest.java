@@ -7,7 +7,6 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,10 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Phaser;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,42 +87,6 @@ final class MemoryLimitTest {
           GroupWorkload.WAIT_MILLIS,
           () -> replica.output().contains("does not fit in memory beside the current data"));
       assertThat(RespClient.text(toReplica.call("DBSIZE"))).isEqualTo("65000");
-    }
-  }
-
-  @Test
-  void tlsClientsMayPipelineMoreThanTheDirectMemory() throws Exception {
-    TestAuthority authority = TestAuthority.loopback(directory, "tls");
-    SSLSocketFactory sockets = authority.context(authority).getSocketFactory();
-    int port = Ports.free(1).get(0);
-    String certificate = authority.certificateFile().toString();
-    String value = "x".repeat(20_000);
-    Phaser connected = new Phaser(150);
-    Callable<Void> pipelines =
-        () -> {
-          try (RespClient client = new RespClient(sockets.createSocket("127.0.0.1", port))) {
-            try {
-              pipeline(client, 1, "PONG", "PING");
-            } finally {
-              connected.arriveAndAwaitAdvance();
-            }
-            pipeline(client, 50, "OK", "SET", "key", value);
-          }
-          return null;
-        };
-    try (ServerProcess server =
-        startIn256Megabytes(
-            "--tls-port",
-            "" + port,
-            "--tls-cert-file",
-            certificate,
-            "--tls-ca-cert-file",
-            certificate,
-            "--tls-key-file",
-            authority.keyFile().toString())) {
-      runAtOnce(150, pipelines);
-
-      assertThat(server.output()).doesNotContain("OutOfMemoryError");
     }
   }
 

@@ -183,8 +183,7 @@ public final class NetServer {
               protected void initChannel(Channel channel) {
                 keepAlive(channel);
                 if (tls) {
-                  SslHandler handler = settings.tls.context().newHandler(channel.alloc());
-                  channel.pipeline().addLast(TlsRecordBuffer.usedBy(handler));
+                  channel.pipeline().addLast(IncomingTls.handler(settings.tls.context(), channel));
                 }
                 channel.pipeline().addLast(new ClientConnection(NetServer.this, channel));
               }

@@ -1,0 +1,39 @@
+package io.sentinelha.resp.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+
+/** Creates the TLS handler of a client's connection, for a port that may have thousands. */
+public final class IncomingTls {
+
+  private IncomingTls() {}
+
+  /**
+   * As in Redis, a handshake has no timeout of its own; {@code timeout} and {@code maxclients}
+   * apply. When all clients reconnect after a failover, the last may wait longer than Netty's 10 s.
+   */
+  public static SslHandler handler(SslContext context, Channel channel) {
+    SslHandler handler = context.newHandler(channel.alloc());
+    handler.setHandshakeTimeoutMillis(0);
+    handler.setCumulator(IncomingTls::cumulate);
+    return handler;
+  }
+
+  /**
+   * Keeps an incomplete record on the heap, in no more space than one read beyond it. Netty's own
+   * buffer grows to 512 kB of direct memory for every connection that sends steadily.
+   */
+  private static ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf rest, ByteBuf received) {
+    try {
+      byte[] both = new byte[rest.readableBytes() + received.readableBytes()];
+      return Unpooled.wrappedBuffer(both).clear().writeBytes(rest).writeBytes(received);
+    } finally {
+      rest.release();
+      received.release();
+    }
+  }
+}
