@@ -82,12 +82,15 @@ final class ManualMasterChange {
         : "link " + replica.get("master-link-status");
   }
 
-  /** Returns true if the old master is marked as down but replies, for example with NOAUTH. */
   boolean oldMasterRejectsSupervisors() {
-    long silence = Long.parseLong(former.getOrDefault("last-ping-reply", "0"));
-    long unserved = Long.parseLong(former.getOrDefault("last-ok-ping-reply", "0"));
-    return former.getOrDefault("flags", "").contains("s_down")
-        && silence < Math.min(unserved, LinkView.LATELY_MILLIS);
+    return isRefusing(former);
+  }
+
+  /** Whether a node answers pings with an error such as NOAUTH, even if it is not down yet. */
+  static boolean isRefusing(Map<String, String> node) {
+    long silence = Long.parseLong(node.getOrDefault("last-ping-reply", "0"));
+    long unserved = Long.parseLong(node.getOrDefault("last-ok-ping-reply", "0"));
+    return silence < Math.min(unserved, LinkView.LATELY_MILLIS);
   }
 
   private String forecast() {

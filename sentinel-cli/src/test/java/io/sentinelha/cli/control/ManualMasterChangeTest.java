@@ -19,4 +19,20 @@ final class ManualMasterChangeTest {
     assertThat(ManualMasterChange.state(Map.of("flags", flags, "master-link-status", "ok")))
         .isEqualTo(shown);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "master, 40, 40, false",
+    "'master,disconnected', 40, 900, true",
+    "'s_down,master,disconnected', 40, 9000, true",
+    "'s_down,master,disconnected', 5000, 9000, false"
+  })
+  void aMasterRefusesFromItsFirstErrorUntilItIsSilent(
+      String flags, String sinceReply, String sinceValidReply, boolean isRefusing) {
+    Map<String, String> master =
+        Map.of(
+            "flags", flags, "last-ping-reply", sinceReply, "last-ok-ping-reply", sinceValidReply);
+
+    assertThat(ManualMasterChange.isRefusing(master)).isEqualTo(isRefusing);
+  }
 }
