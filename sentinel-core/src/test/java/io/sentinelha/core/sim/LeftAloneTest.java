@@ -58,6 +58,27 @@ final class LeftAloneTest extends StockScenario {
   }
 
   @Test
+  void aSupervisorThatMissedThePromotionOfAnEmptyReplicaSparesTheOnlyCopy() {
+    SimulatedDataServer successor = cacheThatRestartedEmpty(SETTINGS);
+    SimulatedDataServer former = world.data(1);
+    world.run(DELAY_MILLIS / 2);
+    world.isolate(world.supervisor(1));
+    world.runUntil("it is promoted", successor::isMaster, DELAY_MILLIS);
+    world.run(120_000); // The successor has more keys by now.
+    // It reads the successor's INFO before it hears of the failover.
+    world.network.heal();
+    world.supervisors().stream().skip(1).forEach(SimulatedHost::pause);
+    world.run(3_000);
+    world.supervisors().stream().skip(1).forEach(SimulatedHost::resume);
+    awaitMaster(successor, 10_000);
+
+    former.restart();
+    world.run(30_000);
+
+    assertThat(former.data().contains(1)).isTrue();
+  }
+
+  @Test
   void aReplicaThatHangsIsNotSentToAnEmptyMasterBeforeItsDataIsKnown() {
     SimulatedDataServer master = start(2, SETTINGS);
     SimulatedDataServer hanging = world.data(2);

@@ -116,6 +116,15 @@ public final class DataNode {
     return (holdsOnlyCopy && !other.holdsOnlyCopy) || wasPromotedEmpty || isReplacedByUnrelated;
   }
 
+  /**
+   * As {@link #holdsOnlyCopyFor}, when the other node becomes the master. The keys that it has
+   * taken since its promotion do not count, because news of a failover may come late.
+   */
+  boolean holdsOnlyCopyAfterSwitchTo(DataNode next) {
+    return holdsOnlyCopyFor(next)
+        || (next.data().wasEmptied() && data().hasKeys() && !data().sharesIdWith(next.data()));
+  }
+
   /** Whether it has keys that the other node, which started empty, has never received. */
   public boolean hasKeysUnlike(DataNode other) {
     return DataOrder.of(other.data(), data()) == DataOrder.EMPTY;

@@ -290,7 +290,7 @@ public final class Topology {
     DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY, ctx.newLink()));
     nodes().stream()
         .filter(node -> node != next)
-        .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyFor(next));
+        .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyAfterSwitchTo(next));
     next.holdsOnlyCopy = false;
     master = next;
     group.master = to;
