@@ -93,6 +93,15 @@ public final class Dataset {
     return stream;
   }
 
+  /** Whether INFO shows a replication ID that both have. */
+  public boolean sharesIdWith(Dataset other) {
+    return other.hasId(stream) || (!previous.equals(NO_STREAM) && other.hasId(previous));
+  }
+
+  private boolean hasId(String id) {
+    return stream.equals(id) || previous.equals(id);
+  }
+
   History history() {
     return new History(stream, previous, offset(), forkedAt);
   }

@@ -50,7 +50,9 @@ public final class LeftAloneNodes implements SimulationObserver {
     if (notice.event().equals("+selected-slave")) {
       Optional<SimulatedDataServer> chosen = world.server(EventPayloads.node(notice));
       chosen.ifPresent(formerMasters::add);
-      chosen.filter(LeftAloneNodes::looksUnrelated).ifPresent(promotedAsUnrelated::add);
+      SimulatedDataServer master =
+          world.server(who.addressOf(EventPayloads.group(notice)).orElseThrow()).orElseThrow();
+      chosen.filter(node -> looksUnrelated(node, master)).ifPresent(promotedAsUnrelated::add);
     } else if (notice.event().equals("+reboot")) {
       world
           .server(EventPayloads.node(notice))
@@ -83,7 +85,10 @@ public final class LeftAloneNodes implements SimulationObserver {
     SimulatedDataServer master = world.server(group.address()).orElseThrow();
     for (Endpoint address : group.leftAlone().keySet()) {
       SimulatedDataServer node = world.server(address).orElseThrow();
-      boolean looksUnrelated = looksUnrelated(node) || promotedAsUnrelated.contains(master);
+      boolean looksUnrelated =
+          looksUnrelated(node, master)
+              || promotedAsUnrelated.contains(node)
+              || promotedAsUnrelated.contains(master);
       if (master.isMaster()
           && node != master
           && (looksUnrelated || !writesOf(node).intersects(writesOf(master)))) {
@@ -92,9 +97,9 @@ public final class LeftAloneNodes implements SimulationObserver {
     }
   }
 
-  /** A promotion by hand and a restart replace both replication IDs, so INFO cannot tell. */
-  private static boolean looksUnrelated(SimulatedDataServer node) {
-    return node.isPromotedByHand() && node.wasRestarted();
+  /** A promotion by hand and restarts can replace every common ID, so that INFO cannot tell. */
+  private static boolean looksUnrelated(SimulatedDataServer node, SimulatedDataServer master) {
+    return node.isPromotedByHand() && !node.data().sharesIdWith(master.data());
   }
 
   private static BitSet writesOf(SimulatedDataServer node) {

@@ -217,13 +217,14 @@ public final class LossWindowChecker implements SimulationObserver {
 
     /** Whether the master, which may still come back, has what the chosen one was copying. */
     private boolean isAheadOfItsFullSync() {
-      long awaited =
-          group.forced() && group.node().isDown() ? 0 : settings.maxFailoverDelayMillis();
       NodeView node = group.node();
+      boolean isOverridden = group.forced() && (node.isDown() || !node.link().connected());
+      long downFor =
+          node.isDown() ? age(Math.min(node.downSince(), node.link().lastValidReply())) : -1;
       return group.eligibilityOf(view(chosen)).inFullSync()
           && !master.hasEverLostData()
-          && (!node.isDown()
-              || age(Math.min(node.downSince(), node.link().lastValidReply())) < awaited);
+          && !isOverridden
+          && downFor < settings.maxFailoverDelayMillis();
     }
 
     private boolean wasBetterCandidate(SimulatedDataServer other) {
