@@ -20,6 +20,11 @@ abstract class ConfigDraft {
   /** Applies a line whose number of arguments has been checked. */
   abstract void set(Directive directive, DirectiveArguments args) throws InvalidValueException;
 
+  /** Forgets the line of a directive that has at most one. */
+  void reset(Directive directive) throws InvalidValueException {
+    apply(directive, DirectiveArguments.ofText(List.of(directive.defaultValue())));
+  }
+
   /** Forgets all lines of a directive that may have several. */
   abstract void clear(Directive directive);
 

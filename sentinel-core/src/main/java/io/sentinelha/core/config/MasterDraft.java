@@ -142,6 +142,16 @@ final class MasterDraft extends ConfigDraft {
   }
 
   @Override
+  void reset(Directive directive) throws InvalidValueException {
+    switch (directive.name()) { // No line can state the defaults of these.
+      case "max-failover-delay" -> settings = settings.withDefaultMaxFailoverDelay();
+      case "notification-script" -> settings = settings.withNotificationScript("");
+      case "client-reconfig-script" -> settings = settings.withReconfigScript("");
+      default -> super.reset(directive);
+    }
+  }
+
+  @Override
   void clear(Directive directive) {
     switch (directive.name()) {
       case "failover-pause" -> pause = Optional.empty();

@@ -163,7 +163,7 @@ final class StateFileOverlay {
     if (directive.shape() == Shape.MANY) {
       draft.clear(directive);
     } else if (lines.isEmpty()) {
-      draft.apply(directive, DirectiveArguments.ofText(List.of("")));
+      draft.reset(directive);
     }
     for (List<String> line : lines) {
       draft.apply(directive, DirectiveArguments.ofText(line));

@@ -281,6 +281,10 @@ public record PrimarySettings(
     return copy(c -> c.maxFailoverDelay = OptionalLong.of(value));
   }
 
+  public PrimarySettings withDefaultMaxFailoverDelay() {
+    return copy(c -> c.maxFailoverDelay = OptionalLong.empty());
+  }
+
   public PrimarySettings withGuard(Guard value) {
     return copy(c -> c.guard = value);
   }

@@ -2,11 +2,14 @@ package io.sentinelha.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.testkit.Slow;
@@ -15,7 +18,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +133,50 @@ class RuntimeChangesAreSavedTest {
     assertThat(read.identity().zone()).isEqualTo("a");
     assertThat(read.primaries().get(0).settings().zones().options().values())
         .containsExactly("require", "[::1]:1=a,db:2=b", "db:2", "b", "5000");
+  }
+
+  @Test
+  void everyOptionOfAReadOnlyFileCanReturnToItsDefault() throws ConfigException {
+    String lines =
+        Directives.of(Directive.Scope.PRIMARY).stream()
+            .filter(directive -> directive.shape() == Directive.Shape.UNLESS_DEFAULT)
+            .map(
+                directive ->
+                    "sentinel %s orders %s\n".formatted(directive.name(), other(directive)))
+            .collect(Collectors.joining());
+    ConfigDirectory home =
+        new ConfigDirectory(folder)
+            .with(ConfigDirectory.MAIN, ConfigDirectory.ORDERS + lines)
+            .with("state/none", "");
+    ConfigSource source = home.source().withStateDirectory(Path.of("state"));
+    ConfigFile file =
+        ConfigFile.open(source, () -> ConfigDirectory.ID, new FailingFileOps(() -> {}).unsynced());
+    DurableState state = file.config().state();
+    SupervisorEngine engine = new SupervisorEngine(state, 0, new SplittableRandom(1), 0);
+
+    feed(engine, new Event.Remove(1, "orders"), file, state);
+    feed(engine, new Event.Monitor(2, "orders", ELSEWHERE, 1), file, state);
+
+    DurableState read = SentinelConfig.read(source, () -> ConfigDirectory.ID).state();
+    assertThat(read.primaries().get(0).settings()).isEqualTo(PrimarySettings.defaults(1));
+  }
+
+  /** A valid value that is not the default. */
+  private static String other(Directive directive) {
+    String syntax = directive.arguments();
+    if (syntax.contains("|")) {
+      return Stream.of(syntax.replaceAll("[<>]", "").split("\\|", -1))
+          .filter(choice -> !choice.equals(directive.defaultValue()))
+          .findFirst()
+          .orElseThrow();
+    }
+    return switch (syntax) {
+      case "<ms>" -> "20000";
+      case "<path>" -> "/bin/sh";
+      case "<host:port>" -> "10.0.0.2:1";
+      case "<host:port=zone,...>" -> "10.0.0.2:1=a";
+      default -> "2";
+    };
   }
 
   private static DurableState feed(
