@@ -24,6 +24,7 @@ public abstract class SimulatedSentinel extends SimulatedHost {
   // The local clock.
   private long clockFrom;
   private boolean wasClockSetBack;
+  private long clockBeforeJumps;
   private long clockBase;
   private int clockDrift;
 
@@ -84,9 +85,15 @@ public abstract class SimulatedSentinel extends SimulatedHost {
   /** Steps the clock. After a backward step, a monotonic reader sees it stand still. */
   public final void jumpClock(long millis) {
     world.journal.note(this, "clock jumps by " + millis + " ms");
+    clockBeforeJumps = monotonicNow();
     clockBase = localNow() + millis;
     clockFrom = world.scheduler.now();
     wasClockSetBack |= millis < 0;
+  }
+
+  /** The time of a reader that never goes back, such as the engine. */
+  public final long monotonicNow() {
+    return Math.max(clockBeforeJumps, localNow());
   }
 
   public final boolean wasClockSetBack() {

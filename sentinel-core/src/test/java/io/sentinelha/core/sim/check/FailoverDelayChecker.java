@@ -41,7 +41,7 @@ public final class FailoverDelayChecker implements SimulationObserver {
           world.server(EventPayloads.node(notice)).orElseThrow());
     } else if (notice.event().equals("+failover-held-back")) {
       PrimaryView held = supervisor.master(EventPayloads.group(notice));
-      long deadline = supervisor.localNow() + held.settings().maxFailoverDelayMillis();
+      long deadline = supervisor.monotonicNow() + held.settings().maxFailoverDelayMillis();
       int process = supervisor.incarnation();
       world.scheduler.in(
           held.settings().maxFailoverDelayMillis() + SLACK_MILLIS,
