@@ -96,11 +96,6 @@ final class ServerCommand implements Callable<Integer> {
     }
     if (bytes >= MemoryShares.MIN_LIMIT_BYTES) {
       MemoryShares.lowerProcessLimit(bytes);
-    } else if (bytes > 0) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED,
-          "*** The configuration cannot be used ***\nmemory-limit must be 0 or at least 250mb."
-              + " To limit only the data, set maxmemory");
     }
   }
 

@@ -306,6 +306,14 @@ final class CheckConfigTest {
   }
 
   @Test
+  void aMemoryLimitThatTheServerWouldRefuseIsAnError() throws Exception {
+    assertThat(check("node", "memory-limit 250mb\n", "--type", "server").status()).isZero();
+    CliResult low = check("node", "memory-limit 200mb\n", "--type", "server");
+    assertThat(low.status()).isEqualTo(1);
+    assertThat(low.toString()).contains("at least 250mb");
+  }
+
+  @Test
   void tlsReplicationWithOnlyAPlainPortCannotReachAQuorum() throws Exception {
     String text = "tls-replication yes\nsentinel monitor m 127.0.0.1 6379 ";
     CliResult group = check("s.conf", text + 2, "--elsewhere");
