@@ -437,7 +437,6 @@ public final class DataNode {
     roleRetry.reset();
     restartTracker.reset();
     scheduleInfo();
-    hello.sendNow();
   }
 
   /** Archives everything but the INFO text, on which no decision depends. */

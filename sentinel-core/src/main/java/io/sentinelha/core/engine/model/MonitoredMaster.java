@@ -456,6 +456,7 @@ public final class MonitoredMaster extends Schedulable {
     scheduleSave();
   }
 
+  /** Hellos follow the save. One sent now would name the former master, and delay the next. */
   private void resetFailureState() {
     nodes().forEach(n -> n.clearTasks(ctx.now));
     peerStates.values().forEach(PeerState::masterMoved);

@@ -170,6 +170,5 @@ public final class PeerState {
     reportedAt = EngineTime.NEVER;
     queriedAt = EngineTime.NEVER;
     queryIsStale = queryInFlight;
-    hello.sendNow();
   }
 }

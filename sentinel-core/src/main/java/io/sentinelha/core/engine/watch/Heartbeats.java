@@ -57,6 +57,12 @@ public final class Heartbeats {
     long downAfter = settings.downAfterMillis();
     Optional<HelloWriter> hello = HelloWriter.of(ctx, master);
     boolean isQuiet = !deadline.due(ctx.now, master.quietUntil);
+    // The peers go first: a paused master's clients wait until all of them know the new one.
+    for (PeerState peerState : master.peerStates()) {
+      if (!isQuiet || peerState.peer.isSentinelHa) {
+        hello.ifPresent(h -> sendHello(master, peerState, h, deadline));
+      }
+    }
     for (DataNode node : master.nodes()) {
       int count = node == master.node() ? ctx.throttle.monitored() : nodes.count();
       long pingPeriod = PollIntervals.ping(ctx, downAfter, count);
@@ -81,11 +87,6 @@ public final class Heartbeats {
         hello.ifPresent(h -> sendHello(master, node, h, pingPeriod, deadline));
       }
       node.link.ping(ctx, pingPeriod, 1, deadline);
-    }
-    for (PeerState peerState : master.peerStates()) {
-      if (!isQuiet || peerState.peer.isSentinelHa) {
-        hello.ifPresent(h -> sendHello(master, peerState, h, deadline));
-      }
     }
   }
 

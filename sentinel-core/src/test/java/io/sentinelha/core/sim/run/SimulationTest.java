@@ -44,12 +44,12 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, a8dd383badd9c8f1",
-    "2, 8680c08fda511154",
-    "3, 550ee49c4848d6e8",
-    "4, 44ee2a8357b1b294",
+    "1, 06f29c66ed248a99",
+    "2, bb2bbb2b47c4b3dc",
+    "3, 04d15b89d72cbdf3",
+    "4, e07ac4795df53375",
     "5, 8f003dff2ba2da92",
-    "6, 006c3dec6237a6a1"
+    "6, 467521225ed80818"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);
