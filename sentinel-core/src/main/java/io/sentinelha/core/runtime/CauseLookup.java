@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.history.FailoverHistory;
 import java.util.HashSet;
 import java.util.List;
@@ -51,13 +52,18 @@ final class CauseLookup implements AutoCloseable {
       thread.execute(
           () -> {
             if (wanted.add(account.id())) {
-              ask(account, ROUNDS);
+              // Not yet: the leader may hold the clients' writes until the peers have replied.
+              askAfter(Timings.PROPAGATION, account, ROUNDS);
             }
           });
     }
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // It ends with its thread.
+  private void askAfter(long millis, Account account, int roundsLeft) {
+    thread.schedule(() -> ask(account, roundsLeft), millis, TimeUnit.MILLISECONDS);
+  }
+
   private void ask(Account account, int roundsLeft) {
     if (roundsLeft == 0 || !wanted.contains(account.id())) {
       wanted.remove(account.id());
@@ -67,7 +73,7 @@ final class CauseLookup implements AutoCloseable {
     for (Endpoint peer : peers(account.primary())) {
       probe.send(peer, request, reply -> thread.execute(() -> answered(account.id(), reply)));
     }
-    thread.schedule(() -> ask(account, roundsLeft - 1), ROUND_MILLIS, TimeUnit.MILLISECONDS);
+    askAfter(ROUND_MILLIS, account, roundsLeft - 1);
   }
 
   /** A Redis Sentinel among them answers with an error, which is ignored. */
