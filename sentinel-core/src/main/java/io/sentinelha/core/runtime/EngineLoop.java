@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The engine thread: takes the events that other threads post, and carries out the effects in
- * order. It publishes a view for readers before each announcement or reply, on request, and
- * otherwise every 100 ms, or less often with many masters.
+ * order, but starts saves first. It publishes a view for readers before each announcement or reply,
+ * on request, and otherwise every 100 ms, or less often with many masters.
  */
 final class EngineLoop {
 
@@ -229,6 +229,11 @@ final class EngineLoop {
   }
 
   private void perform() {
+    if (!held.contains(Effect.Exit.SIMULATED_CRASH)) {
+      // The disk works while the view is built and the events are logged.
+      held.stream().filter(Effect.Save.class::isInstance).forEach(performer);
+      held.removeIf(Effect.Save.class::isInstance);
+    }
     if (held.stream().anyMatch(EngineLoop::isDecision)) {
       publish(); // A client that reacts to the effect must see the new state.
     }
