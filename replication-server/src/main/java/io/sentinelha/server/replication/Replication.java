@@ -186,7 +186,7 @@ public final class Replication implements CommandFamily {
 
   /** Closes the link to the master and cancels full syncs, at shutdown. */
   public void close() {
-    upstream().close();
+    upstream().links().close();
   }
 
   /**
@@ -195,7 +195,7 @@ public final class Replication implements CommandFamily {
    * @param helper a thread dedicated to loading the master's RDB
    */
   public void setDialer(ReplicationDialer dialer, Executor helper) {
-    upstream().setDialer(dialer, helper);
+    upstream().links().setDialer(dialer, helper);
   }
 
   private RoleManager upstream() {

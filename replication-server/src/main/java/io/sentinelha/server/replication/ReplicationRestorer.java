@@ -53,7 +53,7 @@ final class ReplicationRestorer implements LoadListener {
       return null;
     }
     boolean isReplica = parts.engine().isReplica();
-    int database = isReplica ? upstream.database() : parts.masterStream().database();
+    int database = isReplica ? upstream.links().database() : parts.masterStream().database();
     ReplicationHistory history = parts.history();
     return new SavedReplicationPosition(
         history.id(), history.offset(), Math.max(0, database), history.offset());

@@ -75,7 +75,7 @@ final class SyncCommands {
       }
       if (args.is(i, "GETACK")) {
         if (call.client().attachment(LinkRole.class) == LinkRole.MASTER) {
-          upstream.acknowledge();
+          upstream.links().acknowledge();
         }
         return;
       }
@@ -234,7 +234,7 @@ final class SyncCommands {
     }
     if (announcement(call.client()).fencedIn != 0) {
       checkFetch(call);
-    } else if (engine.isReplica() && !upstream.isLinkUp()) {
+    } else if (engine.isReplica() && !upstream.links().isLinkUp()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
     claims.onReplicaSync(nameOf(call));

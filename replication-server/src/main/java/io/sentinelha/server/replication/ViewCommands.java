@@ -48,7 +48,7 @@ final class ViewCommands {
     if (!after.equals(before)) {
       require(participant.save(after));
       // A catch-up confirms no write, and may take longer than a term.
-      upstream.closeMasterLink();
+      upstream.links().closeMasterLink();
       parts.replicas().disconnectUnlessFetching();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }

@@ -6,6 +6,7 @@ import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.master.ConnectedReplica;
 import io.sentinelha.server.replication.master.ConnectedReplicas;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,9 @@ public final class CoordinatedFailover {
   private enum State {
     NONE("no-failover"),
     WAITING("waiting-for-sync"),
-    RUNNING("failover-in-progress");
+    RUNNING("failover-in-progress"),
+    /** This server is the target's replica, and its handshake must promote the target. */
+    HANDING_OVER("failover-in-progress");
 
     private final String infoName;
 
@@ -33,14 +36,12 @@ public final class CoordinatedFailover {
     }
   }
 
-  private record Target(String host, int port) {}
-
   private final DataEngine engine;
   private final ReplicationHistory history;
   private final ConnectedReplicas replicas;
   private final RoleManager upstream;
   private State state = State.NONE;
-  private @Nullable Target target;
+  private @Nullable Master target;
   private long endMillis = NEVER;
   private boolean force;
 
@@ -64,6 +65,14 @@ public final class CoordinatedFailover {
     return state != State.NONE;
   }
 
+  boolean isHandingOver() {
+    return state == State.HANDING_OVER;
+  }
+
+  private boolean isRunning() {
+    return state == State.RUNNING || isHandingOver();
+  }
+
   /** FAILOVER [TO host port [FORCE]] [ABORT] [TIMEOUT ms]. */
   public void failover(DataCall call) {
     Args args = call.args();
@@ -77,7 +86,7 @@ public final class CoordinatedFailover {
     }
     long timeout = 0;
     boolean forced = false;
-    Target wanted = null;
+    Master wanted = null;
     for (int i = 1; i < args.count(); i++) {
       if (args.is(i, "TIMEOUT") && i + 1 < args.count() && timeout == 0) {
         timeout = args.number(++i);
@@ -85,7 +94,7 @@ public final class CoordinatedFailover {
           throw CommandError.of("ERR FAILOVER timeout must be greater than 0");
         }
       } else if (args.is(i, "TO") && i + 2 < args.count() && wanted == null) {
-        wanted = new Target(args.text(i + 1), port(args.number(i + 2)));
+        wanted = new Master(args.text(i + 1), port(args.number(i + 2)));
         i += 2;
       } else if (args.is(i, "FORCE") && !forced) {
         forced = true;
@@ -107,7 +116,7 @@ public final class CoordinatedFailover {
     return (int) Math.max(0, Math.min(number, 65_536));
   }
 
-  private void check(@Nullable Target wanted, boolean forced, long timeout) {
+  private void check(@Nullable Master wanted, boolean forced, long timeout) {
     if (state != State.NONE) {
       throw CommandError.of("ERR FAILOVER already in progress.");
     }
@@ -133,13 +142,13 @@ public final class CoordinatedFailover {
     }
   }
 
-  private Optional<ConnectedReplica> find(Target wanted) {
+  private Optional<ConnectedReplica> find(Master wanted) {
     return replicas.all().stream()
         .filter(each -> each.ip().equals(wanted.host()) && each.port() == wanted.port())
         .findFirst();
   }
 
-  private static String name(Target which) {
+  private static String name(Master which) {
     return which.host() + ":" + which.port();
   }
 
@@ -148,7 +157,7 @@ public final class CoordinatedFailover {
     if (state != State.WAITING) {
       return;
     }
-    Target wanted = target;
+    Master wanted = target;
     if (endMillis != NEVER && engine.now() >= endMillis) {
       if (force && wanted != null) {
         log.warn("Failover to {} time out exceeded, failing over.", name(wanted));
@@ -161,7 +170,7 @@ public final class CoordinatedFailover {
     for (ConnectedReplica replica : replicas.all()) {
       boolean isTarget = wanted == null || find(wanted).filter(replica::equals).isPresent();
       if (isTarget && replica.isOnline() && replica.acknowledged() == history.offset()) {
-        Target found = new Target(replica.ip(), replica.port());
+        Master found = new Master(replica.ip(), replica.port());
         target = found;
         log.info("Failover target {} is synced, failing over.", name(found));
         run(found);
@@ -170,35 +179,43 @@ public final class CoordinatedFailover {
     }
   }
 
-  private void run(Target to) {
+  private void run(Master to) {
     state = State.RUNNING;
     // Defer the role change: the caller may be processing this replica's ACK.
     engine.scheduler().after(0, () -> replicateFrom(to));
   }
 
-  private void replicateFrom(Target to) {
-    if (state == State.RUNNING) {
-      upstream.failOverTo(to.host(), to.port());
+  private void replicateFrom(Master to) {
+    if (isRunning()) {
+      upstream.replicateFrom(to, false);
+      state = State.HANDING_OVER;
+    }
+  }
+
+  /** This server is a master again, so no later handshake may promote its peer. */
+  void onPromotion() {
+    if (isHandingOver()) {
+      state = State.RUNNING;
     }
   }
 
   /** The target has become the master. */
   void succeeded() {
-    if (state != State.NONE) {
+    if (isHandingOver()) {
       clear();
     }
   }
 
   /** The target has refused, so this server becomes the master again and resumes writes. */
   void failed(String why) {
-    if (state != State.NONE) {
+    if (isHandingOver()) {
       abort(why);
     }
   }
 
   private void abort(String why) {
     log.warn("Aborting failover: {}. This server takes writes again", why);
-    boolean following = state == State.RUNNING && engine.isReplica();
+    boolean following = isRunning() && engine.isReplica();
     clear();
     if (following) {
       upstream.promote();

@@ -3,7 +3,7 @@ package io.sentinelha.server.replication.replica;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.master.ReplicationContext;
-import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.wire.ReplicationDialer;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Remembers a replicated command that this replica could not execute. The data lacks its effect
  * until the next full sync, and INFO reports that so that supervisors can take it into account.
  */
-public final class MissedCommandTracker {
+final class MissedCommandTracker {
 
   private static final Logger log = LoggerFactory.getLogger(MissedCommandTracker.class);
   private static final Bytes EVENT = Bytes.of("+refused-master-command".getBytes(UTF_8));
@@ -34,7 +34,7 @@ public final class MissedCommandTracker {
    * Whether the command may be partly applied. The data then does not match the offset, so no
    * partial resync may start from it.
    */
-  public boolean isPartlyApplied() {
+  boolean isPartlyApplied() {
     FailedMasterCommand now = missed;
     return now != null && now.isPartlyApplied();
   }

@@ -3,6 +3,7 @@ package io.sentinelha.server.replication.replica;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.replication.master.ReplicationContext;
+import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +19,7 @@ final class PsyncState {
 
   private final ReplicationContext parts;
   private final DataEngine engine;
+  private final MissedCommandTracker missedCommand;
   private boolean canResume;
 
   /** Whether the offset is only an estimate, as after loading a truncated AOF. */
@@ -29,6 +31,7 @@ final class PsyncState {
   PsyncState(ReplicationContext parts) {
     this.parts = parts;
     this.engine = parts.engine();
+    this.missedCommand = new MissedCommandTracker(engine);
   }
 
   /** Whether a partial resync may be requested. */
@@ -41,8 +44,13 @@ final class PsyncState {
     return canResume ? parts.history().id() : "?";
   }
 
-  boolean isEstimated() {
-    return isEstimated;
+  /** Whether the data is exactly that of the replication ID and offset. */
+  boolean isExact() {
+    return !isEstimated && !missedCommand.isPartlyApplied();
+  }
+
+  MissedCommandTracker missedCommand() {
+    return missedCommand;
   }
 
   int database() {
@@ -57,8 +65,14 @@ final class PsyncState {
     database = Math.min(position.database(), engine.databases().size() - 1);
   }
 
+  /** Adopts the position of the snapshot that has replaced the data. */
+  void onFullSync(MasterLink from) {
+    begin(from.snapshotId(), from.snapshotOffset());
+    missedCommand.clear();
+  }
+
   /** Adopts a replication ID and offset, with an empty backlog. */
-  void begin(String id, long offset) {
+  private void begin(String id, long offset) {
     isEstimated = false;
     parts.stream().free();
     parts.history().adopt(id, offset);
@@ -97,22 +111,19 @@ final class PsyncState {
   }
 
   /** The command stream has ended. */
-  void onLinkDown(MasterLink from, boolean usable) {
+  void onLinkDown(MasterLink from, CloseReason loss) {
     database = from.database();
-    canResume = canResume && usable;
+    canResume = canResume && loss != CloseReason.UNUSABLE && loss != CloseReason.COMMAND_FAILED;
   }
 
-  /**
-   * Switches to a new replication ID on promotion.
-   *
-   * @param isExact whether the data matches the offset exactly, so that the old ID remains valid
-   *     for partial resyncs
-   */
-  void onPromotion(boolean isExact) {
+  /** Switches to a new replication ID. If the data is exact, the old ID remains valid for PSYNC. */
+  void onPromotion() {
+    boolean wasExact = isExact();
+    missedCommand.clear();
     canResume = false;
     isEstimated = false;
     ReplicationHistory history = parts.history();
-    if (!isExact) {
+    if (!wasExact) {
       history.renew(engine.newId());
       return;
     }

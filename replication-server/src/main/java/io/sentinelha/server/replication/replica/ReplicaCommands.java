@@ -12,7 +12,7 @@ import io.sentinelha.server.engine.DataCommandExecutor;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.replication.master.ReplicaDeclaration;
 import io.sentinelha.server.replication.master.ReplicationContext;
-import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import java.io.IOException;
 import java.util.List;
@@ -77,7 +77,7 @@ final class ReplicaCommands {
   private @Nullable CommandError mayRead(ServerClient client, Command command, Args args) {
     return parts.engine().isReplica()
             && !parts.settings().serveStale.value()
-            && !upstream.isLinkUp()
+            && !upstream.links().isLinkUp()
             && !fetches(client, command)
             && !DataCommandExecutor.has(client, command, CommandFlag.STALE)
         ? STALE
@@ -193,7 +193,7 @@ final class ReplicaCommands {
   /** REPLICATION UNFENCE epoch: resumes replication, unless a later epoch has fenced it since. */
   private void unfence(DataCall call) {
     long epoch = epochOf(call);
-    MasterLink link = upstream.link();
+    MasterLink link = upstream.links().link();
     if (upstream.unmanaged().isFenced()) {
       if (epoch < upstream.unmanaged().fencedIn()) {
         throw stale(epoch);
@@ -203,7 +203,7 @@ final class ReplicaCommands {
         && epoch >= parts.participant().state().promised().epoch()
         && (link == null || link.stage() == MasterLinkStage.HANDSHAKE)) {
       // The running handshake may have started before the master led its term.
-      upstream.reconnect();
+      upstream.links().reconnect();
     }
     call.reply().ok();
   }
@@ -263,7 +263,7 @@ final class ReplicaCommands {
     boolean promised =
         !history.isEmpty()
             && parts.participant().state().isWaitingIn(epoch)
-            && !upstream.isLinkUp();
+            && !upstream.links().isLinkUp();
     if (!promised && epoch < upstream.unmanaged().fencedIn()) {
       throw stale(epoch);
     }
@@ -271,11 +271,11 @@ final class ReplicaCommands {
         && (!upstream.unmanaged().isFenced() || epoch != upstream.unmanaged().fencedIn())) {
       throw CommandError.of("ERR this replica is not fenced in epoch " + epoch);
     }
-    String obstacle = upstream.fetch().refusalReason(epoch, promised);
+    String obstacle = upstream.links().fetch().refusalReason(epoch, promised);
     if (obstacle != null) {
       throw CommandError.of("ERR " + obstacle);
     }
-    upstream.fetch().begin(epoch, source, offset, promised ? history : "");
+    upstream.links().fetch().begin(epoch, source, offset, promised ? history : "");
     call.reply().ok();
   }
 

@@ -4,7 +4,7 @@ import io.sentinelha.quorum.view.Position;
 import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
-import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.wire.IncomingRdb;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +25,7 @@ public final class ReplicaFetch implements MasterLinkOwner {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicaFetch.class);
 
-  private final RoleManager upstream;
+  private final MasterLinkManager links;
   private final MasterConnector connector;
   private final ReplicationContext parts;
   private final PsyncState psyncState;
@@ -43,11 +43,11 @@ public final class ReplicaFetch implements MasterLinkOwner {
   private String failure = "";
 
   ReplicaFetch(
-      RoleManager upstream,
+      MasterLinkManager links,
       MasterConnector connector,
       ReplicationContext parts,
       PsyncState psyncState) {
-    this.upstream = upstream;
+    this.links = links;
     this.connector = connector;
     this.parts = parts;
     this.psyncState = psyncState;
@@ -58,7 +58,7 @@ public final class ReplicaFetch implements MasterLinkOwner {
     if (failedIn == asked) {
       return failure;
     }
-    return mayCopyAll || (psyncState.canResume() && upstream.isExact())
+    return mayCopyAll || (psyncState.canResume() && psyncState.isExact())
         ? null
         : "this replica does not know its exact replication offset";
   }
@@ -82,7 +82,7 @@ public final class ReplicaFetch implements MasterLinkOwner {
     epoch = asked;
     wanted = new Position(history, offset);
     if (link == null && !isDone()) {
-      upstream.closeMasterLink();
+      links.closeMasterLink();
       log.info("fetching offsets {} to {} from {}", parts.history().offset(), offset, source);
       wantedInSnapshot = wanted;
       link = connector.dial(from, this, false);
@@ -144,7 +144,7 @@ public final class ReplicaFetch implements MasterLinkOwner {
 
   @Override
   public FullSyncLoad load(IncomingRdb payload, FullSyncLoad.Listener listener) {
-    return upstream.load(payload, listener);
+    return links.load(payload, listener);
   }
 
   @Override
@@ -156,12 +156,12 @@ public final class ReplicaFetch implements MasterLinkOwner {
             && !new Position(from.snapshotId(), from.snapshotOffset()).covers(wantedInSnapshot);
     return unchecked
         ? "the source does not have the data that the leader named"
-        : upstream.install(from, load);
+        : links.install(from, load);
   }
 
   @Override
   public int resume(@Nullable String id) {
-    return upstream.resume(id);
+    return links.resume(id);
   }
 
   @Override
@@ -185,12 +185,11 @@ public final class ReplicaFetch implements MasterLinkOwner {
   public void onLinkClosed(MasterLink from, CloseReason loss, String why) {
     link = null;
     if (from.isUp()) {
-      psyncState.onLinkDown(
-          from, loss != CloseReason.UNUSABLE && loss != CloseReason.COMMAND_FAILED);
+      psyncState.onLinkDown(from, loss);
     }
     FailedMasterCommand refusal = from.refusal();
     if (refusal != null) {
-      upstream.missedCommand().onFailure(refusal, source);
+      psyncState.missedCommand().onFailure(refusal, source);
     }
     if (loss != CloseReason.CLOSED_LOCALLY && !isDone()) {
       failedIn = epoch;

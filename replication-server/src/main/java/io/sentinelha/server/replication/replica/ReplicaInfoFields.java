@@ -3,7 +3,7 @@ package io.sentinelha.server.replication.replica;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.replication.master.ReplicationContext;
-import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.wire.IncomingRdb;
 import java.util.Locale;
 
@@ -14,8 +14,8 @@ public final class ReplicaInfoFields {
 
   public static void write(RoleManager upstream, ReplicationContext parts, InfoText line) {
     Master master = upstream.master();
-    MasterLink link = upstream.link();
-    boolean isUp = upstream.isLinkUp();
+    MasterLink link = upstream.links().link();
+    boolean isUp = upstream.links().isLinkUp();
     long offset = parts.history().offset();
     long now = parts.engine().now();
     line.accept("master_host", master == null ? "" : master.host());
@@ -31,7 +31,7 @@ public final class ReplicaInfoFields {
       transfer(link, now, line);
     }
     if (!isUp) {
-      long since = upstream.downSinceMillis();
+      long since = upstream.links().downSinceMillis();
       line.accept("master_link_down_since_seconds", since == 0 ? -1 : (now - since) / 1000);
     }
     if (upstream.emptyMasterGuard().hasRefused()) {
@@ -77,8 +77,8 @@ public final class ReplicaInfoFields {
 
   public static void role(RoleManager upstream, ReplicationContext parts, DataCall call) {
     Master master = upstream.master();
-    MasterLink link = upstream.link();
-    boolean isUp = upstream.isLinkUp();
+    MasterLink link = upstream.links().link();
+    boolean isUp = upstream.links().isLinkUp();
     call.reply()
         .array(5)
         .bulk("slave")

@@ -4,23 +4,19 @@ import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
-import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.replication.master.ReplicationContext;
-import io.sentinelha.server.replication.replica.ReplicaOfSetting.Master;
-import io.sentinelha.server.replication.view.LosslessParticipant;
-import io.sentinelha.server.replication.wire.IncomingRdb;
-import io.sentinelha.server.replication.wire.ReplicationDialer;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting;
+import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import java.io.IOException;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages this server's role and its link to the master: connects and retries, applies full and
- * partial syncs, and performs promotion, demotion and fencing.
+ * Changes this server's role: promotion, demotion and fencing. The server is a replica exactly
+ * while {@link ReplicaOfSetting} holds an address. {@link MasterLinkManager} connects to it.
  */
-public final class RoleManager implements MasterLinkOwner {
+public final class RoleManager {
 
   private static final Logger log = LoggerFactory.getLogger(RoleManager.class);
   private static final String UNBLOCKED =
@@ -32,87 +28,35 @@ public final class RoleManager implements MasterLinkOwner {
   private final DataEngine engine;
   private final ReplicaOfSetting replicaOf = new ReplicaOfSetting();
   private final EmptyMasterGuard emptyMasterGuard;
-
-  private final MissedCommandTracker missedCommand;
   private final PsyncState psyncState;
   private final UnmanagedProtocol unmanaged;
-  private final MasterConnector connector;
-  private final ReplicaFetch fetch;
-  private final MasterReconnectBackoff retries;
-  private @Nullable Executor helper;
-  private @Nullable MasterLink link;
-
-  /** The failover protocol state of the current link; null unless it began with sync-replicas. */
-  private @Nullable ViewFollower follower;
-
-  /** Whether a FAILOVER is in progress, so that the handshake must promote the peer. */
-  private boolean handsOver;
-
-  private long lastSecondMillis;
-  private long downSinceMillis;
-
-  /** The offset last acknowledged on this link. */
-  private long acknowledged;
-
-  /** Whether the last acknowledgement was held back, because the files were not ready. */
-  private boolean owesAck;
+  private final MasterLinkManager links;
 
   public RoleManager(ReplicationContext parts) {
     this.parts = parts;
     this.engine = parts.engine();
     this.emptyMasterGuard = new EmptyMasterGuard(engine, parts.settings());
-
     this.psyncState = new PsyncState(parts);
-    this.missedCommand = new MissedCommandTracker(engine);
-    this.retries = new MasterReconnectBackoff(engine);
     this.unmanaged = new UnmanagedProtocol(parts, psyncState);
-    this.connector = new MasterConnector(parts, psyncState);
-    this.fetch = new ReplicaFetch(this, connector, parts, psyncState);
     this.failover = new CoordinatedFailover(engine, parts.history(), parts.replicas(), this);
+    this.links =
+        new MasterLinkManager(parts, replicaOf, psyncState, unmanaged, emptyMasterGuard, failover);
   }
 
   public CoordinatedFailover failover() {
     return failover;
   }
 
+  public MasterLinkManager links() {
+    return links;
+  }
+
   public void register(DataCommandRegistry registry) {
     registry.setting(replicaOf);
     new ReplicaCommands(parts, this).register(registry);
     registry.beforeStart(this::start);
-    registry.cron(this::cron);
-    parts.settings().syncReplicas.onChange(this::relink);
-  }
-
-  /**
-   * Sets how to connect to a master.
-   *
-   * @param other a thread dedicated to loading the master's RDB
-   */
-  public void setDialer(ReplicationDialer dialer, Executor other) {
-    connector.setDialer(dialer);
-    helper = other;
-  }
-
-  /** Closes all links and cancels full syncs, at shutdown. */
-  public void close() {
-    connector.setDialer(null);
-    closeLinks();
-    parts.fullSyncs().close();
-  }
-
-  /** Reconnects after sync-replicas is toggled, because only then is the member ID sent. */
-  private void relink() {
-    boolean isOn = parts.settings().syncReplicas.value() > 0;
-    if (isOn ? follower == null && isLinkUp() : follower != null) {
-      reconnect();
-    }
-  }
-
-  /** Reconnects now instead of at the next retry. */
-  void reconnect() {
-    closeLinks();
-    retries.reset();
-    connectSoon();
+    registry.cron(links::cron);
+    parts.settings().syncReplicas.onChange(links::relink);
   }
 
   private void start() {
@@ -120,25 +64,8 @@ public final class RoleManager implements MasterLinkOwner {
     unmanaged.start();
   }
 
-  // --- State ---
-
-  /** Whether the master's command stream is being received. */
-  public boolean isLinkUp() {
-    MasterLink current = link;
-    return current != null && current.isUp();
-  }
-
-  @Nullable MasterLink link() {
-    return link;
-  }
-
   @Nullable Master master() {
     return replicaOf.master();
-  }
-
-  /** When the link went down; 0 if it is up or has never been up. */
-  long downSinceMillis() {
-    return downSinceMillis;
   }
 
   public UnmanagedProtocol unmanaged() {
@@ -150,43 +77,23 @@ public final class RoleManager implements MasterLinkOwner {
     return unmanaged.hasRefusedMaster() || emptyMasterGuard.hasRefused();
   }
 
-  ReplicaFetch fetch() {
-    return fetch;
-  }
-
   EmptyMasterGuard emptyMasterGuard() {
     return emptyMasterGuard;
   }
 
-  public MissedCommandTracker missedCommand() {
-    return missedCommand;
+  MissedCommandTracker missedCommand() {
+    return psyncState.missedCommand();
   }
 
   /** Whether the data is exactly that of the replication ID and offset. */
   public boolean isExact() {
-    return !psyncState.isEstimated() && !missedCommand.isPartlyApplied();
-  }
-
-  /** The database that the master's stream has selected, for RDB files and the AOF. */
-  public int database() {
-    MasterLink current = isLinkUp() ? link : fetch.link();
-    return current != null && current.isUp() ? current.database() : psyncState.database();
+    return psyncState.isExact();
   }
 
   /** Adopts the position of the data loaded at start-up. */
   public void restored(SavedReplicationPosition position) {
     psyncState.restored(position);
   }
-
-  /** Sends REPLCONF ACK if the link is up. */
-  public void acknowledge() {
-    MasterLink current = link;
-    if (current != null && current.isUp()) {
-      current.acknowledge();
-    }
-  }
-
-  // --- Roles ---
 
   /**
    * Becomes a replica of the given master and lifts any fence. The data stays until a sync.
@@ -200,7 +107,7 @@ public final class RoleManager implements MasterLinkOwner {
 
   private void becomeReplicaOf(Master master, boolean byOperator) {
     boolean wasMaster = !engine.isReplica();
-    closeLinks();
+    links.closeLinks();
     if (parts.participant().state().leading()) {
       parts.participant().stepDown();
       parts.replicas().disconnectAll();
@@ -224,9 +131,8 @@ public final class RoleManager implements MasterLinkOwner {
       psyncState.onDemotion();
     }
     replicaOf.master(master);
-    retries.reset();
     emptyMasterGuard.onReplicaOf(byOperator);
-    connectSoon();
+    links.connectWithoutBackoff();
   }
 
   /** Makes this replica a master, under a new replication ID. */
@@ -234,15 +140,14 @@ public final class RoleManager implements MasterLinkOwner {
     if (!engine.isReplica()) {
       return;
     }
-    closeLinks();
+    links.closeLinks();
     unmanaged.onPromotion();
     replicaOf.master(null);
-    handsOver = false;
-    downSinceMillis = 0;
+    failover.onPromotion();
+    links.onPromotion();
     emptyMasterGuard.reset();
 
-    psyncState.onPromotion(isExact());
-    missedCommand.clear();
+    psyncState.onPromotion();
     if (parts.settings().syncReplicas.value() > 0 && !parts.stream().exists()) {
       parts.stream().create(); // Offsets advance only while there is a backlog.
     }
@@ -253,12 +158,6 @@ public final class RoleManager implements MasterLinkOwner {
     engine.replica(false);
   }
 
-  /** Becomes a replica of the target, and promotes it with PSYNC FAILOVER. */
-  void failOverTo(String host, int port) {
-    replicateFrom(new Master(host, port), false);
-    handsOver = true;
-  }
-
   /**
    * Fences this replica durably and disconnects from the master.
    *
@@ -266,7 +165,7 @@ public final class RoleManager implements MasterLinkOwner {
    */
   void fence(long epoch) throws IOException {
     unmanaged.raiseFence(epoch);
-    closeMasterLink(); // Keep a running fetch: it may outlast one leader's attempt.
+    links.closeMasterLink(); // Keep a running fetch: it may outlast one leader's attempt.
     log.warn(
         "fenced in epoch {} at offset {}: replication is stopped until the next REPLICAOF",
         epoch,
@@ -287,205 +186,6 @@ public final class RoleManager implements MasterLinkOwner {
   /** Lifts the fence and reconnects to the configured master. */
   void unfence() {
     unmanaged.liftFence();
-    reconnect();
-  }
-
-  /** Closes the links to the master and to the source of a fetch. */
-  private void closeLinks() {
-    fetch.end();
-    closeMasterLink();
-  }
-
-  /** Closes the link to the master; the next retry opens it again if that is allowed. */
-  public void closeMasterLink() {
-    MasterLink current = link;
-    if (current != null) {
-      current.end();
-    }
-  }
-
-  // --- Timers ---
-
-  private void cron() {
-    if (!engine.isReplica() || engine.keys().isLoading()) {
-      return;
-    }
-    MasterLink current = link;
-    if (current != null) {
-      current.tick(MasterReconnectBackoff.SECOND * parts.settings().timeout.value());
-    } else if (retries.isDue()) {
-      connect();
-    }
-    fetch.tick();
-    relink();
-    if (owesAck) {
-      acknowledge();
-    }
-    if (engine.now() - lastSecondMillis >= MasterReconnectBackoff.SECOND) {
-      lastSecondMillis = engine.now();
-      fetch.everySecond();
-      MasterLink still = link;
-      if (still != null) {
-        still.everySecond();
-      }
-    }
-  }
-
-  private void connectSoon() {
-    retries.now();
-    engine.scheduler().after(1, this::connect);
-  }
-
-  private void connect() {
-    Master master = replicaOf.master();
-    if (master == null
-        || !connector.isOpen()
-        || link != null
-        || (fetch.link() != null && parts.participant().isManaged())
-        || !unmanaged.mayConnect()
-        || engine.keys().isLoading()
-        || !retries.isDue()) {
-      return;
-    }
-    retries.began();
-    log.info("Connecting to MASTER {}:{}", master.host(), master.port());
-    link = connector.dial(master, this, handsOver && psyncState.canResume());
-    log.info("MASTER <-> REPLICA sync started");
-  }
-
-  // --- Link callbacks ---
-
-  @Override
-  public void introduce(ReplicationHandshake handshake) {
-    connector.introduce(handshake);
-    LosslessParticipant participant = parts.participant();
-    ViewFollower next =
-        parts.settings().syncReplicas.value() > 0 ? new ViewFollower(participant) : null;
-    follower = next;
-    if (next != null) {
-      ReplicationHandshake.ReplyCheck replyCheck =
-          handsOver ? next::checkFailoverTargetReply : next::checkReply;
-      handshake.send(replyCheck, "REPLCONF", ViewFollower.OPTION, participant.state().id());
-    }
-    unmanaged.introduce(handshake);
-  }
-
-  @Override
-  public FullSyncLoad load(IncomingRdb payload, FullSyncLoad.Listener listener) {
-    Executor other = helper;
-    if (other == null) {
-      throw new IllegalStateException("no helper");
-    }
-    String how = parts.settings().disklessLoad.value();
-    boolean fromSocket =
-        how.equals("swapdb")
-            || (how.equals("on-empty-db") && EmptyMasterGuard.keyCount(engine) == 0);
-    handedOver();
-    return parts
-        .persistence()
-        .loadFullSync(payload.pipe(), payload.size(), !fromSocket, other, listener);
-  }
-
-  private void handedOver() {
-    if (handsOver) {
-      handsOver = false;
-      failover.succeeded();
-    }
-  }
-
-  @Override
-  public @Nullable String install(MasterLink from, FullSyncLoad load) {
-    String refusal =
-        load.keys() > 0 || parts.participant().isManaged()
-            ? null
-            : emptyMasterGuard.refusal(from, parts.history(), replicaOf.get());
-    if (refusal != null) {
-      return refusal;
-    }
-    parts.fullSyncs().close();
-    parts.replicas().disconnectAll();
-    Runnable adoptHistory =
-        () -> {
-          psyncState.begin(from.snapshotId(), from.snapshotOffset());
-          missedCommand.clear();
-        };
-    parts.persistence().install(load, parts.settings().deleteSynced.value(), adoptHistory);
-    unmanaged.onFullSync(load.keys());
-    retries.synced();
-    log.info("MASTER <-> REPLICA sync: Finished with success, {} keys", load.keys());
-    return null;
-  }
-
-  @Override
-  public int resume(@Nullable String id) {
-    handedOver();
-    psyncState.onPartialResync(id);
-    return psyncState.database();
-  }
-
-  /** With sync-replicas, acknowledges only what would survive a kill of this process. */
-  @Override
-  public long acknowledgeable() {
-    ViewFollower views = follower;
-    long offset = parts.history().offset();
-    owesAck = views != null && !(parts.persistence().catchUp(offset) && views.mayAcknowledge());
-    acknowledged = owesAck ? acknowledged : offset;
-    return acknowledged;
-  }
-
-  @Override
-  public long fsynced(FsyncedOffset tracker, long offset) {
-    return tracker.update(
-        offset, parts.persistence().aofSequence(), parts.persistence().fsyncedSequence());
-  }
-
-  @Override
-  public void onTermAnnounced(String term) {
-    ViewFollower views = follower;
-    if (views == null || !views.announced(term)) {
-      unmanaged.onTermAnnounced(term);
-    }
-  }
-
-  @Override
-  public void onLinkUp(MasterLink from) {
-    psyncState.onLinkUp(from);
-    acknowledged = 0;
-    downSinceMillis = 0;
-    emptyMasterGuard.reset();
-    unmanaged.onLinkUp();
-  }
-
-  @Override
-  public void onLinkClosed(MasterLink from, CloseReason loss, String why) {
-    boolean wasUp = from.isUp();
-    link = null;
-    follower = null;
-    if (wasUp) {
-      downSinceMillis = engine.now();
-      psyncState.onLinkDown(
-          from, loss != CloseReason.UNUSABLE && loss != CloseReason.COMMAND_FAILED);
-    }
-    if (loss == CloseReason.CLOSED_LOCALLY) {
-      return;
-    }
-    String master = replicaOf.get();
-    String what = wasUp ? "Connection with master lost" : "MASTER <-> REPLICA sync failed";
-    log.warn("{}: {}: {}", what, master, why);
-    unmanaged.onLinkClosed(loss, master);
-    if (loss == CloseReason.UNAVAILABLE && parts.participant().isManaged()) {
-      handedOver();
-    }
-    FailedMasterCommand refusal = from.refusal();
-    if (refusal != null) {
-      missedCommand.onFailure(refusal, master);
-    }
-    if (retries.lost(from, loss, master)) {
-      connectSoon();
-    }
-    if (handsOver && loss == CloseReason.REJECTED) {
-      handsOver = false;
-      failover.failed(why);
-    }
+    links.reconnect();
   }
 }

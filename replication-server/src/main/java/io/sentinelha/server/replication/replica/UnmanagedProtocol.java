@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A replica's side of sync-replicas without promises: the fence, the rank, and the refusal to copy
- * a master that lost writes. It is the whole protocol of release 0.2. {@link RoleManager} reports
- * what happens to the role and the link, and knows nothing else of it.
+ * a master that lost writes. It is the whole protocol of release 0.2. {@link RoleManager} and
+ * {@link MasterLinkManager} report what happens to the role and the link.
  */
 public final class UnmanagedProtocol {
 

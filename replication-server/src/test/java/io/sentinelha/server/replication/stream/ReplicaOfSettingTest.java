@@ -1,4 +1,4 @@
-package io.sentinelha.server.replication.replica;
+package io.sentinelha.server.replication.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.sentinelha.server.replication.replica;
+package io.sentinelha.server.replication.stream;
 
 import io.sentinelha.resp.QuotedTokens;
 import io.sentinelha.resp.config.Setting;
@@ -14,7 +14,7 @@ public final class ReplicaOfSetting extends Setting {
   /** The address of a master. */
   public record Master(String host, int port) {
 
-    boolean sameAs(@Nullable Master other) {
+    public boolean sameAs(@Nullable Master other) {
       return other != null && host.equalsIgnoreCase(other.host) && port == other.port;
     }
   }
