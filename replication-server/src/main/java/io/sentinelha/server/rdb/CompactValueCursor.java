@@ -1,24 +1,18 @@
 package io.sentinelha.server.rdb;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+import static io.sentinelha.server.store.packed.LittleEndian.SHORTS;
+
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 
 /**
  * A validating cursor over the elements of a compact encoding: listpack, ziplist, intset or zipmap.
  * It throws at the first corrupt element.
  */
 abstract class CompactValueCursor {
-
-  private static final VarHandle SHORTS =
-      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   final byte[] bytes;
   private final String kind;

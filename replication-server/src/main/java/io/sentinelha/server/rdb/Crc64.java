@@ -1,8 +1,6 @@
 package io.sentinelha.server.rdb;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 
 /**
  * The RDB checksum: CRC-64 with the Jones polynomial, reflected, with initial value 0 and no final
@@ -11,8 +9,6 @@ import java.nio.ByteOrder;
 public final class Crc64 {
 
   private static final long POLYNOMIAL = 0x95ac9329ac4bc9b5L;
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long[][] TABLES = tables();
 
   private Crc64() {}

@@ -1,12 +1,12 @@
 package io.sentinelha.server.rdb;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Numbers;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 
 /**
  * Reads the primitives of the RDB format (lengths, numbers, strings) and computes the checksum. If
@@ -20,11 +20,6 @@ public final class RdbInput {
 
   /** Tolerance in the check of the compression ratio: one maximal LZF run. */
   private static final int MAX_SLACK = 264;
-
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final InputStream in;
   private final RdbLimits limits;

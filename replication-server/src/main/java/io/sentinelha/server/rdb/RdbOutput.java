@@ -1,12 +1,11 @@
 package io.sentinelha.server.rdb;
 
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +30,6 @@ public final class RdbOutput {
   private static final int MIN_COMPRESSED_LENGTH = 21;
   private static final int MIN_SAVED_BYTES = 4;
   private static final int MAX_INT_LENGTH = 11;
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final Sink sink;
   private final boolean computesChecksum;

@@ -1,8 +1,7 @@
 package io.sentinelha.server.store;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +28,6 @@ final class KeyTableSegment {
   private static final int ADDRESS_BITS = 40;
   private static final long ADDRESS = (1L << ADDRESS_BITS) - 1;
 
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long ONES = 0x0101010101010101L;
   private static final long HIGHS = 0x8080808080808080L;
 

@@ -1,10 +1,10 @@
 package io.sentinelha.server.store;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import io.sentinelha.server.store.arena.Arena;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +22,6 @@ final class RecordFormat {
   private static final int EXPIRES = 1;
   private static final int LONG_KEY = 2;
   private static final int KEY_LENGTH = 4;
-
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private RecordFormat() {}
 

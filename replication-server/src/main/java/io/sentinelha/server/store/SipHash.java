@@ -1,8 +1,7 @@
 package io.sentinelha.server.store;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,9 +10,6 @@ import java.util.random.RandomGenerator;
  * @see "https://www.aumasson.jp/siphash/siphash.pdf"
  */
 public final class SipHash {
-
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final long seed0;
   private final long seed1;

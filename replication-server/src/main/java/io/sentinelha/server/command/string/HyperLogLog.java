@@ -1,10 +1,9 @@
 package io.sentinelha.server.command.string;
 
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -38,9 +37,6 @@ final class HyperLogLog {
   private static final int MAX_SPARSE_VALUE = 32;
 
   private static final int LONGEST_RUN = 4;
-
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] bytes;
   private int length;

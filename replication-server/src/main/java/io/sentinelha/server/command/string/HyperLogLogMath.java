@@ -1,8 +1,6 @@
 package io.sentinelha.server.command.string;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 
 /** The hash function and the cardinality estimator of {@link HyperLogLog}. */
 final class HyperLogLogMath {
@@ -10,8 +8,6 @@ final class HyperLogLogMath {
   private static final double ALPHA = 0.7213475204444817;
   private static final long SEED = 0xadc83b19L;
   private static final long MULTIPLIER = 0xc6a4a7935bd1e995L;
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private HyperLogLogMath() {}
 

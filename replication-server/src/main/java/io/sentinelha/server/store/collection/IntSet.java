@@ -1,20 +1,15 @@
 package io.sentinelha.server.store.collection;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+import static io.sentinelha.server.store.packed.LittleEndian.SHORTS;
+
 import java.util.Arrays;
 
 /** Redis's intset: a sorted array of integers, all 2, 4 or 8 bytes wide. */
 final class IntSet {
 
   private static final int HEADER = 8;
-  private static final VarHandle SHORTS =
-      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] bytes;
   private int width;

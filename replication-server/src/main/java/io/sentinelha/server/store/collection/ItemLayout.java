@@ -1,9 +1,9 @@
 package io.sentinelha.server.store.collection;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import io.sentinelha.resp.Allocations;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -23,10 +23,6 @@ enum ItemLayout {
   static final int SCORE = 8;
 
   private static final int LONG_KEY = 255;
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   int keyStart(byte[] item) {
     return switch (this) {

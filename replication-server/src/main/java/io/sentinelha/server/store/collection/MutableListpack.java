@@ -1,12 +1,11 @@
 package io.sentinelha.server.store.collection;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.packed.ListpackEntry;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.List;
 
 /**
@@ -25,8 +24,6 @@ final class MutableListpack {
 
   private static final byte[] EMPTY = new byte[0];
   private static final int MIN_SPARE_BYTES = 16;
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] bytes;
   private int start;

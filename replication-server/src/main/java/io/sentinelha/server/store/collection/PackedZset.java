@@ -1,16 +1,13 @@
 package io.sentinelha.server.store.collection;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import static io.sentinelha.server.store.packed.LittleEndian.DOUBLES;
+
 import java.util.Arrays;
 
 /** A small sorted set: a listpack of members and a parallel array of scores. */
 final class PackedZset {
 
   private static final int INITIAL_CAPACITY = 4;
-  private static final VarHandle DOUBLES =
-      MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
 
   final MutableListpack members;
   private double[] scores;

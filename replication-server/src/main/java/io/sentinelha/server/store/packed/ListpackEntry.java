@@ -1,9 +1,9 @@
 package io.sentinelha.server.store.packed;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
+
 import io.sentinelha.resp.DecimalLongs;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -20,11 +20,6 @@ public final class ListpackEntry {
 
   /** The terminator after the last entry. */
   public static final byte END = (byte) 0xff;
-
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle INTS =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
   private ListpackEntry() {}
 

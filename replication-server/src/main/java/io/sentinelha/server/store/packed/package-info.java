@@ -1,4 +1,4 @@
-/** The listpack entry encoding of Redis, shared by collections, streams and the RDB reader. */
+/** Byte encodings that the store and the RDB code share: listpack entries and numbers. */
 @NullMarked
 package io.sentinelha.server.store.packed;
 

@@ -1,11 +1,11 @@
 package io.sentinelha.server.store.stream;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+import static io.sentinelha.server.store.packed.LittleEndian.SHORTS;
+
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.packed.ListpackEntry;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -19,11 +19,6 @@ final class StreamListpack {
   /** Spare bytes for an entry's trailing count, so that appending it does not copy a long value. */
   private static final int TAIL = 16;
 
-  private static final VarHandle INT =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle SHORT =
-      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-
   private byte[] bytes;
 
   /** Includes the header and the terminator. */
@@ -33,7 +28,7 @@ final class StreamListpack {
     bytes = Allocations.bytes(Math.max(capacity, HEADER + 1));
     bytes[HEADER] = ListpackEntry.END;
     length = HEADER + 1;
-    INT.set(bytes, 0, length);
+    INTS.set(bytes, 0, length);
   }
 
   /** Wraps an existing listpack without validation. */
@@ -115,7 +110,7 @@ final class StreamListpack {
       reserve(after - before);
       System.arraycopy(bytes, at + before, bytes, at + after, length - at - before);
       length += after - before;
-      INT.set(bytes, 0, length);
+      INTS.set(bytes, 0, length);
     }
     ListpackEntry.write(bytes, at, number);
   }
@@ -125,11 +120,11 @@ final class StreamListpack {
     reserve(size);
     int at = length - 1;
     length += size;
-    INT.set(bytes, 0, length);
+    INTS.set(bytes, 0, length);
     bytes[length - 1] = ListpackEntry.END;
-    int count = (short) SHORT.get(bytes, 4) & 0xffff;
+    int count = (short) SHORTS.get(bytes, 4) & 0xffff;
     if (count != ListpackEntry.COUNT_UNKNOWN) {
-      SHORT.set(bytes, 4, (short) (count + 1));
+      SHORTS.set(bytes, 4, (short) (count + 1));
     }
     return at;
   }
