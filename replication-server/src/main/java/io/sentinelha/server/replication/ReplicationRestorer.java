@@ -65,9 +65,7 @@ final class ReplicationRestorer implements LoadListener {
     if (parts.engine().isReplica()) {
       return;
     }
-    if (!parts.stream().exists()) {
-      parts.stream().create();
-    }
+    parts.stream().createIfAbsent();
     encoder.clear();
     encoder.array(2).bulk(DEL).bulk(key);
     parts.masterStream().write(database, database, encoder.array(), 0, encoder.length());
@@ -104,9 +102,7 @@ final class ReplicationRestorer implements LoadListener {
       upstream.restored(position);
       return;
     }
-    if (!parts.stream().exists()) {
-      parts.stream().create();
-    }
+    parts.stream().createIfAbsent();
     if (position.isExact()) {
       history.resumeFrom(position.id(), position.offset());
     }

@@ -110,8 +110,8 @@ public final class SynchronousWrites implements RequestInterceptor {
   /** Applies a change of {@code sync-replicas}, also to the replies that are already held. */
   public void applySetting() {
     boolean on = settings.syncReplicas.value() > 0;
-    if (on && !engine.isReplica() && !stream.exists()) {
-      stream.create(); // Offsets advance only while there is a backlog.
+    if (on && !engine.isReplica()) {
+      stream.createIfAbsent(); // Offsets advance only while there is a backlog.
     }
     engine.executor().gate(on ? this : null);
     tracksWrites &= on;

@@ -81,9 +81,7 @@ final class PsyncState {
 
   /** Keeps the replication ID on demotion, so that PSYNC with the new master can be partial. */
   void onDemotion() {
-    if (!parts.stream().exists()) {
-      parts.stream().create();
-    }
+    parts.stream().createIfAbsent();
     canResume = true;
     database = 0;
     log.info(
@@ -99,9 +97,7 @@ final class PsyncState {
       log.info("Master replication ID changed to {}", id);
       parts.replicas().disconnectAll();
     }
-    if (!parts.stream().exists()) {
-      parts.stream().create();
-    }
+    parts.stream().createIfAbsent();
     log.info("Successful partial resynchronization with master.");
   }
 

@@ -148,8 +148,8 @@ public final class RoleManager {
     emptyMasterGuard.reset();
 
     psyncState.onPromotion();
-    if (parts.settings().syncReplicas.value() > 0 && !parts.stream().exists()) {
-      parts.stream().create(); // Offsets advance only while there is a backlog.
+    if (parts.settings().syncReplicas.value() > 0) {
+      parts.stream().createIfAbsent(); // Offsets advance only while there is a backlog.
     }
     parts.replicas().disconnectAll();
     // Otherwise the backlog could expire before replicas connect.

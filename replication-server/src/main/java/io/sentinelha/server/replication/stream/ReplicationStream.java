@@ -72,6 +72,12 @@ public final class ReplicationStream {
     length = 0;
   }
 
+  public void createIfAbsent() {
+    if (!exists()) {
+      create();
+    }
+  }
+
   /** Frees the backlog. All cursors must be closed. */
   public void free() {
     first = null;
