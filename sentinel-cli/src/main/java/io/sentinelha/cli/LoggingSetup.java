@@ -92,8 +92,7 @@ final class LoggingSetup {
       appender.write("");
       return appender;
     } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, "*** Cannot start *** logfile cannot be opened: " + e);
+      throw CommandFailedException.cannotStart("logfile cannot be opened: " + e);
     }
   }
 

@@ -64,12 +64,9 @@ final class ProxyCommand implements Callable<Integer> {
     try {
       run(ProxyConfig.of(arguments));
     } catch (ProxyConfigException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED,
-          "*** The configuration cannot be used ***\n" + e.getMessage());
+      throw CommandFailedException.invalidConfig(e.getMessage());
     } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, "*** Cannot start *** " + e.getMessage());
+      throw CommandFailedException.cannotStart(e.getMessage());
     }
     log.info("ready to exit, bye bye...");
     return 0;

@@ -195,9 +195,7 @@ final class RunCommand implements Callable<Integer> {
     try {
       return ConfigFile.open(source, Supervisor::newId);
     } catch (ConfigException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED,
-          "*** The configuration cannot be used ***\n" + e.getMessage());
+      throw CommandFailedException.invalidConfig(e.getMessage());
     }
   }
 

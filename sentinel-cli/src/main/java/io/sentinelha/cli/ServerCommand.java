@@ -156,12 +156,9 @@ final class ServerCommand implements Callable<Integer> {
           },
           word -> LoggingSetup.level(level(word)));
     } catch (ServerConfigException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED,
-          "*** The configuration cannot be used ***\n" + e.getMessage());
+      throw CommandFailedException.invalidConfig(e.getMessage());
     } catch (ListenException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, "*** Cannot start *** " + e.getMessage());
+      throw CommandFailedException.cannotStart(e.getMessage());
     }
   }
 }

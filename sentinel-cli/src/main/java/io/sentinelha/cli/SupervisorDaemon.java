@@ -66,8 +66,7 @@ final class SupervisorDaemon implements AutoCloseable {
           PidFile.write(config.server().daemon()),
           SystemdNotifier.of(config.server().daemon().supervised()));
     } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, "*** Cannot start *** " + e.getMessage());
+      throw CommandFailedException.cannotStart(e.getMessage());
     }
   }
 

@@ -1,5 +1,7 @@
 package io.sentinelha.cli.base;
 
+import org.jspecify.annotations.Nullable;
+
 /** A command failure, with the message for the user and the exit status. */
 public final class CommandFailedException extends RuntimeException {
 
@@ -18,6 +20,14 @@ public final class CommandFailedException extends RuntimeException {
   public CommandFailedException(int status, String text) {
     super(text, null, false, false);
     this.status = status;
+  }
+
+  public static CommandFailedException invalidConfig(@Nullable String why) {
+    return new CommandFailedException(FAILED, "*** The configuration cannot be used ***\n" + why);
+  }
+
+  public static CommandFailedException cannotStart(@Nullable String why) {
+    return new CommandFailedException(FAILED, "*** Cannot start *** " + why);
   }
 
   public int status() {
