@@ -156,12 +156,7 @@ final class Lzf {
     return whole;
   }
 
-  /** Decompresses into {@code to}. Returns whether the input was valid and filled it exactly. */
-  static boolean decompress(byte[] in, int from, int length, byte[] to) {
-    return decompress(in, from, length, to, to.length);
-  }
-
-  /** Like {@link #decompress(byte[], int, int, byte[])}, but fills only {@code size} bytes. */
+  /** Returns whether the input was valid and filled exactly {@code size} bytes of {@code to}. */
   static boolean decompress(byte[] in, int from, int length, byte[] to, int size) {
     return decompress(in, from, length, to, 0, size) == size;
   }

@@ -38,7 +38,7 @@ final class LzfTest {
       if (size > 0) {
         byte[] plain = new byte[text.length];
         assertThat(size).isLessThan(text.length);
-        assertThat(Lzf.decompress(packed, 0, size, plain)).isTrue();
+        assertThat(Lzf.decompress(packed, 0, size, plain, plain.length)).isTrue();
         assertThat(plain).isEqualTo(text);
       }
     }
@@ -75,7 +75,7 @@ final class LzfTest {
   void aRunMayOverlapWithWhatItRepeats() {
     byte[] packed = {0, 'a', (byte) 0x80, 0};
     byte[] plain = new byte[7];
-    assertThat(Lzf.decompress(packed, 0, packed.length, plain)).isTrue();
+    assertThat(Lzf.decompress(packed, 0, packed.length, plain, plain.length)).isTrue();
     assertThat(plain).containsOnly('a');
   }
 
@@ -88,7 +88,8 @@ final class LzfTest {
       int size = lzf.compress(text, 0, text.length, packed, text.length);
       byte[] damaged = Arrays.copyOf(packed, Math.max(1, random.nextInt(size + 1)));
       damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
-      Lzf.decompress(damaged, 0, damaged.length, new byte[text.length]); // Throws nothing.
+      byte[] plain = new byte[text.length];
+      Lzf.decompress(damaged, 0, damaged.length, plain, plain.length); // Throws nothing.
     }
   }
 }

@@ -24,7 +24,6 @@ public final class EmptyMasterGuard {
   private final ReplicationSettings settings;
   private boolean refused;
   private boolean allowed;
-  private long count;
 
   EmptyMasterGuard(DataEngine engine, ReplicationSettings settings) {
     this.engine = engine;
@@ -38,10 +37,6 @@ public final class EmptyMasterGuard {
   /** Whether the last sync was refused. */
   boolean hasRefused() {
     return refused;
-  }
-
-  long count() {
-    return count;
   }
 
   /** Handles REPLICAOF. After a refusal, an operator's REPLICAOF permits the empty sync. */
@@ -65,7 +60,6 @@ public final class EmptyMasterGuard {
     if (!settings.refuseEmptyMaster.value() || keys == 0 || allowed || isSameHistory) {
       return null;
     }
-    count++;
     refused = true;
     log.warn(
         "+refused-empty-master {}: the master is empty, and this replica has {} keys",

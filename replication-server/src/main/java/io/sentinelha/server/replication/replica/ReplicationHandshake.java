@@ -77,10 +77,6 @@ final class ReplicationHandshake {
     output.send("PING");
   }
 
-  boolean isOver() {
-    return stage == Stage.OVER;
-  }
-
   /** Sends an introduction command. If {@code mustSucceed}, an error reply ends the handshake. */
   void send(boolean mustSucceed, String... arguments) {
     send(
