@@ -49,7 +49,7 @@ final class ReplicationRestorer implements LoadListener {
 
   /** The current position, or null if there is no backlog or the data does not match it exactly. */
   private @Nullable SavedReplicationPosition position() {
-    if (!parts.stream().exists() || !upstream.isExact()) {
+    if (!parts.stream().exists() || !upstream.psyncState().isExact()) {
       return null;
     }
     boolean isReplica = parts.engine().isReplica();
@@ -99,7 +99,7 @@ final class ReplicationRestorer implements LoadListener {
       return;
     }
     if (parts.engine().isReplica()) {
-      upstream.restored(position);
+      upstream.psyncState().restored(position);
       return;
     }
     parts.stream().createIfAbsent();

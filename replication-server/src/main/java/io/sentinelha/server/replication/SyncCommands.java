@@ -257,7 +257,9 @@ final class SyncCommands {
     if (!upstream.unmanaged().isFenced() || upstream.unmanaged().fencedIn() != epoch) {
       throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
     }
-    if (args.count() < 3 || !upstream.isExact() || !history.has(args.text(1), args.number(2) - 1)) {
+    if (args.count() < 3
+        || !upstream.psyncState().isExact()
+        || !history.has(args.text(1), args.number(2) - 1)) {
       throw CommandError.of("NOMASTERLINK This server lacks data that the requesting replica has");
     }
   }

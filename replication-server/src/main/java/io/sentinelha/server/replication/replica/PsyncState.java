@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Tracks whether a replica can request a partial resync, and updates the replication ID and backlog
  * on syncs and role changes.
  */
-final class PsyncState {
+public final class PsyncState {
 
   private static final Logger log = LoggerFactory.getLogger(PsyncState.class);
 
@@ -45,7 +45,7 @@ final class PsyncState {
   }
 
   /** Whether the data is exactly that of the replication ID and offset. */
-  boolean isExact() {
+  public boolean isExact() {
     return !isEstimated && !missedCommand.isPartlyApplied();
   }
 
@@ -58,7 +58,7 @@ final class PsyncState {
   }
 
   /** Adopts the position of the data loaded at start-up. */
-  void restored(SavedReplicationPosition position) {
+  public void restored(SavedReplicationPosition position) {
     begin(position.id(), position.offset());
     canResume = position.isExact();
     isEstimated = !position.isExact();

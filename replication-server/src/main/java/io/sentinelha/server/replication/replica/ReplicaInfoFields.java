@@ -40,7 +40,7 @@ public final class ReplicaInfoFields {
     if (upstream.unmanaged().hasRefusedMaster()) {
       line.accept("master_lost_writes", 1);
     }
-    String missed = upstream.missedCommand().name();
+    String missed = upstream.psyncState().missedCommand().name();
     long libraries = parts.engine().databases().libraries().countUnsupported();
     boolean lacksDeduplication = parts.engine().stats().lacksDeduplication(now);
     if (missed != null || libraries > 0 || lacksDeduplication) {

@@ -3,7 +3,6 @@ package io.sentinelha.server.replication.replica;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.stream.ReplicaOfSetting;
 import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
@@ -68,6 +67,10 @@ public final class RoleManager {
     return replicaOf.master();
   }
 
+  public PsyncState psyncState() {
+    return psyncState;
+  }
+
   public UnmanagedProtocol unmanaged() {
     return unmanaged;
   }
@@ -79,20 +82,6 @@ public final class RoleManager {
 
   EmptyMasterGuard emptyMasterGuard() {
     return emptyMasterGuard;
-  }
-
-  MissedCommandTracker missedCommand() {
-    return psyncState.missedCommand();
-  }
-
-  /** Whether the data is exactly that of the replication ID and offset. */
-  public boolean isExact() {
-    return psyncState.isExact();
-  }
-
-  /** Adopts the position of the data loaded at start-up. */
-  public void restored(SavedReplicationPosition position) {
-    psyncState.restored(position);
   }
 
   /**
