@@ -287,9 +287,8 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
       ServerClient client,
       Command command,
       Args args) {
-    RequestInterceptor currentGate = gate;
-    if (currentGate != null) {
-      currentGate.runs(command, args);
+    if (gate != null) {
+      gate.runs(command, args);
     }
     super.run(running, client, command, args);
   }

@@ -135,9 +135,8 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   @Override
   public void reading(boolean on) {
     reads = on;
-    Channel to = channel;
-    if (to != null) {
-      to.config().setAutoRead(reads);
+    if (channel != null) {
+      channel.config().setAutoRead(reads);
     }
   }
 

@@ -69,9 +69,8 @@ public final class LoadSequence {
   }
 
   private void cancel() {
-    IncrementalFileLoader running = stage;
-    if (running != null) {
-      running.cancel();
+    if (stage != null) {
+      stage.cancel();
     }
   }
 

@@ -226,9 +226,8 @@ final class MasterLink
 
   @Override
   public void reading(boolean on) {
-    MasterTransport to = wire;
-    if (to != null) {
-      to.reading(on);
+    if (wire != null) {
+      wire.reading(on);
     }
   }
 
@@ -385,24 +384,20 @@ final class MasterLink
     if (stage == MasterLinkStage.CLOSED) {
       return;
     }
-    ReplicationStreamApplier running = applier;
-    if (running != null) {
-      running.end();
+    if (applier != null) {
+      applier.end();
     }
-    RdbReceiver incomplete = reception;
-    if (incomplete != null) {
-      incomplete.cancel(why);
+    if (reception != null) {
+      reception.cancel(why);
     }
     owner.onLinkClosed(this, loss, why);
     stage = MasterLinkStage.CLOSED;
     held.reset();
-    MasterTransport to = wire;
-    if (to != null) {
-      to.close();
+    if (wire != null) {
+      wire.close();
     }
-    ServerClient gone = client;
-    if (gone != null) {
-      engine.clients().close(gone);
+    if (client != null) {
+      engine.clients().close(client);
     }
   }
 

@@ -108,8 +108,7 @@ public final class MasterLinkManager implements MasterLinkOwner {
 
   /** Whether the master's command stream is being received. */
   public boolean isLinkUp() {
-    MasterLink current = link;
-    return current != null && current.isUp();
+    return link != null && link.isUp();
   }
 
   @Nullable MasterLink link() {
@@ -133,9 +132,8 @@ public final class MasterLinkManager implements MasterLinkOwner {
 
   /** Sends REPLCONF ACK if the link is up. */
   public void acknowledge() {
-    MasterLink current = link;
-    if (current != null && current.isUp()) {
-      current.acknowledge();
+    if (link != null && link.isUp()) {
+      link.acknowledge();
     }
   }
 
@@ -147,9 +145,8 @@ public final class MasterLinkManager implements MasterLinkOwner {
 
   /** Closes the link to the master; the next retry opens it again if that is allowed. */
   public void closeMasterLink() {
-    MasterLink current = link;
-    if (current != null) {
-      current.end();
+    if (link != null) {
+      link.end();
     }
   }
 
@@ -159,9 +156,8 @@ public final class MasterLinkManager implements MasterLinkOwner {
     if (!engine.isReplica() || engine.keys().isLoading()) {
       return;
     }
-    MasterLink current = link;
-    if (current != null) {
-      current.tick(MasterReconnectBackoff.SECOND * parts.settings().timeout.value());
+    if (link != null) {
+      link.tick(MasterReconnectBackoff.SECOND * parts.settings().timeout.value());
     } else if (retries.isDue()) {
       connect();
     }
@@ -173,9 +169,8 @@ public final class MasterLinkManager implements MasterLinkOwner {
     if (engine.now() - lastSecondMillis >= MasterReconnectBackoff.SECOND) {
       lastSecondMillis = engine.now();
       fetch.everySecond();
-      MasterLink still = link;
-      if (still != null) {
-        still.everySecond();
+      if (link != null) {
+        link.everySecond();
       }
     }
   }
@@ -259,8 +254,7 @@ public final class MasterLinkManager implements MasterLinkOwner {
 
   @Override
   public void onTermAnnounced(String term) {
-    ViewFollower views = follower;
-    if (views == null || !views.announced(term)) {
+    if (follower == null || !follower.announced(term)) {
       unmanaged.onTermAnnounced(term);
     }
   }

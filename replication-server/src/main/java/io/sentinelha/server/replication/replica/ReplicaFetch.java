@@ -90,10 +90,9 @@ public final class ReplicaFetch implements MasterLinkOwner {
   }
 
   private boolean isInHandshake() {
-    MasterLink current = link;
-    return current != null
-        && (current.stage() == MasterLinkStage.CONNECTING
-            || current.stage() == MasterLinkStage.HANDSHAKE);
+    return link != null
+        && (link.stage() == MasterLinkStage.CONNECTING
+            || link.stage() == MasterLinkStage.HANDSHAKE);
   }
 
   private boolean isDone() {
@@ -110,12 +109,11 @@ public final class ReplicaFetch implements MasterLinkOwner {
 
   /** Checks for completion and timeouts. Runs every 100 ms. */
   void tick() {
-    MasterLink current = link;
-    if (current != null && isDone()) {
+    if (link != null && isDone()) {
       log.info("fetched all that {} has, up to offset {}", source, parts.history().offset());
       end();
-    } else if (current != null) {
-      current.tick(
+    } else if (link != null) {
+      link.tick(
           isInHandshake()
               ? HANDSHAKE_TIMEOUT_MILLIS
               : MasterReconnectBackoff.SECOND * parts.settings().timeout.value());
@@ -123,16 +121,14 @@ public final class ReplicaFetch implements MasterLinkOwner {
   }
 
   void everySecond() {
-    MasterLink current = link;
-    if (current != null) {
-      current.everySecond();
+    if (link != null) {
+      link.everySecond();
     }
   }
 
   void end() {
-    MasterLink current = link;
-    if (current != null) {
-      current.end();
+    if (link != null) {
+      link.end();
     }
   }
 

@@ -33,9 +33,8 @@ public final class MasterLinkOutput {
   }
 
   private void write(byte[] bytes, int length) {
-    MasterTransport to = wire;
-    if (to != null) {
-      to.write(bytes, 0, length);
+    if (wire != null) {
+      wire.write(bytes, 0, length);
     }
   }
 }
