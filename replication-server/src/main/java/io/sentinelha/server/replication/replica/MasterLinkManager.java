@@ -51,14 +51,13 @@ public final class MasterLinkManager implements MasterLinkOwner {
       ReplicaOfSetting replicaOf,
       PsyncState psyncState,
       UnmanagedProtocol unmanaged,
-      EmptyMasterGuard emptyMasterGuard,
       CoordinatedFailover failover) {
     this.parts = parts;
     this.engine = parts.engine();
     this.replicaOf = replicaOf;
     this.psyncState = psyncState;
     this.unmanaged = unmanaged;
-    this.emptyMasterGuard = emptyMasterGuard;
+    this.emptyMasterGuard = new EmptyMasterGuard(engine, parts.settings());
     this.failover = failover;
     this.connector = new MasterConnector(parts, psyncState);
     this.retries = new MasterReconnectBackoff(engine);
@@ -94,16 +93,19 @@ public final class MasterLinkManager implements MasterLinkOwner {
   /** Reconnects now instead of at the next retry. */
   void reconnect() {
     closeLinks();
-    connectWithoutBackoff();
+    retries.reset();
+    connectSoon();
   }
 
-  void connectWithoutBackoff() {
+  void onReplicaOf(boolean byOperator) {
+    emptyMasterGuard.onReplicaOf(byOperator);
     retries.reset();
     connectSoon();
   }
 
   void onPromotion() {
     downSinceMillis = 0;
+    emptyMasterGuard.reset();
   }
 
   /** Whether the master's command stream is being received. */
@@ -118,6 +120,10 @@ public final class MasterLinkManager implements MasterLinkOwner {
   /** When the link went down; 0 if it is up or has never been up. */
   long downSinceMillis() {
     return downSinceMillis;
+  }
+
+  boolean hasRefusedEmptyMaster() {
+    return emptyMasterGuard.hasRefused();
   }
 
   ReplicaFetch fetch() {

@@ -34,7 +34,7 @@ public final class ReplicaInfoFields {
       long since = upstream.links().downSinceMillis();
       line.accept("master_link_down_since_seconds", since == 0 ? -1 : (now - since) / 1000);
     }
-    if (upstream.emptyMasterGuard().hasRefused()) {
+    if (upstream.links().hasRefusedEmptyMaster()) {
       line.accept("master_refused_empty", 1);
     }
     if (upstream.unmanaged().hasRefusedMaster()) {

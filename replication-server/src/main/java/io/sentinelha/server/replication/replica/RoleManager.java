@@ -26,7 +26,6 @@ public final class RoleManager {
   private final CoordinatedFailover failover;
   private final DataEngine engine;
   private final ReplicaOfSetting replicaOf = new ReplicaOfSetting();
-  private final EmptyMasterGuard emptyMasterGuard;
   private final PsyncState psyncState;
   private final UnmanagedProtocol unmanaged;
   private final MasterLinkManager links;
@@ -34,12 +33,10 @@ public final class RoleManager {
   public RoleManager(ReplicationContext parts) {
     this.parts = parts;
     this.engine = parts.engine();
-    this.emptyMasterGuard = new EmptyMasterGuard(engine, parts.settings());
     this.psyncState = new PsyncState(parts);
     this.unmanaged = new UnmanagedProtocol(parts, psyncState);
     this.failover = new CoordinatedFailover(engine, parts.history(), parts.replicas(), this);
-    this.links =
-        new MasterLinkManager(parts, replicaOf, psyncState, unmanaged, emptyMasterGuard, failover);
+    this.links = new MasterLinkManager(parts, replicaOf, psyncState, unmanaged, failover);
   }
 
   public CoordinatedFailover failover() {
@@ -77,11 +74,7 @@ public final class RoleManager {
 
   /** Whether this replica keeps its data, because its master lacks them. */
   boolean hasRefusedMaster() {
-    return unmanaged.hasRefusedMaster() || emptyMasterGuard.hasRefused();
-  }
-
-  EmptyMasterGuard emptyMasterGuard() {
-    return emptyMasterGuard;
+    return unmanaged.hasRefusedMaster() || links.hasRefusedEmptyMaster();
   }
 
   /**
@@ -120,8 +113,7 @@ public final class RoleManager {
       psyncState.onDemotion();
     }
     replicaOf.master(master);
-    emptyMasterGuard.onReplicaOf(byOperator);
-    links.connectWithoutBackoff();
+    links.onReplicaOf(byOperator);
   }
 
   /** Makes this replica a master, under a new replication ID. */
@@ -134,8 +126,6 @@ public final class RoleManager {
     replicaOf.master(null);
     failover.onPromotion();
     links.onPromotion();
-    emptyMasterGuard.reset();
-
     psyncState.onPromotion();
     if (parts.settings().syncReplicas.value() > 0) {
       parts.stream().createIfAbsent(); // Offsets advance only while there is a backlog.
