@@ -273,6 +273,11 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -368,6 +373,41 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>declared-dependencies</id>
+                <goals>
+                  <goal>analyze-only</goal>
+                </goals>
+                <configuration>
+                  <ignoreNonCompile>true</ignoreNonCompile>
+                  <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+                  <!-- A module declares a library's main artifact, which brings these parts. -->
+                  <ignoredUsedUndeclaredDependencies>
+                    <ignored>io.netty:netty-buffer</ignored>
+                    <ignored>io.netty:netty-codec-base</ignored>
+                    <ignored>io.netty:netty-common</ignored>
+                    <ignored>io.netty:netty-transport</ignored>
+                    <ignored>io.netty:netty-transport-native-unix-common</ignored>
+                    <ignored>com.fasterxml.jackson.core:jackson-annotations</ignored>
+                    <ignored>com.fasterxml.jackson.core:jackson-core</ignored>
+                    <ignored>ch.qos.logback:logback-core</ignored>
+                    <ignored>io.micrometer:micrometer-core</ignored>
+                    <ignored>io.prometheus</ignored>
+                    <ignored>com.github.docker-java</ignored>
+                    <ignored>org.junit.jupiter</ignored>
+                  </ignoredUsedUndeclaredDependencies>
+                  <ignoredUnusedDeclaredDependencies>
+                    <!-- Lettuce needs it, and its own Netty dependencies are excluded. -->
+                    <ignored>io.netty:netty-resolver-dns</ignored>
+                  </ignoredUnusedDeclaredDependencies>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

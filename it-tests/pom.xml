@@ -13,6 +13,8 @@
   <description>Real processes, real clients, chaos in containers.</description>
 
   <properties>
+    <!-- This module has only tests, which may use whatever the product depends on. -->
+    <mdep.analyze.skip>true</mdep.analyze.skip>
     <it.forks>3</it.forks>
     <!-- Unlike in other modules, an untagged test belongs to the second tier. -->
     <first-tier.tags>first-tier</first-tier.tags>

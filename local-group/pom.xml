@@ -25,6 +25,10 @@
       <groupId>io.sentinelha</groupId>
       <artifactId>proxy</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>resp</artifactId>
+    </dependency>
     <!-- A project that uses the extension or containers brings its own version of these. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
