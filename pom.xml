@@ -384,6 +384,7 @@
                   <goal>analyze-only</goal>
                 </goals>
                 <configuration>
+                  <failOnWarning>true</failOnWarning>
                   <ignoreNonCompile>true</ignoreNonCompile>
                   <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
                   <!-- A module declares a library's main artifact, which brings these parts. -->
