@@ -3,9 +3,12 @@ package io.sentinelha.core.sim;
 import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.Optional;
@@ -244,5 +247,38 @@ final class LosslessSecondFailureTest {
     assertTakesOver(second(), LAST_OF_THE_FIRST);
     world.run(10_000);
     assertThat(isNamed(second())).isTrue();
+  }
+
+  @Test
+  void aLeaderThatGivesWayForgetsItsChoice() {
+    second().setPriority(1);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    world.run(11_000);
+    first().kill();
+    for (int millis = 0;
+        millis < 5_000 && world.supervisors().stream().noneMatch(s -> isPromoting(s));
+        millis++) {
+      world.run(1);
+    }
+    SimulatedSupervisor leader =
+        world.supervisors().stream()
+            .filter(LosslessSecondFailureTest::isPromoting)
+            .findAny()
+            .orElseThrow();
+    second().pause();
+    Endpoint old = first().address;
+    long later = leader.view().currentEpoch().value() + 1;
+
+    leader.ask(
+        id -> new Event.IsDownAsked(id, old.host(), old.port(), later, "f".repeat(40)),
+        reply -> {});
+    world.run(1);
+
+    assertThat(leader.master(MASTER).isFailingOver()).isFalse();
+    assertThat(isPromoting(leader)).isFalse();
+  }
+
+  private static boolean isPromoting(SimulatedSupervisor supervisor) {
+    return supervisor.master(MASTER).replicas().stream().anyMatch(NodeView::beingPromoted);
   }
 }

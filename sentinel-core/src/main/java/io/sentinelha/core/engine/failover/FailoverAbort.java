@@ -17,7 +17,7 @@ public final class FailoverAbort {
 
   static void abort(EngineContext ctx, MonitoredMaster master, EventName event, String why) {
     master.events.publish(event);
-    master.nodes().forEach(node -> node.beingPromoted(false));
+
     FailoverReason reason = master.abortFailover();
     master.observer.aborted(why);
     master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());

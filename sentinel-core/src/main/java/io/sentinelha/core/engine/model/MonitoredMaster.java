@@ -330,6 +330,7 @@ public final class MonitoredMaster extends Schedulable {
     if (!(failover instanceof Failover.Abortable stage)) {
       throw new AssertionError("cannot abort " + failover);
     }
+    nodes().forEach(node -> node.beingPromoted(false));
     advance(stage.abort());
     return stage.reason();
   }
