@@ -52,4 +52,19 @@ final class ReconfigurationTest {
     world.runUntil(
         "another master", () -> world.data(1).isMaster() || world.data(3).isMaster(), 20_000);
   }
+
+  @Test
+  void aNodeThatCannotBeDemotedYetDoesNotDelayTheOtherReplicas() {
+    SimulationRun world = SimulationRun.of(11, 3, 3, SETTINGS.withFailoverTimeoutMillis(60_000));
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    world.data(3).setPriority(1);
+    world.data(2).cannotSave = true;
+    world.data(2).promoteByHand();
+    world.run(11_000);
+
+    world.data(1).kill();
+    world.runUntil("the leader announces it", () -> names(world, world.data(3)), 5_000);
+
+    world.runUntil("the last replica follows", world.data(4)::isLinked, 3_000);
+  }
 }

@@ -64,7 +64,7 @@ public final class ReplicaReconfiguration {
       master.events.publish(EventName.FAILOVER_END_FOR_TIMEOUT);
     } else {
       reconfigureMore(ctx, master, stage);
-      if (!isComplete(master, stage)) {
+      if (!isComplete(ctx, master, stage)) {
         return;
       }
     }
@@ -163,7 +163,7 @@ public final class ReplicaReconfiguration {
                 .count();
     for (DataNode replica : master.replicas()) {
       boolean open =
-          isToFollow(master, replica, stage)
+          isToFollow(ctx, master, replica, stage)
               && replica.task().reconfiguration() == Reconfiguration.NONE;
       if (underWay < master.settings.parallelSyncs() && open && replica.link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
@@ -179,7 +179,7 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     for (DataNode replica : master.replicas()) {
       boolean isPending =
-          isToFollow(master, replica, stage)
+          isToFollow(ctx, master, replica, stage)
               && (replica.task().reconfiguration() == Reconfiguration.NONE
                   || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
       if (isPending && replica.link.canSend(1)) {
@@ -190,17 +190,19 @@ public final class ReplicaReconfiguration {
     }
   }
 
-  private static boolean isComplete(MonitoredMaster master, Reconfiguring stage) {
+  private static boolean isComplete(
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     return master.replicas().stream()
-        .filter(r -> !r.isDown() && isToFollow(master, r, stage))
+        .filter(r -> !r.isDown() && isToFollow(ctx, master, r, stage))
         .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
   }
 
-  private static boolean isToFollow(MonitoredMaster master, DataNode replica, Reconfiguring stage) {
+  private static boolean isToFollow(
+      EngineContext ctx, MonitoredMaster master, DataNode replica, Reconfiguring stage) {
     return replica != stage.promoted()
         && !replica.isAliasOf(stage.promoted())
         && !master.isDetached(replica)
-        && RoleCommands.maySync(master, replica, stage.promoted());
+        && RoleCommands.maySync(ctx, master, replica, stage.promoted());
   }
 
   private static void finish(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {

@@ -40,10 +40,13 @@ public final class RoleCommands {
    * Whether a node may be made a replica of another now. One that has never reported its data, as
    * when it hangs, may hold the only copy if the other is empty.
    */
-  static boolean maySync(MonitoredMaster master, DataNode node, DataNode target) {
+  static boolean maySync(
+      EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
     boolean isUndecided =
         node.data().keys().isEmpty() && target.data().wasEmptied() && !Fencing.changesViews(master);
-    return !isUndecided && whyLeftAlone(master, node, target).isEmpty();
+    return !isUndecided
+        && !answersWithError(ctx, master, node)
+        && whyLeftAlone(master, node, target).isEmpty();
   }
 
   /** Sends REPLICAOF unless the node is left alone, and returns whether it did. */
@@ -70,7 +73,7 @@ public final class RoleCommands {
     boolean isItself =
         ctx.names.resolve(target.address).equals(ctx.names.resolve(node.address))
             || target.isAliasOf(node);
-    if (isItself || answersWithError(ctx, master, node) || !maySync(master, node, target)) {
+    if (isItself || !maySync(ctx, master, node, target)) {
       return false;
     }
     OptionalLong epoch =
