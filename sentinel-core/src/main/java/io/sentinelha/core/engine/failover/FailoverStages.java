@@ -33,7 +33,7 @@ public final class FailoverStages {
     } else if (master.failover() instanceof Draining draining) {
       MasterDrain.run(ctx, master, draining, deadline);
     } else if (master.failover() instanceof Selecting selecting) {
-      ReplicaChoice.run(ctx, master, selecting, deadline);
+      SelectionStage.run(ctx, master, selecting, deadline);
     } else if (master.failover() instanceof Promising promising) {
       PromiseRound.run(ctx, master, promising, deadline);
     } else if (master.failover() instanceof SendingPromotion sending) {

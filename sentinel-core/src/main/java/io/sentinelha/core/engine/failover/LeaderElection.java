@@ -37,7 +37,7 @@ public final class LeaderElection {
       long timeout = master.settings.failoverTimeoutMillis();
       boolean hopeless =
           master.candidacy.lacksReplica(ctx.now, timeout, deadline)
-              && !ReplicaChoice.strategy(master).isPossible(ctx, master);
+              && !SelectionStage.strategy(master).isPossible(ctx, master);
       if (hopeless && Fencing.changesViews(master)) {
         master.candidacy.blocked();
       } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0, deadline)) {

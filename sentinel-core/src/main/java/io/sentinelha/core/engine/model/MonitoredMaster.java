@@ -50,7 +50,7 @@ public final class MonitoredMaster extends Schedulable {
   /** When this supervisor last voted, possibly for itself. */
   public long votedAt = EngineTime.NEVER;
 
-  public final CandidacySchedule candidacy = new CandidacySchedule();
+  public final ElectionTimer candidacy = new ElectionTimer();
 
   public final FailoverObserver observer;
   public final Topology topology;

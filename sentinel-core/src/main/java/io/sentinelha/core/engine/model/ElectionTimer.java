@@ -11,7 +11,7 @@ import java.util.Optional;
  * Decides when this supervisor may start an election for one master. After voting for a peer it
  * waits up to the failover timeout; after a failed attempt it backs off exponentially.
  */
-public final class CandidacySchedule {
+public final class ElectionTimer {
 
   private static final long VIEW_CHANGE_MILLIS = 1_500;
   private static final long FAILOVER_TIMEOUTS_WITHOUT_REPLICA = 2;

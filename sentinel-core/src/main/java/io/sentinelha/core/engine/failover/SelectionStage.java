@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** The leader's stage after the election and the drain: chooses the new master. */
-final class ReplicaChoice {
+final class SelectionStage {
 
-  private ReplicaChoice() {}
+  private SelectionStage() {}
 
   /** Not fixed at the election: a server's first INFO may show only then that it makes promises. */
   static PromotionStrategy strategy(MonitoredMaster master) {
