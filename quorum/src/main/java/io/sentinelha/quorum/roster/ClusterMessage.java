@@ -67,7 +67,8 @@ public sealed interface ClusterMessage {
   record Install(Roster roster) implements ClusterMessage {}
 
   /**
-   * A heartbeat.
+   * A heartbeat. It carries the sender's client address so that members can exchange hellos
+   * directly: the masters, through which hellos otherwise travel, may be down when a member joins.
    *
    * @param version of the sender's roster
    * @param port where the sender serves clients, at {@code host}

@@ -4,7 +4,10 @@ import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.server.store.arena.PagePool;
 import java.util.function.LongSupplier;
 
-/** Estimates the memory used by the dataset and by clients, and releases spare pages. */
+/**
+ * Estimates the memory used by the dataset and by clients, and releases spare pages. Eviction uses
+ * this estimate, because the JVM's heap usage lags until the next collection.
+ */
 public final class MemoryAccounting {
 
   /** Time spent returning pages to the operating system in each 100 ms cron run. */

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Fills a server with one data type, and sends it large requests for every command. It must stay
  * up, a refusal must change nothing, and it must still save, replicate and restart.
  *
- * <p>The properties that widen the test are described in docs/testing.md.
+ * <p>The properties that widen the test are listed in docs/testing.md; examples are {@code
+ * -Dmemory.types=list,stream} and {@code -Dmemory.gc=Z}. With {@code -Dmemory.whole=true}, each
+ * type takes about a minute of CPU time at 128 MB.
  */
 @Slow
 final class FullServerTest {

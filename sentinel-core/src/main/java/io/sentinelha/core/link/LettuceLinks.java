@@ -280,7 +280,8 @@ public final class LettuceLinks implements AutoCloseable {
 
   /**
    * Sends a command to a data node. The reply bypasses the engine; it is empty if the node refuses
-   * or is not connected.
+   * or is not connected. Such replies are never recorded, so they may contain passwords, as those
+   * for SENTINEL PRECHECK do.
    */
   public void query(Endpoint node, List<String> args, Consumer<Optional<List<String>>> then) {
     ask(node, args, answer -> then.accept(answer.value()));

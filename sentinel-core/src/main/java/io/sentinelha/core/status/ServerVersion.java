@@ -103,6 +103,8 @@ record ServerVersion(Product product, int series, String number, boolean hasExpi
 
   /**
    * Whether it can load every full sync of this master. An unknown release may have a new format.
+   * Valkey's fallback to format 11 does not count, because it fails for data that only its newer
+   * format can hold.
    */
   boolean loadsDumpOf(ServerVersion master) {
     if (product == master.product && series >= master.series) {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forecasts what would happen if a master failed now. It duplicates no rule: it runs a copy of the
- * real engine, initialized from a view, and has no side effects.
+ * real engine, initialized from a view, and has no side effects. The forecast is not a metric,
+ * because each scrape would have to simulate every master.
  */
 public final class WhatIf {
 

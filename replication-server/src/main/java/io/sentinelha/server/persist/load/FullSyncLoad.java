@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads a master's RDB into separate databases while the current data is still served. A helper
  * thread decodes it, fills the databases and optionally writes it to a file, so clients are not
- * delayed.
+ * delayed. The databases are swapped at the end, so an interrupted transfer loses nothing.
  */
 public final class FullSyncLoad {
 

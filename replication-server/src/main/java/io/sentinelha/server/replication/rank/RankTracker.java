@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Tracks the {@link Rank} of an unmanaged server's data, which orders servers by how recent their
  * data is. The rank grows with the offset during a term. It is frozen from a change of the
  * replication ID until the next term starts, because writes in between are not confirmed.
+ *
+ * <p>A term's epoch is that of the fence under which the master was promoted, and its turn counts
+ * restarts and unfenced promotions. A master without a rank draws a new era, so that ranks from
+ * other groups never count.
  */
 public final class RankTracker {
 

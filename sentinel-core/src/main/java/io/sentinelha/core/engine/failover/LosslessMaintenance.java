@@ -19,7 +19,8 @@ import java.util.Optional;
 /**
  * Keeps a lossless group writable between failovers: starts a view change when the master leads no
  * term, reattaches servers, and adds replicas to the replica set. The servers reject stale
- * commands, so the delays here only avoid duplicate work.
+ * commands, so the delays here only avoid duplicate work. The grace period must outlast the time
+ * from a leader's promises to its LEAD, or a second election interrupts that leader.
  */
 public final class LosslessMaintenance {
 

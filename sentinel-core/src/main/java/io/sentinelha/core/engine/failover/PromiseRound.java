@@ -27,7 +27,8 @@ import java.util.Optional;
 /**
  * The leader's side of a view change: collects promises, and picks the master among the servers
  * that {@link ViewChange} allows. The timeouts affect only which server is picked and when to
- * abort; none can lose a write.
+ * abort; none can lose a write. The wait for further promises must be shorter than a stage of the
+ * view change, and long enough to ask a server again.
  */
 public final class PromiseRound {
 

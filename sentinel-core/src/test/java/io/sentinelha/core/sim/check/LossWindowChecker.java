@@ -25,8 +25,24 @@ import java.util.OptionalLong;
 
 /**
  * Checks that no node is told to discard data for a node with less of the same history, except
- * within the documented loss window. The window follows from what the leader knew when it selected
- * the new master; the discarded writes are read from the nodes' actual data.
+ * within the loss window. The window follows from what the leader knew when it selected the new
+ * master; the discarded writes are read from the nodes' actual data.
+ *
+ * <p>Counted back from the leader's last contact with the master, the promoted replica may lack:
+ *
+ * <ul>
+ *   <li>nothing, if it was empty though the master had keys;
+ *   <li>nothing that the master has, if it was in a full sync before the deadline;
+ *   <li>{@code priority-max-lag} plus one INFO period, if it was preferred to an eligible replica
+ *       that had more;
+ *   <li>ten times {@code down-after-milliseconds} plus {@code repl-timeout}, if it had lost its
+ *       link. If a guarded master refuses writes, this counts from {@code min-replicas-max-lag}
+ *       before its last write.
+ * </ul>
+ *
+ * <p>The last two bounds apply within one replication ID, and not to a replica that restarted and
+ * has not been linked since, or to a leader whose clock was set back. The last does not apply to a
+ * replica that hung or was reconfigured.
  */
 public final class LossWindowChecker implements SimulationObserver {
 
