@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -162,6 +163,21 @@ public final class ConfigFile {
     return sources.isReadOnly() || !sources.files().isMountPoint(sources.file());
   }
 
+  /** The file that has the ID and the epochs. */
+  private Path writtenFile() throws IOException {
+    return sources.isReadOnly() ? sources.stateFile() : sources.file();
+  }
+
+  /** Changes when the file with the ID and the epochs is edited, replaced or deleted. */
+  List<Object> fingerprint() {
+    try {
+      BasicFileAttributes file = Files.readAttributes(writtenFile(), BasicFileAttributes.class);
+      return List.of(file.lastModifiedTime(), file.size(), String.valueOf(file.fileKey()));
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
   /** The file with the cluster membership. */
   public OwnFile cluster() {
     return new OwnFile(sources, ".cluster.json");
@@ -209,7 +225,7 @@ public final class ConfigFile {
   public void keepRoom(boolean on) {
     try {
       deleteLeftovers();
-      Path written = sources.isReadOnly() ? sources.stateFile() : sources.file();
+      Path written = writtenFile();
       int length = Files.exists(written) ? sources.files().read(written).length : 0;
       disk.reserve(on ? new DiskSpaceReserve(sources.files(), written, length) : null);
     } catch (IOException e) {

@@ -34,6 +34,9 @@ public final class ConfigFileStateStore implements StateStore {
   /** What the configuration file has at least; empty while the vote file must not be written. */
   private Optional<DurableState> base = Optional.empty();
 
+  /** Of the file as it was last written. A replaced one may lack the base, and even the ID. */
+  private List<Object> fingerprint;
+
   /** What the vote file has beyond the base. */
   private StateDelta delta = StateDelta.NONE;
 
@@ -48,6 +51,7 @@ public final class ConfigFileStateStore implements StateStore {
     this.votes = file.votes();
     this.saved = file.config().state();
     this.isBehind = file.hasRecoveredVotes();
+    this.fingerprint = file.fingerprint();
   }
 
   public ConfigFile file() {
@@ -101,7 +105,7 @@ public final class ConfigFileStateStore implements StateStore {
 
   private synchronized boolean saveVotes(DurableState state) {
     Optional<StateDelta> next = base.flatMap(earlier -> StateDelta.between(earlier, state));
-    if (next.isEmpty()) {
+    if (next.isEmpty() || !file.fingerprint().equals(fingerprint)) {
       return false;
     }
     if (!next.get().equals(delta)) {
@@ -125,7 +129,7 @@ public final class ConfigFileStateStore implements StateStore {
    * master that was removed and added again.
    */
   private synchronized boolean wouldUndo(DurableState state) {
-    return !isClear && votes.exists() && !StateDelta.of(saved).isIncludedIn(state);
+    return !isClear && votes.exists() && StateDelta.lowersEpoch(saved, state);
   }
 
   /**
@@ -164,6 +168,7 @@ public final class ConfigFileStateStore implements StateStore {
 
   /** The configuration file has this state, so the vote file is emptied unless it has more. */
   private synchronized void rewritten(DurableState state) {
+    fingerprint = file.fingerprint();
     isBehind = !state.equals(saved);
     if (isBehind) {
       return;

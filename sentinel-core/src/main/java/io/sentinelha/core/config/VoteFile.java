@@ -31,7 +31,7 @@ final class VoteFile {
 
   private static final int FORMAT = 1;
 
-  /** Holds the failovers of about a thousand masters. */
+  /** Holds the failovers of about 900 masters; more rewrite the configuration. */
   private static final int SLOT_BYTES = 64 << 10;
 
   /** The length of the rest, and its checksum. */
@@ -88,6 +88,8 @@ final class VoteFile {
               in.readUTF(),
               new Endpoint(in.readUTF(), in.readInt()),
               new Epoch(in.readLong()),
+              new Endpoint(in.readUTF(), in.readInt()),
+              new Epoch(in.readLong()),
               new Epoch(in.readLong())));
     }
     return new StateDelta(current, masters);
@@ -104,6 +106,9 @@ final class VoteFile {
     out.writeInt(delta.masters().size());
     for (StateDelta.Master master : delta.masters()) {
       out.writeUTF(master.name());
+      out.writeUTF(master.baseAddress().host());
+      out.writeInt(master.baseAddress().port());
+      out.writeLong(master.baseEpoch().value());
       out.writeUTF(master.address().host());
       out.writeInt(master.address().port());
       out.writeLong(master.configEpoch().value());

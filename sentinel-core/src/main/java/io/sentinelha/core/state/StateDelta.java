@@ -23,15 +23,36 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
     masters = List.copyOf(masters);
   }
 
-  /** One master's vote and address; see {@link Primary}. */
-  public record Master(String name, Endpoint address, Epoch configEpoch, Epoch leaderEpoch) {
+  /**
+   * One master's vote and address; see {@link Primary}.
+   *
+   * @param baseAddress its address in the earlier state
+   * @param baseEpoch its configuration epoch in the earlier state
+   */
+  public record Master(
+      String name,
+      Endpoint baseAddress,
+      Epoch baseEpoch,
+      Endpoint address,
+      Epoch configEpoch,
+      Epoch leaderEpoch) {
 
-    private static Master of(Primary is) {
-      return new Master(is.name(), is.address(), is.configEpoch(), is.leaderEpoch());
+    private static Master of(Primary was, Primary is) {
+      return new Master(
+          is.name(),
+          was.address(),
+          was.configEpoch(),
+          is.address(),
+          is.configEpoch(),
+          is.leaderEpoch());
     }
 
     private Primary applyTo(Primary base) {
-      Endpoint to = configEpoch.isAfter(base.configEpoch()) ? address : base.address();
+      // Another address without a later epoch is an operator's edit, which wins.
+      boolean isEdited =
+          !base.address().equals(baseAddress) && !base.configEpoch().isAfter(baseEpoch);
+      boolean isNewer = !isEdited && configEpoch.isAfter(base.configEpoch());
+      Endpoint to = isNewer ? address : base.address();
       List<Endpoint> replicas = new ArrayList<>(base.replicas());
       if (!to.equals(base.address())) {
         replicas.remove(to);
@@ -40,16 +61,24 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
       return with(
           base,
           to,
-          configEpoch.max(base.configEpoch()),
+          isNewer ? configEpoch : base.configEpoch(),
           leaderEpoch.max(base.leaderEpoch()),
           replicas);
     }
   }
 
-  /** All of a state's epochs and addresses. */
-  public static StateDelta of(DurableState state) {
-    return new StateDelta(
-        state.currentEpoch(), state.primaries().stream().map(Master::of).toList());
+  /** Whether an epoch has decreased, as for a master that was removed and added again. */
+  public static boolean lowersEpoch(DurableState before, DurableState after) {
+    Map<String, Primary> byName = new HashMap<>();
+    before.primaries().forEach(master -> byName.put(master.name(), master));
+    return before.currentEpoch().isAfter(after.currentEpoch())
+        || after.primaries().stream()
+            .anyMatch(
+                is -> {
+                  Primary was = byName.getOrDefault(is.name(), is);
+                  return was.configEpoch().isAfter(is.configEpoch())
+                      || was.leaderEpoch().isAfter(is.leaderEpoch());
+                });
   }
 
   /** The delta that turns the base into the state; empty if anything else has changed too. */
@@ -66,7 +95,7 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
       Primary was = base.primaries().get(i);
       Primary is = state.primaries().get(i);
       if (!isSame(was, is)) {
-        Master master = Master.of(is);
+        Master master = Master.of(was, is);
         if (!isSame(master.applyTo(was), is)) {
           return Optional.empty();
         }
@@ -115,10 +144,5 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
         base.identity(),
         applied,
         base.addresses());
-  }
-
-  /** Whether applying it to this state would change nothing. */
-  public boolean isIncludedIn(DurableState state) {
-    return applyTo(state).equals(state);
   }
 }

@@ -65,7 +65,8 @@ class VoteFileTest {
 
   private DurableState with(Endpoint master, long configEpoch, long votedIn) {
     StateDelta.Master orders =
-        new StateDelta.Master("orders", master, new Epoch(configEpoch), new Epoch(votedIn));
+        new StateDelta.Master(
+            "orders", FIRST, Epoch.ZERO, master, new Epoch(configEpoch), new Epoch(votedIn));
     return new StateDelta(new Epoch(votedIn), List.of(orders)).applyTo(initial);
   }
 
@@ -95,7 +96,7 @@ class VoteFileTest {
 
     store.save(with(FIRST, 0, 1), false);
 
-    assertThat(writes).singleElement().satisfies(bytes -> assertThat(bytes).isLessThan(128));
+    assertThat(writes).singleElement().satisfies(bytes -> assertThat(bytes).isLessThan(160));
     assertThat(home.text(MAIN)).isEqualTo(text.toString());
     assertThat(afterKill()).isEqualTo(with(FIRST, 0, 1));
   }
@@ -178,6 +179,36 @@ class VoteFileTest {
     home.with(MAIN, CONFIG);
 
     assertThat(afterKill()).isEqualTo(initial);
+  }
+
+  @Test
+  void anAddressThatWasEditedAfterAKillWinsButTheVoteStays() throws Exception {
+    start(FileOps.DISK).save(with(SECOND, 1, 1), false);
+
+    home.with(MAIN, CONFIG.replace("127.0.0.1 1 2", "127.0.0.1 3 2"));
+
+    Primary orders = afterKill().primaries().get(0);
+    assertThat(orders.address().port()).isEqualTo(3);
+    assertThat(orders.configEpoch()).isEqualTo(Epoch.ZERO);
+    assertThat(orders.leaderEpoch()).isEqualTo(new Epoch(1));
+  }
+
+  @Test
+  void aFailoverDuringTheRewriteForAnEarlierOneSurvivesAKill() {
+    StateDelta second = StateDelta.between(initial, with(FIRST, 2, 2)).orElseThrow();
+
+    assertThat(second.applyTo(with(SECOND, 1, 1))).isEqualTo(with(FIRST, 2, 2));
+  }
+
+  @Test
+  void aVoteRewritesAConfigurationThatWasReplacedByItsTemplate() throws Exception {
+    ConfigFileStateStore store = start(FileOps.DISK);
+    home.with(MAIN, ORDERS);
+
+    store.save(with(SECOND, 1, 1), false);
+
+    assertThat(SentinelConfig.read(source, () -> "f".repeat(40)).state())
+        .isEqualTo(with(SECOND, 1, 1));
   }
 
   @Test
