@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +35,7 @@ public final class SentinelWriter implements AutoCloseable {
   private static final int MGET_BATCH = 1_000;
 
   private final String prefix;
-  private final List<InetSocketAddress> supervisors;
+  private final Supplier<Optional<InetSocketAddress>> master;
   private final long pauseNanos;
   private final int overdueMillis;
   private final long retryNanos;
@@ -42,7 +44,6 @@ public final class SentinelWriter implements AutoCloseable {
   private final Thread thread;
   private final AtomicLong unconfirmed = new AtomicLong();
   private volatile boolean stopped;
-  private int turn;
 
   /** Starts writing at full speed. */
   public SentinelWriter(List<Integer> supervisors, String prefix) {
@@ -58,8 +59,7 @@ public final class SentinelWriter implements AutoCloseable {
   public SentinelWriter(
       List<Integer> supervisors, String prefix, long pauseNanos, int overdueMillis) {
     this(
-        supervisors.stream()
-            .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
+        askInTurn(supervisors.stream().map(SentinelWriter::loopback)),
         prefix,
         pauseNanos,
         overdueMillis,
@@ -68,27 +68,42 @@ public final class SentinelWriter implements AutoCloseable {
 
   /** Starts writing to a group at a steady rate. */
   public SentinelWriter(LocalGroup<?> group, String prefix, Duration pause) {
-    this(supervisorsOf(group), prefix, pause.toNanos(), OVERDUE_MILLIS, POLL_NANOS);
+    this(askInTurn(supervisorsOf(group)), prefix, pause.toNanos(), OVERDUE_MILLIS, POLL_NANOS);
   }
 
   /** As above, but retries only once every {@code retry}, so that an outage costs little CPU. */
   public SentinelWriter(LocalGroup<?> group, String prefix, Duration pause, Duration retry) {
-    this(supervisorsOf(group), prefix, pause.toNanos(), (int) retry.toMillis(), retry.toNanos());
+    this(
+        askInTurn(supervisorsOf(group)),
+        prefix,
+        pause.toNanos(),
+        (int) retry.toMillis(),
+        retry.toNanos());
   }
 
   private SentinelWriter(
-      Stream<InetSocketAddress> supervisors,
+      Supplier<Optional<InetSocketAddress>> master,
       String prefix,
       long pauseNanos,
       int overdueMillis,
       long retryNanos) {
-    this.supervisors = supervisors.toList();
+    this.master = master;
     this.prefix = prefix;
     this.pauseNanos = pauseNanos;
     this.overdueMillis = overdueMillis;
     this.retryNanos = retryNanos;
     this.thread = new Thread(this::run, "writer");
     thread.start();
+  }
+
+  /** Starts writing at full speed to a proxy on this machine, and asks no supervisor. */
+  public static SentinelWriter through(int proxyPort, String prefix) {
+    return new SentinelWriter(
+        () -> Optional.of(loopback(proxyPort)), prefix, 0, OVERDUE_MILLIS, POLL_NANOS);
+  }
+
+  private static InetSocketAddress loopback(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
   private static Stream<InetSocketAddress> supervisorsOf(LocalGroup<?> group) {
@@ -100,7 +115,7 @@ public final class SentinelWriter implements AutoCloseable {
     long due = System.nanoTime();
     Optional<InetSocketAddress> hint = Optional.empty();
     while (!stopped) {
-      Optional<InetSocketAddress> target = hint.isPresent() ? hint : lookUpMaster();
+      Optional<InetSocketAddress> target = hint.isPresent() ? hint : master.get();
       hint = Optional.empty();
       if (target.isEmpty()) {
         LockSupport.parkNanos(retryNanos);
@@ -138,7 +153,7 @@ public final class SentinelWriter implements AutoCloseable {
         }
         return Optional.empty();
       } catch (SocketTimeoutException e) {
-        Optional<InetSocketAddress> named = lookUpMaster();
+        Optional<InetSocketAddress> named = master.get();
         if (named.isPresent() && !named.get().equals(at)) {
           failed("no answer");
           return named;
@@ -154,9 +169,15 @@ public final class SentinelWriter implements AutoCloseable {
     }
   }
 
-  private Optional<InetSocketAddress> lookUpMaster() {
-    turn = (turn + 1) % supervisors.size();
-    try (RespClient supervisor = connect(supervisors.get(turn))) {
+  private static Supplier<Optional<InetSocketAddress>> askInTurn(
+      Stream<InetSocketAddress> supervisors) {
+    List<InetSocketAddress> all = supervisors.toList();
+    AtomicInteger turn = new AtomicInteger();
+    return () -> ask(all.get(Math.floorMod(turn.incrementAndGet(), all.size())));
+  }
+
+  private static Optional<InetSocketAddress> ask(InetSocketAddress address) {
+    try (RespClient supervisor = connect(address)) {
       List<String> arguments =
           RespClient.elements(
                   supervisor.call("SENTINEL", "get-master-addr-by-name", LocalGroup.NAME))

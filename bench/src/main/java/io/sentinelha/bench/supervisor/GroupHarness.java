@@ -149,6 +149,14 @@ final class GroupHarness {
         && writeSafety.filter("lossless"::equalsIgnoreCase).isPresent();
   }
 
+  /** The program of a contender that is a build of Sentinel HA. */
+  List<String> launcher(Contender contender) {
+    if (contender == Contender.REDIS) {
+      throw new IllegalArgumentException("Redis has no proxy: use --contender ours or baseline");
+    }
+    return RunDirectories.command(contender == Contender.BASELINE ? baseline : ours).subList(0, 1);
+  }
+
   /** Returns the kind of data nodes, for the output. */
   String dataNodes() {
     return servers.name().toLowerCase(Locale.ROOT);

@@ -5,8 +5,10 @@ import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RoundResult;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,11 @@ public final class SwitchoverBench implements Callable<Integer> {
           "Minimum acknowledged writes per round, half before the command and half after"
               + " the last client has moved (${DEFAULT-VALUE}).")
   private int writes = 50_000;
+
+  @Option(names = "--proxy", description = "The clients write through the contender's own proxy.")
+  private boolean usesProxy;
+
+  private final Map<ProcessGroup, ServerProcess> proxies = new IdentityHashMap<>();
 
   /**
    * One planned failover. Times are in milliseconds.
@@ -99,8 +106,8 @@ public final class SwitchoverBench implements Callable<Integer> {
 
   private Round round(Contender contender, ProcessGroup group, int number) throws IOException {
     int former = group.primary().port;
-    long start = System.nanoTime();
-    try (WriterPool crew = new WriterPool(group, writers, "round" + number, 0)) {
+    try (WriterPool crew = startWriters(contender, group, "round" + number)) {
+      long start = System.nanoTime();
       crew.awaitMore(writes - writes / 2);
       long ordered = System.nanoTime();
       TimedFailover.Outcome outcome = planned.execute(contender, group);
@@ -109,13 +116,15 @@ public final class SwitchoverBench implements Callable<Integer> {
         if (OldMasterRejoin.awaitRejoin(former, outcome.master())) {
           follows = SummaryStatistics.millis(ordered, System.nanoTime());
         }
-        crew.awaitAt(outcome.master());
+        if (!usesProxy) {
+          crew.awaitAt(outcome.master());
+        }
       }
       crew.awaitMore(writes / 2);
       crew.finish();
       return new Round(
           outcome,
-          outcome.hasMoved()
+          outcome.hasMoved() && !usesProxy
               ? SummaryStatistics.millis(ordered, crew.movedFrom(former, ordered))
               : -1,
           follows,
@@ -127,6 +136,19 @@ public final class SwitchoverBench implements Callable<Integer> {
     }
   }
 
+  private WriterPool startWriters(Contender contender, ProcessGroup group, String prefix)
+      throws IOException {
+    if (!usesProxy) {
+      return new WriterPool(group, writers, prefix, 0);
+    }
+    ServerProcess proxy = proxies.get(group);
+    if (proxy == null) {
+      proxy = group.startProxyProcess(groups.launcher(contender));
+      proxies.put(group, proxy);
+    }
+    return new WriterPool(proxy, writers, prefix);
+  }
+
   private void summarize(PrintWriter out, Contender contender, List<Round> all) {
     List<Round> moved = all.stream().filter(r -> r.outcome.hasMoved()).toList();
     out.printf(
@@ -134,7 +156,9 @@ public final class SwitchoverBench implements Callable<Integer> {
         contender.label(), all.size(), planned.command(contender), writers, groups.dataNodes());
     out.println("  longest pause of writes      " + SummaryStatistics.of(moved, Round::pause));
     out.println("  the same before the command  " + SummaryStatistics.of(all, Round::quiet));
-    out.println("  command to last client moved " + SummaryStatistics.of(moved, Round::moved));
+    if (!usesProxy) {
+      out.println("  command to last client moved " + SummaryStatistics.of(moved, Round::moved));
+    }
     List<Round> followed = moved.stream().filter(r -> r.follows >= 0).toList();
     out.println("  until old master replicates  " + SummaryStatistics.of(followed, Round::follows));
     out.println("  never rejoined               " + (moved.size() - followed.size()));

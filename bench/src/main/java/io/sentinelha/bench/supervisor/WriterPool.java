@@ -4,6 +4,7 @@ import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,13 @@ final class WriterPool implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       writers.add(
           new SentinelWriter(supervisors, prefix + ":" + i, pauseNanos, REPLY_TIMEOUT_MILLIS));
+    }
+  }
+
+  /** Starts writing to a proxy at full speed. */
+  WriterPool(ServerProcess proxy, int count, String prefix) {
+    for (int i = 0; i < count; i++) {
+      writers.add(SentinelWriter.through(proxy.port, prefix + ":" + i));
     }
   }
 
