@@ -48,7 +48,7 @@ public final class RawClient implements AutoCloseable {
     this(address, PATIENCE);
   }
 
-  private RawClient(InetSocketAddress address, Duration patience) throws IOException {
+  RawClient(InetSocketAddress address, Duration patience) throws IOException {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout((int) patience.toMillis());
     socket.connect(address, (int) patience.toMillis());

@@ -7,6 +7,7 @@ import io.sentinelha.group.ContainerGroup;
 import io.sentinelha.group.ContainerNode;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.PinnedWriter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ final class ContainerPartitionTest {
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
-          try (PinnedWriter writer = new PinnedWriter(old)) {
+          try (PinnedWriter writer = new PinnedWriter(old.host(), old.port())) {
             Cut cut = Cut.of(group, writer, old);
             ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
             cut.awaitWriteAfter(master);
@@ -46,13 +47,13 @@ final class ContainerPartitionTest {
         group -> {
           ContainerNode old = group.servers().get(0);
           Await.until("the guard is set", FAILOVER_MILLIS, () -> isGuarded(old));
-          try (PinnedWriter writer = new PinnedWriter(old)) {
+          try (PinnedWriter writer = new PinnedWriter(old.host(), old.port())) {
             Cut cut = Cut.of(group, writer, old);
             ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
             Await.until(
                 "the isolated master refuses writes",
                 FAILOVER_MILLIS,
-                () -> writer.refusal().contains("NOREPLICAS"));
+                () -> writer.firstRefusedAfter(cut.nanos()).isPresent());
 
             Loss loss = cut.heal(master);
             loss.print("with the guard");
@@ -136,7 +137,8 @@ final class ContainerPartitionTest {
       old.heal();
       group.awaitHealthy(master);
       writer.close();
-      return new Loss(writer.acknowledged().size(), writer.missingOn(master), nanos);
+      return new Loss(
+          writer.acknowledged().size(), writer.missingOn(master.host(), master.port()), nanos);
     }
   }
 
@@ -147,7 +149,7 @@ final class ContainerPartitionTest {
    * @param missing those of them that the new master lacks
    * @param cut the moment of the partition
    */
-  private record Loss(int acknowledged, List<PinnedWriter.Acknowledged> missing, long cut) {
+  private record Loss(int acknowledged, List<PinnedWriter.Write> missing, long cut) {
 
     int count() {
       return missing.size();

@@ -9,6 +9,7 @@ import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.NamespaceNetwork.Host;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.PinnedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,39 +72,39 @@ class GuardPartitionTest {
       throws Exception {
     Host cut = hosts.get(0);
     Await.until("the supervisors have discovered all nodes", WAIT_MILLIS, this::isComplete);
-    try (GuardedMasterWriter writer = new GuardedMasterWriter(cut.outside(), SERVER_PORT)) {
-      Await.until("the client writes", WAIT_MILLIS, () -> writer.countAcknowledged() > 500);
+    try (PinnedWriter writer = new PinnedWriter(cut.outside(), SERVER_PORT)) {
+      Await.until("the client writes", WAIT_MILLIS, () -> writer.acknowledged().size() > 500);
 
       network.partition(cut);
       long since = System.nanoTime();
       Await.until(
           "writes are refused", WAIT_MILLIS, () -> writer.firstRefusedAfter(since).isPresent());
-      long refused = writer.firstRefusedAfter(since).orElseThrow() - since;
+      long refused = writer.firstRefusedAfter(since).orElseThrow().nanos() - since;
       assertThat(refused).isLessThan(LONGEST_NANOS);
       Await.until("the others have a new master", WAIT_MILLIS, () -> newMaster() >= 0);
       long promoted = System.nanoTime() - since;
       int next = newMaster();
       Await.until("the new master takes writes", WAIT_MILLIS, () -> takesWrites(next));
-      assertThat(writer.lastAcknowledged().orElseThrow() - since)
+      List<PinnedWriter.Write> acknowledged = writer.acknowledged();
+      assertThat(acknowledged.get(acknowledged.size() - 1).nanos() - since)
           .as("no write is acknowledged again during the partition")
           .isLessThanOrEqualTo(refused);
       assertThat(masterNamedBy(0)).as("the supervisor without a majority").isEqualTo(0);
 
-      List<Long> lost;
       try (RespClient client = server(next)) {
         assertThat(WriteGuardFixture.has(client)).as("the new master is guarded").isTrue();
-        lost = writer.missingOn(client);
       }
+      List<PinnedWriter.Write> lost = writer.missingOn(hosts.get(next).outside(), SERVER_PORT);
       reporter.publishEntry(
           "writes refused after %d ms, promotion known after %d ms, lost %d of %d"
               .formatted(
                   refused / 1_000_000,
                   promoted / 1_000_000,
                   lost.size(),
-                  writer.countAcknowledged()));
+                  writer.acknowledged().size()));
       assertThat(lost)
           .as("only what was acknowledged around and after the start of the partition can be lost")
-          .allMatch(acknowledged -> acknowledged > since - SECOND_NANOS);
+          .allMatch(write -> write.nanos() > since - SECOND_NANOS);
 
       network.heal(cut);
       Await.until(
