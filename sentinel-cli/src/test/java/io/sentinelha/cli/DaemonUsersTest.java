@@ -1,8 +1,10 @@
 package io.sentinelha.cli;
 
+import static io.sentinelha.cli.Programs.redisCli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ final class DaemonUsersTest {
 
   @Test
   void usersStartWithAllChannelsIfConfigured() throws Exception {
-    try (DaemonProcess daemon = start("user app on nopass +@all\nacl-pubsub-default allchannels")) {
+    try (ChildProcess daemon = start("user app on nopass +@all\nacl-pubsub-default allchannels")) {
       assertThat(ask("acl dryrun app subscribe +switch-master"))
           .as(daemon.output())
           .isEqualTo("OK");
@@ -30,22 +32,22 @@ final class DaemonUsersTest {
 
   @Test
   void aRuleThatNoFileCanHoldIsRefusedAndSavingGoesOn() throws Exception {
-    try (DaemonProcess daemon = start("")) {
+    try (ChildProcess daemon = start("")) {
       assertThat(ask("acl setuser app &" + "x".repeat(65_536))).contains("65536 bytes at most");
 
       assertThat(ask("acl setuser app &" + "x".repeat(65_535))).as(daemon.output()).isEqualTo("OK");
     }
   }
 
-  private DaemonProcess start(String lines) throws Exception {
+  private ChildProcess start(String lines) throws Exception {
     String text = "bind 127.0.0.1\nport " + port + "\n" + lines + "\n";
     Path config = Files.writeString(folder.resolve("s.conf"), text);
-    DaemonProcess daemon = DaemonProcess.ours(folder, config.toString());
+    ChildProcess daemon = Programs.startSentinel(folder, config.toString());
     await().atMost(Duration.ofSeconds(60)).until(() -> ask("ping").equals("PONG"));
     return daemon;
   }
 
   private String ask(String line) throws Exception {
-    return DaemonProcess.cli(("-p " + port + " " + line).split(" "));
+    return redisCli(("-p " + port + " " + line).split(" "));
   }
 }

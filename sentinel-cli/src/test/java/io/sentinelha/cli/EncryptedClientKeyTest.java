@@ -3,6 +3,7 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.TestAuthority;
@@ -41,7 +42,7 @@ final class EncryptedClientKeyTest {
         """
             .formatted(port, FreePorts.next()));
 
-    try (DaemonProcess daemon = DaemonProcess.ours(directory, "s.conf")) {
+    try (ChildProcess daemon = Programs.startSentinel(directory, "s.conf")) {
       await().atMost(Duration.ofMinutes(1)).until(() -> daemon.output().contains("+monitor"));
 
       assertThat(run(0, masters("sesame"))).contains("orders");
@@ -53,14 +54,13 @@ final class EncryptedClientKeyTest {
   private List<String> masters(String passphrase) {
     List<String> command = new ArrayList<>(List.of("env", "SENTINEL_KEY_PASSPHRASE=" + passphrase));
     command.addAll(
-        DaemonProcess.command(
-            "masters", "--port=" + port, "--cacert=ca", "--cert=cert", "--key=key"));
+        Programs.sentinel("masters", "--port=" + port, "--cacert=ca", "--cert=cert", "--key=key"));
     return command;
   }
 
   private String run(int expectedStatus, List<String> command) throws Exception {
-    try (DaemonProcess process = DaemonProcess.start(directory, command)) {
-      assertThat(process.await()).as(process.output()).isEqualTo(expectedStatus);
+    try (ChildProcess process = ChildProcess.start(directory, command)) {
+      assertThat(process.awaitExit()).as(process.output()).isEqualTo(expectedStatus);
       return process.output();
     }
   }

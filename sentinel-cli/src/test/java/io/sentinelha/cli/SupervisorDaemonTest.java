@@ -1,8 +1,10 @@
 package io.sentinelha.cli;
 
+import static io.sentinelha.cli.Programs.redisCli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.NeedsRedis;
@@ -37,15 +39,15 @@ final class SupervisorDaemonTest {
   @TempDir private Path folder;
 
   /** Returns a client's CLIENT LIST line from a supervisor on this socket, then stops it. */
-  private static String conversation(DaemonProcess daemon, Path socket) throws Exception {
+  private static String conversation(ChildProcess daemon, Path socket) throws Exception {
     try (daemon) {
       await()
           .atMost(PATIENCE)
-          .until(() -> DaemonProcess.cli("-s", socket.toString(), "ping").equals("PONG"));
+          .until(() -> redisCli("-s", socket.toString(), "ping").equals("PONG"));
       assertThat(Files.getPosixFilePermissions(socket))
           .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-      assertThat(DaemonProcess.cli("-s", socket.toString(), "role")).startsWith("sentinel");
-      String line = DaemonProcess.cli("-s", socket.toString(), "client", "list");
+      assertThat(redisCli("-s", socket.toString(), "role")).startsWith("sentinel");
+      String line = redisCli("-s", socket.toString(), "client", "list");
       assertThat(daemon.terminate()).as(daemon.output()).isZero();
       assertThat(socket).doesNotExist();
       return line;
@@ -61,12 +63,12 @@ final class SupervisorDaemonTest {
     Files.writeString(config, lines);
     String theirs =
         conversation(
-            DaemonProcess.start(folder, List.of("redis-server", config.toString(), "--sentinel")),
+            ChildProcess.start(folder, List.of("redis-server", config.toString(), "--sentinel")),
             socket);
 
     Files.writeString(config, lines);
     leaveBehind(socket);
-    String ours = conversation(DaemonProcess.ours(folder, config.toString()), socket);
+    String ours = conversation(Programs.startSentinel(folder, config.toString()), socket);
     assertThat(fields(ours)).isEqualTo(fields(theirs));
     assertThat(fields(ours)).contains("addr=" + socket + ":0");
   }
@@ -85,8 +87,8 @@ final class SupervisorDaemonTest {
   void thePlainFormServesUntilItIsTerminated() throws Exception {
     String port = "" + FreePorts.next();
     Path config = Files.writeString(folder.resolve("s.conf"), "port 1\nbind 127.0.0.1\n");
-    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString(), "--port", port)) {
-      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+    try (ChildProcess daemon = Programs.startSentinel(folder, config.toString(), "--port", port)) {
+      await().atMost(PATIENCE).until(() -> redisCli("-p", port, "ping").equals("PONG"));
       assertThat(daemon.terminate()).isZero();
       assertThat(daemon.output())
           .contains(daemon.pid() + ":X ", " * Sentinel ID is ", "ready to exit");
@@ -98,11 +100,11 @@ final class SupervisorDaemonTest {
     String port = "" + FreePorts.next();
     Path config =
         Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\nport " + port + "\n");
-    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
-      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+    try (ChildProcess daemon = Programs.startSentinel(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> redisCli("-p", port, "ping").equals("PONG"));
       for (String name : List.of("announce-ip 127.0.0.1", "announce-port " + FreePorts.next())) {
         String[] words = ("-p " + port + " sentinel config set " + name).split(" ");
-        assertThat(DaemonProcess.cli(words)).isEqualTo("OK");
+        assertThat(redisCli(words)).isEqualTo("OK");
       }
       await().atMost(PATIENCE).until(() -> daemon.output().contains("peers cannot reach it"));
     }
@@ -116,12 +118,11 @@ final class SupervisorDaemonTest {
         Files.writeString(
             folder.resolve("s.conf"),
             "bind 127.0.0.1\nport %s\nuser app on >secret &* +client|setname\n".formatted(port));
-    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
-      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+    try (ChildProcess daemon = Programs.startSentinel(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> redisCli("-p", port, "ping").equals("PONG"));
       String login = "--no-auth-warning --user app --pass secret -p " + port;
-      assertThat(DaemonProcess.cli((login + " client setinfo lib-name x").split(" ")))
-          .isEqualTo("OK");
-      assertThat(DaemonProcess.cli((login + " client getname").split(" "))).startsWith("NOPERM");
+      assertThat(redisCli((login + " client setinfo lib-name x").split(" "))).isEqualTo("OK");
+      assertThat(redisCli((login + " client getname").split(" "))).startsWith("NOPERM");
       assertThat(daemon.pid()).isPositive();
     }
   }
@@ -136,8 +137,8 @@ final class SupervisorDaemonTest {
             folder.resolve("s.conf"),
             "bind ::1\nport %s\nsentinel monitor m ::1 %s 1\n".formatted(port, master));
     List<String> server = List.of("redis-server", "--port", master, "--bind", "::1", "--save", "");
-    try (DaemonProcess data = DaemonProcess.start(folder, server);
-        DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+    try (ChildProcess data = ChildProcess.start(folder, server);
+        ChildProcess daemon = Programs.startSentinel(folder, config.toString())) {
       await().atMost(PATIENCE).until(() -> hellos(master) > 2);
       assertThat(daemon.output()).doesNotContain("cannot reach it", "+sentinel-same-id");
       assertThat(data.pid()).isPositive();
@@ -146,7 +147,7 @@ final class SupervisorDaemonTest {
 
   /** Counts the supervisor's hello messages through this server. */
   private static int hellos(String port) throws Exception {
-    String counts = DaemonProcess.cli("-h", "::1", "-p", port, "info", "commandstats");
+    String counts = redisCli("-h", "::1", "-p", port, "info", "commandstats");
     Matcher calls = Pattern.compile("cmdstat_publish:calls=(\\d+)").matcher(counts);
     return calls.find() ? Integer.parseInt(calls.group(1)) : 0;
   }
@@ -157,7 +158,7 @@ final class SupervisorDaemonTest {
   void sigtermWhileReadingTheConfigurationExitsWithZero(String kind) throws Exception {
     Path pipe = folder.resolve("pipe.conf");
     new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
-    try (DaemonProcess daemon = DaemonProcess.ours(folder, kind, pipe.toString());
+    try (ChildProcess daemon = Programs.startSentinel(folder, kind, pipe.toString());
         OutputStream unfinished = Files.newOutputStream(pipe)) { // Opens when it is being read.
       unfinished.write('#');
       assertThat(daemon.terminate()).as(daemon.output()).isZero();
@@ -172,10 +173,10 @@ final class SupervisorDaemonTest {
         Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\nport " + port + "\n");
     Path pipe = folder.resolve("pipe");
     new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
-    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+    try (ChildProcess daemon = Programs.startSentinel(folder, config.toString())) {
       await()
           .atMost(PATIENCE)
-          .until(() -> DaemonProcess.cli("-p", "" + port, "sentinel", "flushconfig").equals("OK"));
+          .until(() -> redisCli("-p", "" + port, "sentinel", "flushconfig").equals("OK"));
       Files.move(pipe, config, StandardCopyOption.ATOMIC_MOVE);
       try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
         client
@@ -185,9 +186,9 @@ final class SupervisorDaemonTest {
             Files.newOutputStream(config)) { // Opens when it is being read.
           unfinished.write('#');
 
-          DaemonProcess.cli("-p", "" + port, "shutdown");
+          redisCli("-p", "" + port, "shutdown");
 
-          assertThat(daemon.await()).as(daemon.output()).isZero();
+          assertThat(daemon.awaitExit()).as(daemon.output()).isZero();
           assertThat(daemon.output()).contains("did not stop within");
         }
       }
@@ -207,10 +208,10 @@ final class SupervisorDaemonTest {
                 .formatted(pidFile, port));
     List<String> arguments = new ArrayList<>(List.of(kind));
     arguments.add(config.toString());
-    try (DaemonProcess starter = DaemonProcess.ours(folder, arguments.toArray(String[]::new))) {
-      assertThat(starter.await()).as(starter.output()).isZero();
+    try (ChildProcess starter = Programs.startSentinel(folder, arguments.toArray(String[]::new))) {
+      assertThat(starter.awaitExit()).as(starter.output()).isZero();
     }
-    await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+    await().atMost(PATIENCE).until(() -> redisCli("-p", port, "ping").equals("PONG"));
     // The pid file is written after the daemon starts serving.
     await()
         .atMost(PATIENCE)
@@ -257,7 +258,7 @@ final class SupervisorDaemonTest {
       Path config = folder.resolve("s.conf");
       String port = Files.readString(config).replaceAll("(?s).*port (\\d+).*", "$1");
 
-      assertThat(DaemonProcess.cli("-p", port, "config", "rewrite")).isEqualTo("OK");
+      assertThat(redisCli("-p", port, "config", "rewrite")).isEqualTo("OK");
 
       assertThat(config).content().contains("daemonize yes").doesNotContain("daemonize no");
     } finally {
@@ -271,16 +272,15 @@ final class SupervisorDaemonTest {
     String port = "" + FreePorts.next();
     Path config = Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\ndaemonize yes\n");
     Path input = Files.writeString(folder.resolve("input"), "requirepass word\n");
-    try (DaemonProcess starter =
-        DaemonProcess.fed(input, folder, kind, "" + config, "--port", port, "-")) {
-      assertThat(starter.await()).as(starter.output()).isZero();
-      await()
-          .atMost(PATIENCE)
-          .until(() -> !DaemonProcess.cli("-p", port, "ping").contains("refused"));
+    try (ChildProcess starter =
+        ChildProcess.start(
+            folder, Programs.sentinel(kind, "" + config, "--port", port, "-"), input.toFile())) {
+      assertThat(starter.awaitExit()).as(starter.output()).isZero();
+      await().atMost(PATIENCE).until(() -> !redisCli("-p", port, "ping").contains("refused"));
 
-      assertThat(DaemonProcess.cli("-p", port, "ping")).startsWith("NOAUTH");
+      assertThat(redisCli("-p", port, "ping")).startsWith("NOAUTH");
     } finally {
-      DaemonProcess.cli("-p", port, "-a", "word", "shutdown", "nosave");
+      redisCli("-p", port, "-a", "word", "shutdown", "nosave");
     }
   }
 
@@ -303,8 +303,8 @@ final class SupervisorDaemonTest {
   }
 
   private String refusal(Path config) throws Exception {
-    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
-      assertThat(daemon.await()).isEqualTo(1);
+    try (ChildProcess daemon = Programs.startSentinel(folder, config.toString())) {
+      assertThat(daemon.awaitExit()).isEqualTo(1);
       return daemon.output();
     }
   }

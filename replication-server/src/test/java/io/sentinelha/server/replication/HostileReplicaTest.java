@@ -68,14 +68,14 @@ final class HostileReplicaTest {
       good.follow(master).caughtUpWith(master);
       client.call("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
       ReplicationTestNode.until(() -> master.info("slave1").contains("state=online"));
-      frozen.freeze(true);
+      frozen.signal("STOP");
       String value = "x".repeat(100_000);
       for (int i = 0; master.number("connected_slaves") == 2; i++) {
         assertThat(i).isLessThan(2000);
         assertThat(master.call("SET", "big" + i % 10, value)).isEqualTo("+OK\r\n");
       }
       RealMasterTest.assertSame(master, good);
-      frozen.freeze(false);
+      frozen.signal("CONT");
       ReplicationTestNode.until(
           () ->
               master.info("slave1").contains("state=online")

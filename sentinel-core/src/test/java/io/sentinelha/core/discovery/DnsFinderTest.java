@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Discovery.RecordType;
+import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class DnsFinderTest {
 
   @TempDir private static Path folder;
   private static int port;
-  private static LocalServer dnsmasq;
+  private static ChildProcess dnsmasq;
 
   @BeforeAll
   static void startServer() throws IOException {
@@ -48,9 +49,9 @@ final class DnsFinderTest {
     dnsmasq = start(port, "first");
   }
 
-  private static LocalServer start(int port, String name) throws IOException {
+  private static ChildProcess start(int port, String name) throws IOException {
     Path hosts = Files.writeString(folder.resolve(name + ".hosts"), HOSTS);
-    return LocalServer.start(
+    return ChildProcess.listening(
         List.of(
             "dnsmasq",
             "--keep-in-foreground",
@@ -107,12 +108,12 @@ final class DnsFinderTest {
   @Test
   void whatChangesIsSeenByTheNextSearch() throws IOException, InterruptedException {
     int other = FreePorts.next();
-    try (LocalServer server = start(other, "changing")) {
+    try (ChildProcess server = start(other, "changing")) {
       DnsFinder finder = finder("later.test", RecordType.A, other);
       assertThat(finder.find()).isEmpty();
 
       Files.writeString(folder.resolve("changing.hosts"), "10.0.0.7 later.test\n");
-      server.hangUp();
+      server.signal("HUP");
 
       await()
           .atMost(PATIENCE)
@@ -182,9 +183,9 @@ final class DnsFinderTest {
         IntStream.rangeClosed(1, 200)
             .mapToObj(i -> "10.1.0." + i + " many.test")
             .collect(Collectors.joining("\n", "", "\n"));
-    try (LocalServer server = start(other, "large")) {
+    try (ChildProcess server = start(other, "large")) {
       Files.writeString(folder.resolve("large.hosts"), many);
-      server.hangUp();
+      server.signal("HUP");
       await()
           .atMost(PATIENCE)
           .untilAsserted(

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Discovery.EtcdLogin;
 import io.sentinelha.core.cluster.Secret;
+import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.TestAuthority;
@@ -45,14 +46,14 @@ final class EtcdFinderTest {
   @TempDir private Path folder;
   private final int port = FreePorts.next();
   private final List<EtcdFinder> finders = new ArrayList<>();
-  private LocalServer etcd;
+  private ChildProcess etcd;
 
   @BeforeEach
   void startServer() throws IOException {
     etcd = start("data", "http");
   }
 
-  private LocalServer start(String data, String scheme, String... options) throws IOException {
+  private ChildProcess start(String data, String scheme, String... options) throws IOException {
     String own = "http://127.0.0.1:" + FreePorts.next();
     List<String> command =
         new ArrayList<>(
@@ -67,7 +68,7 @@ final class EtcdFinderTest {
                 "--heartbeat-interval=10",
                 "--election-timeout=100"));
     command.addAll(List.of(options));
-    return LocalServer.start(command, port, folder.resolve("log"));
+    return ChildProcess.listening(command, port, folder.resolve("log"));
   }
 
   @AfterEach
