@@ -15,7 +15,6 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.EngineFixture;
-import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,19 +37,7 @@ final class ElectionRecordTest {
     for (String name : PEERS) {
       peers.add(new DurableState.Peer(id(name), address(name)));
     }
-    return new DurableState(
-        EngineFixture.ME,
-        Epoch.ZERO,
-        DurableState.Identity.DEFAULT,
-        List.of(
-            new DurableState.Primary(
-                EngineFixture.NAME,
-                EngineFixture.MASTER,
-                Epoch.ZERO,
-                Epoch.ZERO,
-                PrimarySettings.defaults(2).withDownAfterMillis(1_000),
-                List.of(),
-                peers)));
+    return EngineFixture.state(PrimarySettings.defaults(2).withDownAfterMillis(1_000), peers);
   }
 
   private static String id(String name) {

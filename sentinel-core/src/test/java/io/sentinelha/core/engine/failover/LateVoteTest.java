@@ -30,19 +30,7 @@ final class LateVoteTest {
         PEERS.stream()
             .map(id -> new DurableState.Peer(id, new Endpoint("10.0.1." + id.charAt(0), 26379)))
             .toList();
-    return new DurableState(
-        EngineFixture.ME,
-        Epoch.ZERO,
-        DurableState.Identity.DEFAULT,
-        List.of(
-            new DurableState.Primary(
-                EngineFixture.NAME,
-                EngineFixture.MASTER,
-                Epoch.ZERO,
-                Epoch.ZERO,
-                PrimarySettings.defaults(2).withDownAfterMillis(1_000),
-                List.of(),
-                peers)));
+    return EngineFixture.state(PrimarySettings.defaults(2).withDownAfterMillis(1_000), peers);
   }
 
   private void agreeOn(long version, String... more) {

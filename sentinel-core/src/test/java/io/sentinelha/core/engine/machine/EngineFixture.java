@@ -50,28 +50,35 @@ public final class EngineFixture {
   }
 
   public static DurableState state(Endpoint master) {
-    return state(master, Epoch.ZERO, Epoch.ZERO, 1_000);
+    return state(master, Epoch.ZERO, Epoch.ZERO, downAfter(1_000), List.of());
+  }
+
+  /** A state with one master, these settings and peers, and no replicas. */
+  public static DurableState state(PrimarySettings settings, List<DurableState.Peer> peers) {
+    return state(MASTER, Epoch.ZERO, Epoch.ZERO, settings, peers);
   }
 
   private static DurableState state(Epoch current, Epoch leader, long downAfterMillis) {
-    return state(MASTER, current, leader, downAfterMillis);
+    return state(MASTER, current, leader, downAfter(downAfterMillis), List.of());
   }
 
   private static DurableState state(
-      Endpoint master, Epoch current, Epoch leader, long downAfterMillis) {
+      Endpoint master,
+      Epoch current,
+      Epoch leader,
+      PrimarySettings settings,
+      List<DurableState.Peer> peers) {
     return new DurableState(
         ME,
         current,
         DurableState.Identity.DEFAULT,
         List.of(
             new DurableState.Primary(
-                NAME,
-                master,
-                Epoch.ZERO,
-                leader,
-                PrimarySettings.defaults(2).withDownAfterMillis(downAfterMillis),
-                List.of(),
-                List.of())));
+                NAME, master, Epoch.ZERO, leader, settings, List.of(), peers)));
+  }
+
+  private static PrimarySettings downAfter(long millis) {
+    return PrimarySettings.defaults(2).withDownAfterMillis(millis);
   }
 
   /** From now on saves stay unanswered until {@link #saved} or {@link #saveFailed}. */
@@ -89,9 +96,7 @@ public final class EngineFixture {
 
   private void refuse(Effect effect) {
     if (effect instanceof Effect.Open open) {
-      feed(
-          new Event.ChannelClosed(
-              open.link(), open.kind(), open.attempt(), Event.Cause.UNREACHABLE));
+      closed(open, Event.Cause.UNREACHABLE);
     }
   }
 
@@ -184,8 +189,15 @@ public final class EngineFixture {
   }
 
   public void connect(Endpoint node) {
-    Effect.Open open = channel(node);
+    opened(channel(node));
+  }
+
+  public void opened(Effect.Open open) {
     feed(new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.0.8"));
+  }
+
+  public void closed(Effect.Open open, Event.Cause cause) {
+    feed(new Event.ChannelClosed(open.link(), open.kind(), open.attempt(), cause));
   }
 
   /** Replies to INFO on behalf of a node. */

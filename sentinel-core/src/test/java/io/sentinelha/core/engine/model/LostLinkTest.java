@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
@@ -20,13 +19,13 @@ final class LostLinkTest {
 
   private final EngineFixture subject =
       new EngineFixture(EngineFixture.state(Epoch.ZERO, Epoch.ZERO));
-  private final Effect.Open first = lastOpen();
+  private final Effect.Open first = subject.channel(EngineFixture.MASTER);
 
   @Test
   void aLinkIsNotLostBeforeItsFirstAttemptHasFailed() {
     assertThat(isLost()).isFalse();
 
-    closed(first, Event.Cause.OTHER);
+    subject.closed(first, Event.Cause.OTHER);
 
     assertThat(isLost()).isTrue();
   }
@@ -49,8 +48,8 @@ final class LostLinkTest {
 
   @Test
   void aConnectionClosedBeforeAnyReplyIsLost() {
-    opened(first);
-    closed(first, Event.Cause.RESET);
+    subject.opened(first);
+    subject.closed(first, Event.Cause.RESET);
 
     assertThat(isLost()).isTrue();
   }
@@ -59,12 +58,12 @@ final class LostLinkTest {
   void aQuickReconnectIsNotALoss() {
     served(first);
     subject.advance(RENEWAL_MILLIS);
-    closed(first, Event.Cause.RESET);
+    subject.closed(first, Event.Cause.RESET);
     assertThat(isLost()).isFalse();
 
     subject.advance(RENEWAL_MILLIS - 1);
     assertThat(isLost()).isFalse();
-    opened(lastOpen());
+    subject.opened(subject.channel(EngineFixture.MASTER));
     subject.advance(RENEWAL_MILLIS);
 
     assertThat(isLost()).isFalse();
@@ -74,16 +73,16 @@ final class LostLinkTest {
   void aFailedReconnectIsALoss() {
     served(first);
     subject.advance(RENEWAL_MILLIS);
-    closed(first, Event.Cause.RESET);
+    subject.closed(first, Event.Cause.RESET);
 
-    closed(lastOpen(), Event.Cause.REFUSED);
+    subject.closed(subject.channel(EngineFixture.MASTER), Event.Cause.REFUSED);
 
     assertThat(isLost()).isTrue();
   }
 
   @Test
   void aStuckConnectionIsLost() {
-    opened(first);
+    subject.opened(first);
     long given = subject.effects.stream().filter(Effect.Close.class::isInstance).count();
 
     subject.advance(60_000);
@@ -98,24 +97,7 @@ final class LostLinkTest {
   }
 
   private void served(Effect.Open open) {
-    opened(open);
+    subject.opened(open);
     subject.feed(new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG));
-  }
-
-  private void opened(Effect.Open open) {
-    subject.feed(new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.0.9"));
-  }
-
-  private void closed(Effect.Open open, Event.Cause cause) {
-    subject.feed(new Event.ChannelClosed(open.link(), open.kind(), open.attempt(), cause));
-  }
-
-  private Effect.Open lastOpen() {
-    return subject.effects.stream()
-        .filter(Effect.Open.class::isInstance)
-        .map(Effect.Open.class::cast)
-        .filter(open -> open.kind() == ChannelKind.COMMAND)
-        .reduce((before, last) -> last)
-        .orElseThrow();
   }
 }

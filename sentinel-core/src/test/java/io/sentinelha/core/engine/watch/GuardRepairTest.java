@@ -3,14 +3,12 @@ package io.sentinelha.core.engine.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.ChannelKind;
-import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.EngineFixture;
-import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,19 +21,7 @@ final class GuardRepairTest {
 
   private final EngineFixture subject =
       new EngineFixture(
-          new DurableState(
-              EngineFixture.ME,
-              Epoch.ZERO,
-              DurableState.Identity.DEFAULT,
-              List.of(
-                  new DurableState.Primary(
-                      EngineFixture.NAME,
-                      EngineFixture.MASTER,
-                      Epoch.ZERO,
-                      Epoch.ZERO,
-                      PrimarySettings.defaults(2).withGuard(WANTED),
-                      List.of(),
-                      List.of()))));
+          EngineFixture.state(PrimarySettings.defaults(2).withGuard(WANTED), List.of()));
 
   private Effect.Open channel;
 
