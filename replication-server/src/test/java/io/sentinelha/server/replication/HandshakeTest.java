@@ -204,33 +204,27 @@ final class HandshakeTest {
     }
   }
 
-  /** Retries, because on a busy machine the file may be complete before the replica arrives. */
   @Test
   @Slow
   void aReplicaThatComesWhileASnapshotGoesIntoAFileGetsTheSameOne() throws Exception {
-    TestServer server = server("--repl-diskless-sync", "no");
-    server.line("debug populate 300000 k 100");
-    TestServer.eventually(() -> twoGetTheSameFile(server));
-  }
+    TestServer server = server("--repl-diskless-sync", "no", "--repl-ping-replica-period", "3600");
+    server.line("debug populate 50 k 100");
+    server.line("config set rdb-key-save-delay 100000"); // The snapshot takes 5 s.
+    WireReplica first = replica(server);
+    WireReplica late = replica(server);
+    first.introduce(7000);
+    late.introduce(7001);
+    first.send("PSYNC ? -1");
+    String answer = first.line();
+    assertThat(answer).startsWith("+FULLRESYNC");
+    server.line("set k v"); // Written after the snapshot started: both must get it.
 
-  private static boolean twoGetTheSameFile(TestServer server) throws Exception {
-    try (WireReplica first = new WireReplica(server.port());
-        WireReplica late = new WireReplica(server.port())) {
-      first.introduce(7000);
-      late.introduce(7001);
-      first.send("PSYNC ? -1");
-      String answer = first.line();
-      assertThat(answer).startsWith("+FULLRESYNC");
-      server.line("set k v"); // Written after the snapshot started: both must get it.
-      late.send("PSYNC ? -1");
-      if (!late.line().equals(answer)) {
-        return false;
-      }
-      for (WireReplica each : new WireReplica[] {first, late}) {
-        each.bytes(Integer.parseInt(each.line().substring(1)));
-        assertThat(each.bytes((SELECT + SET).length())).isEqualTo(SELECT + SET);
-      }
-      return true;
+    late.send("PSYNC ? -1");
+
+    assertThat(late.line()).isEqualTo(answer);
+    for (WireReplica each : new WireReplica[] {first, late}) {
+      each.bytes(Integer.parseInt(each.line().substring(1)));
+      assertThat(each.bytes((SELECT + SET).length())).isEqualTo(SELECT + SET);
     }
   }
 
