@@ -8,7 +8,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ public final class SwitchoverBench implements Callable<Integer> {
   @Option(names = "--proxy", description = "The clients write through the contender's own proxy.")
   private boolean usesProxy;
 
-  private final Map<ProcessGroup, ServerProcess> proxies = new IdentityHashMap<>();
+  private final Map<ProcessGroup, ServerProcess> proxies = new HashMap<>();
 
   /**
    * One planned failover. Times are in milliseconds.
