@@ -26,9 +26,6 @@ final class ProcessSettings {
   private final TextSetting interrupt =
       TextSetting.words("shutdown-on-sigint", "default", ProcessSettings::checked);
 
-  private final LongSetting memoryLimit =
-      LongSetting.memory(MemoryShares.DIRECTIVE, 0, 0, Long.MAX_VALUE);
-
   ProcessSettings(Consumer<String> onLogLevel) {
     this.onLogLevel = onLogLevel;
   }
@@ -47,8 +44,8 @@ final class ProcessSettings {
     return ShutdownTask.ShutdownOptions.of(interrupt.value());
   }
 
-  private void checkMemoryLimit() {
-    if (memoryLimit.value() > 0 && memoryLimit.value() < MemoryShares.MIN_LIMIT_BYTES) {
+  private static void checkMemoryLimit(long bytes) {
+    if (bytes > 0 && bytes < MemoryShares.MIN_LIMIT_BYTES) {
       throw new IllegalArgumentException(
           "must be 0 or at least 250mb. To limit only the data, set maxmemory");
     }
@@ -56,7 +53,10 @@ final class ProcessSettings {
 
   void register(DataCommandRegistry registry) {
     registry.setting(shutdown);
-    registry.setting(memoryLimit.onChange(this::checkMemoryLimit).fixed());
+    registry.setting(
+        LongSetting.memory(MemoryShares.DIRECTIVE, 0, 0, Long.MAX_VALUE)
+            .checkedBy(ProcessSettings::checkMemoryLimit)
+            .fixed());
     registry.setting(interrupt);
     registry.setting(logLevel.onChange(() -> onLogLevel.accept(logLevel.value())));
     registry.setting(TextSetting.of("logfile", "").fixed());

@@ -2,6 +2,7 @@ package io.sentinelha.resp.config;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /** An integer setting with a range, optionally accepting memory or time units. */
 public final class LongSetting extends Setting {
@@ -14,6 +15,7 @@ public final class LongSetting extends Setting {
   private final long unitMillis;
 
   private long value;
+  private LongConsumer check = any -> {};
 
   private LongSetting(
       String name, long value, long min, long max, boolean memory, long unitMillis) {
@@ -38,6 +40,12 @@ public final class LongSetting extends Setting {
   /** A time in the given unit, or a duration such as {@code 1m30s}, which is rounded up. */
   public static LongSetting time(String name, long value, long min, long max, TimeUnit unit) {
     return new LongSetting(name, value, min, max, false, unit.toMillis(1));
+  }
+
+  /** Adds a rule beyond the range, which throws {@link IllegalArgumentException} to refuse. */
+  public LongSetting checkedBy(LongConsumer rule) {
+    check = rule;
+    return this;
   }
 
   public long value() {
@@ -68,6 +76,7 @@ public final class LongSetting extends Setting {
       throw new IllegalArgumentException(
           "argument must be between " + min + " and " + max + " inclusive");
     }
+    check.accept(parsed);
     value = parsed;
   }
 
