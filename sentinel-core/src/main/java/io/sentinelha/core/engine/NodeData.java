@@ -70,7 +70,12 @@ public record NodeData(
 
   /** Whether the two have a replication ID in common, even one with no writes. */
   public boolean sharesIdWith(NodeData other) {
-    return ids().anyMatch(id -> other.ids().anyMatch(id::equals));
+    return ids().anyMatch(other::hasId);
+  }
+
+  /** Whether this is its current or its previous replication ID. */
+  public boolean hasId(String id) {
+    return ids().anyMatch(id::equals);
   }
 
   /**

@@ -79,6 +79,27 @@ final class LeftAloneTest extends StockScenario {
   }
 
   @Test
+  void aFormerMasterIsDemotedIfItsSuccessorSynchronizedUnseen() {
+    SimulatedDataServer former = start(1, SETTINGS);
+    SimulatedDataServer successor = world.data(2);
+    cutReplicas();
+    successor.kill();
+    successor.restart(StartupData.EMPTY);
+    world.run(2_000);
+    world.supervisors().forEach(supervisor -> world.network.cut(supervisor, successor));
+    world.network.restore(successor, former);
+    world.runUntil("it has the data", successor::isLinked, 10_000);
+    former.kill();
+    successor.promoteByHand();
+    world.network.heal();
+    awaitMaster(successor, DELAY_MILLIS + 5 * FAILOVER_MILLIS);
+
+    former.restart();
+
+    world.runUntil("it replicates", former::isLinked, 15_000);
+  }
+
+  @Test
   void aReplicaThatHangsIsNotSentToAnEmptyMasterBeforeItsDataIsKnown() {
     SimulatedDataServer master = start(2, SETTINGS);
     SimulatedDataServer hanging = world.data(2);

@@ -121,8 +121,12 @@ public final class DataNode {
    * taken since its promotion do not count, because news of a failover may come late.
    */
   boolean holdsOnlyCopyAfterSwitchTo(DataNode next) {
+    // It may have synchronized since it was seen empty; it then took over a replication ID.
+    boolean hasNeverSynced =
+        next.data().wasEmptied()
+            && next.info.history().stream().noneMatch(own -> data().hasId(own.previousId()));
     return holdsOnlyCopyFor(next)
-        || (next.data().wasEmptied() && data().hasKeys() && !data().sharesIdWith(next.data()));
+        || (hasNeverSynced && data().hasKeys() && !data().sharesIdWith(next.data()));
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */
