@@ -68,7 +68,8 @@ final class EffectHash {
 
   int of(SupervisorEngine engine) {
     out.clear();
-    engine.save(new CheckpointWriter(shapes, out));
+    shapes.of(SupervisorEngine.class).write(out, engine);
+    out.clearTables();
     return out.checksum();
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.core.recorder;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -10,16 +11,12 @@ import java.util.function.Supplier;
  */
 final class RecordInput {
 
-  private final ObjectReferences references = new ObjectReferences();
+  private final List<Object> objects = new ArrayList<>();
   private final List<String> known = new ArrayList<>();
   private final List<Object> shared = new ArrayList<>();
   private byte[] bytes = {};
   private int at;
   private int end;
-
-  ObjectReferences references() {
-    return references;
-  }
 
   /** Reads from these bytes next, keeping the tables of strings and shared objects. */
   void open(byte[] source, int from, int to) {
@@ -32,6 +29,7 @@ final class RecordInput {
   void clearTables() {
     known.clear();
     shared.clear();
+    objects.clear();
   }
 
   int remaining() {
@@ -126,7 +124,13 @@ final class RecordInput {
     return value;
   }
 
-  Object reference(Class<?> type) {
-    return references.find(type, number());
+  /** See {@link RecordOutput#beginObject}; empty if a new object follows. */
+  Optional<Object> knownObject() {
+    int number = index(objects.size() + 1);
+    return number == 0 ? Optional.empty() : Optional.of(objects.get(number - 1));
+  }
+
+  void beginObject(Object object) {
+    objects.add(object);
   }
 }

@@ -23,7 +23,7 @@ class RecordOutput {
   private static final int LARGEST_IDLE = 1 << 20;
 
   private final Redaction redaction;
-  private final ObjectReferences references = new ObjectReferences();
+  private IdentityHashMap<Object, Integer> objects = new IdentityHashMap<>();
   private final Map<String, Integer> known = new HashMap<>();
   private final IdentityHashMap<Object, Integer> shared = new IdentityHashMap<>();
   private byte[] bytes = new byte[FIRST_SIZE];
@@ -37,14 +37,11 @@ class RecordOutput {
     return redaction;
   }
 
-  ObjectReferences references() {
-    return references;
-  }
-
   /** Clears the tables of strings and shared objects, so that what follows can be read alone. */
   void clearTables() {
     known.clear();
     shared.clear();
+    objects = new IdentityHashMap<>(); // Releases a table that may be large.
   }
 
   /** Starts a new record, keeping those tables. */
@@ -176,8 +173,10 @@ class RecordOutput {
     fixed(body.checksum());
   }
 
-  /** Writes the id of an object that is stored elsewhere in the checkpoint. */
-  final void reference(Class<?> type, Object value) {
-    number(references.name(type, value));
+  /** Writes the number of a known object, or else returns true: its fields must follow. */
+  final boolean beginObject(Object object) {
+    Integer number = objects.putIfAbsent(object, objects.size() + 1);
+    count(number == null ? 0 : number);
+    return number == null;
   }
 }

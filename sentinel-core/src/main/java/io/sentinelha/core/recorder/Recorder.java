@@ -186,7 +186,7 @@ public final class Recorder implements AutoCloseable {
     frame.frame(body);
     body.clear();
     body.octet(SegmentFormat.CHECKPOINT);
-    engine.save(new CheckpointWriter(codecs, body));
+    codecs.of(SupervisorEngine.class).write(body, engine);
     frame.frame(body);
     body.clearTables();
     segmentSize = frame.size();

@@ -111,7 +111,8 @@ final class SegmentReader {
         read(SegmentFormat.CHECKPOINT)
             .flatMap(
                 kind ->
-                    decode(() -> SupervisorEngine.load(new CheckpointReader(shapes, in), random)));
+                    decode(() -> (SupervisorEngine) shapes.of(SupervisorEngine.class).read(in)));
+    engine.ifPresent(restored -> restored.restoredWith(random));
     in.clearTables();
     return engine;
   }

@@ -7,11 +7,13 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Derives the codec of each recordable type by reflection: a record is its components in order, and
@@ -39,6 +41,7 @@ final class TypeCodecs {
           OptionalInt.class, INT.optional().convert(TypeCodecs::boxInt, TypeCodecs::unboxInt));
 
   private final Map<Type, TypeCodec> all = new HashMap<>(PLAIN);
+  private final ObjectCodec objects = new ObjectCodec(this);
 
   /**
    * The lines of a {@link RecordingSchema} for every type so far; each is before the types that it
@@ -75,6 +78,11 @@ final class TypeCodecs {
         return arguments.get(0).list();
       } else if (generic.getRawType() == Map.class) {
         return arguments.get(0).mapTo(arguments.get(1));
+      } else if (generic.getRawType() == Set.class) {
+        return arguments
+            .get(0)
+            .list()
+            .convert(set -> List.copyOf((Set<?>) set), list -> new LinkedHashSet<>((List<?>) list));
       }
     }
     if (!(type instanceof Class<?> plain)) {
@@ -88,8 +96,10 @@ final class TypeCodecs {
     } else if (plain.isSealed()) {
       return union(plain);
     }
-    // An object that is stored elsewhere in the checkpoint.
-    return new TypeCodec("number", (out, v) -> out.reference(plain, v), in -> in.reference(plain));
+    if (ObjectCodec.supports(plain)) {
+      return new TypeCodec("object", objects::write, objects::read);
+    }
+    throw new IllegalArgumentException("values of type " + type + " cannot be recorded");
   }
 
   private TypeCodec record(Class<?> type) {

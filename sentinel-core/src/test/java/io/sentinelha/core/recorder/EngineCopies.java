@@ -11,10 +11,11 @@ public final class EngineCopies {
   public static SupervisorEngine of(SupervisorEngine engine, RandomGenerator random) {
     TypeCodecs shapes = new TypeCodecs();
     RecordOutput out = new RecordOutput(Redaction.done());
-    engine.save(new CheckpointWriter(shapes, out));
+    shapes.of(SupervisorEngine.class).write(out, engine);
     RecordInput in = new RecordInput();
     in.open(out.copy(), 0, out.size());
-    SupervisorEngine copy = SupervisorEngine.load(new CheckpointReader(shapes, in), random);
+    SupervisorEngine copy = (SupervisorEngine) shapes.of(SupervisorEngine.class).read(in);
+    copy.restoredWith(random);
     if (in.remaining() > 0) {
       throw new AssertionError(in.remaining() + " bytes are left over");
     }

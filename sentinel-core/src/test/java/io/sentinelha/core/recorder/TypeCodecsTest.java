@@ -90,10 +90,7 @@ final class TypeCodecsTest {
 
   @Test
   void aTypeThatCannotBeWrittenIsNotAccepted() {
-    RecordOutput out = new RecordOutput(Redaction.done());
-    TypeCodec shape = shapes.of(Thread.class);
-    assertThatThrownBy(() -> shape.write(out, Thread.currentThread()))
-        .isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> shapes.of(Thread.class)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test

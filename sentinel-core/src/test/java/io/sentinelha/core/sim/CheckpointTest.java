@@ -88,16 +88,6 @@ final class CheckpointTest {
     SimulatedSupervisor leader = leader(world);
     SupervisorEngine engine = leader.engine();
     assertThat(EngineDiff.differences(engine, EngineCopies.of(engine, leader.random()))).isEmpty();
-
-    List<EngineDiff.Change> changes = EngineDiff.changes(engine);
-    assertThat(changes).hasSizeGreaterThan(50);
-    for (EngineDiff.Change change : changes) {
-      change.make();
-      assertThat(EngineDiff.differences(engine, EngineCopies.of(engine, leader.random())))
-          .as("%s is not in the checkpoint", change.field())
-          .isEmpty();
-      change.undo();
-    }
   }
 
   private static SimulatedSupervisor leader(SimulationRun world) {

@@ -11,7 +11,6 @@ import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
@@ -236,7 +235,7 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   private int needed() {
-    return Math.max(Ballot.majority(master.voters()), master.settings.quorum());
+    return Math.max(Ballot.majority(master.voters()), master.settings().quorum());
   }
 
   // The promotion.
@@ -265,7 +264,7 @@ public final class FailoverRecorder implements FailoverObserver {
 
   @Override
   public void promotionSent(DataNode chosen) {
-    String details = TimelineDetails.of(master.settings.enforcedGuard());
+    String details = TimelineDetails.of(master.settings().enforcedGuard());
     note(What.PROMOTION_SENT, chosen.address, details);
   }
 
@@ -462,7 +461,7 @@ public final class FailoverRecorder implements FailoverObserver {
         from.orElse(master.node().address),
         to,
         leader,
-        master.settings.quorum(),
+        master.settings().quorum(),
         master.voters(),
         needed(),
         outageLog.lastSignOfLife(),
@@ -473,28 +472,5 @@ public final class FailoverRecorder implements FailoverObserver {
         others,
         lossTracker.loss(),
         "");
-  }
-
-  @Override
-  public void checkpoint(StateCodec archive) {
-    outageLog.checkpoint(archive);
-    epoch = archive.value(Epoch.class, epoch);
-    open = archive.flag(open);
-    trigger = archive.optional(Cause.class, trigger);
-    standing = archive.value(Standing.class, standing);
-    outcome = archive.value(Outcome.class, outcome);
-    reason = archive.value(String.class, reason);
-    from = archive.optional(Endpoint.class, from);
-    to = archive.optional(Endpoint.class, to);
-    leader = archive.optional(String.class, leader);
-    omitted = archive.integer(omitted);
-    archive.listInPlace(Moment.class, moments);
-    votes.checkpoint(archive);
-    verdicts = archive.list(Verdict.class, verdicts);
-    lossTracker.checkpoint(archive);
-    progress.checkpoint(archive);
-    lossPublisher.checkpoint(archive);
-    restartLoss.checkpoint(archive);
-    lastAsMaster = archive.number(lastAsMaster);
   }
 }

@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.account;
 
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Loss;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
@@ -39,10 +38,5 @@ final class LossPublisher {
 
   private static boolean isSame(Loss one, Loss other) {
     return one.certainty() == other.certainty() && one.bytes().equals(other.bytes());
-  }
-
-  void checkpoint(StateCodec archive) {
-    recordId = archive.value(String.class, recordId);
-    last = archive.optional(Loss.class, last);
   }
 }

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Account.Moment;
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import java.util.Optional;
@@ -76,10 +75,5 @@ final class LossTracker {
     String role = node.role().reported() == Role.PRIMARY ? "master" : "replica";
     String details = "reports that it is a " + role;
     return new Moment(ctx.now, What.FORMER_IS_BACK, node.address.toString(), details);
-  }
-
-  void checkpoint(StateCodec archive) {
-    lossCount = archive.optional(LossEstimate.class, lossCount);
-    ended = archive.optional(Account.class, ended);
   }
 }

@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -104,12 +103,5 @@ final class MasterProgressTracker {
             && next.filter(n -> !last.get().isContinuedBy(n)).isPresent()
             && next.filter(n -> previous.filter(p -> p.isContinuedBy(n)).isPresent()).isPresent();
     return (isOlder ? previous : last).orElseGet(() -> MasterProgress.of(master, former));
-  }
-
-  void checkpoint(StateCodec archive) {
-    masterAddress = archive.optional(Endpoint.class, masterAddress);
-    current = archive.optional(MasterProgress.class, current);
-    previous = archive.optional(MasterProgress.class, previous);
-    caughtUp = archive.list(CaughtUp.class, caughtUp);
   }
 }

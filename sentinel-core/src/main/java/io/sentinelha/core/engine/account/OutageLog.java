@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.Account.Moment;
 import io.sentinelha.core.engine.Account.What;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,15 +70,5 @@ final class OutageLog {
     peerReports.clear();
     cause = Cause.UNSEEN;
     lastSignOfLife = EngineTime.NEVER;
-  }
-
-  void checkpoint(StateCodec archive) {
-    archive.listInPlace(Moment.class, moments);
-    List<String> peers = archive.list(String.class, List.copyOf(peerReports.keySet()));
-    for (String peer : peers) {
-      peerReports.put(peer, archive.flag(peerReports.getOrDefault(peer, false)));
-    }
-    cause = archive.value(Cause.class, cause);
-    lastSignOfLife = archive.number(lastSignOfLife);
   }
 }

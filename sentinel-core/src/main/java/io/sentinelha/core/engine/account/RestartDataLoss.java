@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Fencing;
@@ -127,7 +126,7 @@ final class RestartDataLoss {
             node.address,
             Optional.empty(),
             Optional.empty(),
-            master.settings.quorum(),
+            master.settings().quorum(),
             master.voters(),
             0,
             EngineTime.NEVER,
@@ -145,11 +144,5 @@ final class RestartDataLoss {
 
   private static String keys(OptionalLong count) {
     return count.isEmpty() ? "an unknown number of keys" : count.getAsLong() + " keys";
-  }
-
-  void checkpoint(StateCodec archive) {
-    before = archive.optional(MasterProgress.class, before);
-    since = archive.number(since);
-    lossTracker.checkpoint(archive);
   }
 }

@@ -14,7 +14,7 @@ final class TimelineDetails {
 
   static String of(Cause cause, MonitoredMaster master, long now) {
     DataNode node = master.node();
-    PrimarySettings settings = master.settings;
+    PrimarySettings settings = master.settings();
     LinkView link = node.link.view();
     if (cause == Cause.SILENCE && node.link.isAuthRejected()) {
       return "it has answered NOAUTH for "

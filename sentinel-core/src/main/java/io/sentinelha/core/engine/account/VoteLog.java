@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.account;
 
 import io.sentinelha.core.engine.Account.Vote;
 import io.sentinelha.core.engine.Account.Vote.State;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,14 +78,6 @@ final class VoteLog {
   private void put(Vote vote) {
     if (votes.size() < MAX_VOTERS || votes.containsKey(vote.voter())) {
       votes.put(vote.voter(), vote);
-    }
-  }
-
-  void checkpoint(StateCodec archive) {
-    List<Vote> all = archive.list(Vote.class, all());
-    if (archive.isLoading()) {
-      clear();
-      all.forEach(this::put);
     }
   }
 }

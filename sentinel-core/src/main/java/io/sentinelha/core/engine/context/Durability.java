@@ -2,16 +2,12 @@ package io.sentinelha.core.engine.context;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.StateCodec;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -37,8 +33,8 @@ public final class Durability {
    */
   private record DeferredEffects(long version, List<Effect> ifSaved, List<Effect> ifFailed) {}
 
-  private final Deque<DeferredEffects> deferred = new ArrayDeque<>();
-  private final NavigableMap<Long, DurableState> unsaved = new TreeMap<>();
+  private final List<DeferredEffects> deferred = new ArrayList<>();
+  private final Map<Long, DurableState> unsaved = new LinkedHashMap<>();
   private DurableState saved;
   private Map<String, DurableState.Primary> savedByName;
   private long version;
@@ -145,14 +141,16 @@ public final class Durability {
       saved = state;
       savedByName = byName(state);
     }
-    unsaved.headMap(safe, true).clear();
+    unsaved.keySet().removeIf(pending -> pending <= safe);
     retryAt = EngineTime.NEVER;
     return release(p -> p.version <= safe ? p.ifSaved : List.of());
   }
 
   /** Schedules a retry and returns the effects for a failed save. */
   public List<Effect> onFailed(long failed, long now) {
-    unsaved.headMap(failed, false).clear(); // Otherwise each retry would retain a state.
+    unsaved
+        .keySet()
+        .removeIf(pending -> pending < failed); // Otherwise each retry would retain a state.
     retryAt = now + RETRY_MILLIS;
     return release(p -> p.version <= failed ? p.ifFailed : List.of());
   }
@@ -185,29 +183,6 @@ public final class Durability {
     unsaved.put(version, current);
     out.add(new Effect.Save(version, current, isRequested));
     isRequested = false;
-  }
-
-  void checkpoint(StateCodec archive) {
-    saved = archive.value(DurableState.class, saved);
-    List<DeferredEffects> open = archive.list(DeferredEffects.class, List.copyOf(deferred));
-    List<Long> versions = archive.list(Long.class, List.copyOf(unsaved.keySet()));
-    List<DurableState> states = archive.list(DurableState.class, List.copyOf(unsaved.values()));
-    version = archive.number(version);
-    savedVersion = archive.number(savedVersion);
-    retryAt = archive.number(retryAt);
-    changed = archive.flag(changed);
-    isRequested = archive.flag(isRequested);
-    urgent = archive.flag(urgent);
-    requestedAt = archive.number(requestedAt);
-    saveMillis = archive.number(saveMillis);
-    idleUntil = archive.number(idleUntil);
-    if (archive.isLoading()) {
-      savedByName = byName(saved);
-      deferred.addAll(open);
-      for (int i = 0; i < versions.size(); i++) {
-        unsaved.put(versions.get(i), states.get(i));
-      }
-    }
   }
 
   /** When the next delayed save or retry is due; {@link Long#MAX_VALUE} if there is none. */

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -30,7 +29,10 @@ public final class EngineContext {
 
   public final String myId;
   public final int listenPort;
-  public final RandomGenerator random;
+
+  /** It belongs to the caller, so a checkpoint omits it. */
+  public transient RandomGenerator random;
+
   public final PeriodSettings tuning = new PeriodSettings();
   public final Durability durability;
   public final TimerQueue timers = new TimerQueue();
@@ -192,28 +194,6 @@ public final class EngineContext {
 
   public List<Effect> pending() {
     return out;
-  }
-
-  public void checkpoint(StateCodec archive) {
-    now = archive.number(now);
-    identity = archive.value(DurableState.Identity.class, identity);
-    currentEpoch = archive.value(Epoch.class, currentEpoch);
-    electionEpoch = archive.value(Epoch.class, electionEpoch);
-    crashAfterElection = archive.flag(crashAfterElection);
-    crashAfterPromotion = archive.flag(crashAfterPromotion);
-    addressVersion = archive.number(addressVersion);
-    lastLink = archive.number(lastLink);
-    lastMaster = archive.number(lastMaster);
-    tuning.checkpoint(archive);
-    timers.checkpoint(archive);
-    tilt.checkpoint(archive);
-    loopLag.checkpoint(archive);
-    throttle.checkpoint(archive);
-    names.checkpoint(archive);
-    ownAddresses.addAll(archive.list(Endpoint.class, List.copyOf(ownAddresses)));
-    duplicateIdPeers.addAll(archive.list(Endpoint.class, List.copyOf(duplicateIdPeers)));
-    electorate = archive.list(Electorate.class, electorate.stream().toList()).stream().findFirst();
-    durability.checkpoint(archive);
   }
 
   /** Raises the current epoch and schedules a save. */

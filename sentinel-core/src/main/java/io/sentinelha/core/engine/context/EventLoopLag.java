@@ -1,7 +1,5 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.StateCodec;
-
 /**
  * Measures how far the event loop is behind its input. An overloaded supervisor could mistake its
  * own lag for a node timeout, so failure detection subtracts it.
@@ -22,9 +20,5 @@ public final class EventLoopLag {
   /** For how long input may have been waiting; 0 if the lag is normal. */
   public long lag(long now) {
     return until == EngineTime.NEVER || now - until <= USUAL_LAG_MILLIS ? 0 : now - until;
-  }
-
-  void checkpoint(StateCodec archive) {
-    until = archive.number(until);
   }
 }

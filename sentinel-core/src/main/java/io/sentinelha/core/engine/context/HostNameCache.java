@@ -1,17 +1,15 @@
 package io.sentinelha.core.engine.context;
 
+import static io.sentinelha.core.engine.HostName.comparable;
+
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
-import io.sentinelha.core.engine.StateCodec;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -23,22 +21,19 @@ public final class HostNameCache {
   /** A limit is needed because any sender of hellos can make up names. */
   private static final int MAX_NAMES = 10_000;
 
-  private static final Comparator<String> AS_IN_DNS = Comparator.comparing(HostName::comparable);
-
   /** A pending lookup, and the master whose INFO or hello contained the name. */
   record PendingLookup(String name, String master) {}
 
-  /** A cache entry, as stored in a checkpoint. */
-  record ResolvedName(String name, String address) {}
+  /** By {@link HostName#comparable} name, like the set below. */
+  private final Map<String, String> addresses = new LinkedHashMap<>();
 
-  private final Map<String, String> addresses = new TreeMap<>(AS_IN_DNS);
   private final Set<PendingLookup> pending = new LinkedHashSet<>();
 
   /** Names that no longer resolve. Their last addresses may have been reassigned. */
-  private final Set<String> unresolvable = new TreeSet<>(AS_IN_DNS);
+  private final Set<String> unresolvable = new LinkedHashSet<>();
 
   HostNameCache(Map<String, String> remembered) {
-    addresses.putAll(remembered);
+    remembered.forEach((name, address) -> addresses.put(comparable(name), address));
   }
 
   public boolean isEmpty() {
@@ -47,26 +42,26 @@ public final class HostNameCache {
 
   /** Replaces a host name by its last resolved address, if there is one. */
   public Endpoint resolve(Endpoint at) {
-    String address = addresses.isEmpty() ? null : addresses.get(at.host());
+    String address = addresses.isEmpty() ? null : addresses.get(comparable(at.host()));
     return address == null ? at : new Endpoint(address, at.port());
   }
 
   /** Whether the host is an address or a resolved name. */
   boolean isResolved(String host) {
-    return addresses.containsKey(host) || !HostName.isName(host);
+    return addresses.containsKey(comparable(host)) || !HostName.isName(host);
   }
 
   /** Notes whether a name still resolves. */
   public void found(String name, boolean isFound) {
     if (isFound) {
-      unresolvable.remove(name);
-    } else if (addresses.containsKey(name)) {
-      unresolvable.add(name);
+      unresolvable.remove(comparable(name));
+    } else if (addresses.containsKey(comparable(name))) {
+      unresolvable.add(comparable(name));
     }
   }
 
   public boolean isUnresolvable(Endpoint at) {
-    return unresolvable.contains(at.host());
+    return unresolvable.contains(comparable(at.host()));
   }
 
   /**
@@ -78,8 +73,8 @@ public final class HostNameCache {
 
   /** Stores a name's address; returns whether it changed. */
   public boolean store(String name, String address) {
-    boolean hasCapacity = addresses.size() < MAX_NAMES || addresses.containsKey(name);
-    return hasCapacity && !address.equals(addresses.put(name, address));
+    boolean hasCapacity = addresses.size() < MAX_NAMES || addresses.containsKey(comparable(name));
+    return hasCapacity && !address.equals(addresses.put(comparable(name), address));
   }
 
   /** Registers a lookup; returns false if it is already pending for this master. */
@@ -102,21 +97,11 @@ public final class HostNameCache {
     Map<String, String> used = new LinkedHashMap<>();
     nodes.forEach(
         at -> {
-          String address = addresses.get(at.host());
+          String address = addresses.get(comparable(at.host()));
           if (address != null) {
             used.put(at.host(), address);
           }
         });
     return used;
-  }
-
-  void checkpoint(StateCodec archive) {
-    List<ResolvedName> entries =
-        addresses.entrySet().stream().map(e -> new ResolvedName(e.getKey(), e.getValue())).toList();
-    for (ResolvedName entry : archive.list(ResolvedName.class, entries)) {
-      addresses.put(entry.name(), entry.address());
-    }
-    unresolvable.addAll(archive.list(String.class, List.copyOf(unresolvable)));
-    pending.addAll(archive.list(PendingLookup.class, List.copyOf(pending)));
   }
 }

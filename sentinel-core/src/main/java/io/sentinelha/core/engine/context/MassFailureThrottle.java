@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.StateCodec;
 import java.util.function.IntSupplier;
 
 /**
@@ -62,12 +61,5 @@ public final class MassFailureThrottle {
     renewedAt =
         renewedAt == EngineTime.NEVER ? now : Math.max(now, renewedAt + RENEWALS_APART_MILLIS);
     return renewedAt;
-  }
-
-  void checkpoint(StateCodec archive) {
-    countedAt = archive.number(countedAt);
-    down = archive.integer(down);
-    monitored = archive.integer(monitored);
-    renewedAt = archive.number(renewedAt);
   }
 }

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -26,12 +25,6 @@ public final class PeriodSettings {
   /** Caps the value at a few centuries, so that deadlines cannot overflow. */
   public void set(TunablePeriod period, long value) {
     millis.put(period, Math.min(value, MAX_MILLIS));
-  }
-
-  void checkpoint(StateCodec archive) {
-    for (TunablePeriod period : TunablePeriod.values()) {
-      set(period, archive.number(of(period)));
-    }
   }
 
   /** All periods by wire name, in order. */

@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.context;
 
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
 import java.util.function.Consumer;
 
@@ -69,12 +68,5 @@ public final class TiltDetector {
       return TiltResult.ENDED;
     }
     return TiltResult.NOTHING;
-  }
-
-  void checkpoint(StateCodec archive) {
-    startedAt = archive.number(startedAt);
-    lastStep = archive.number(lastStep);
-    since = archive.number(since);
-    count = archive.number(count);
   }
 }

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.context;
 
-import io.sentinelha.core.engine.StateCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -118,18 +117,5 @@ public final class TimerQueue {
     }
     boolean right = left + 1 < heap.size() && heap.get(left + 1).isBefore(heap.get(left));
     return right ? left + 1 : left;
-  }
-
-  void checkpoint(StateCodec archive) {
-    sequence = archive.number(sequence);
-  }
-
-  /** Saves or loads one timer. */
-  public void checkpoint(StateCodec archive, Schedulable scheduled) {
-    scheduled.deadline = archive.number(scheduled.deadline);
-    scheduled.ticket = archive.number(scheduled.ticket);
-    if (archive.isLoading() && scheduled.deadline != Long.MAX_VALUE) {
-      sift(scheduled);
-    }
   }
 }

@@ -33,7 +33,7 @@ final class Candidacy {
 
   /** How long a leader may take for one stage. */
   static long leaderTimeout(MonitoredMaster master) {
-    long timeout = master.settings.failoverTimeoutMillis();
+    long timeout = master.settings().failoverTimeoutMillis();
     return Fencing.changesViews(master) ? master.candidacy.viewChangeMillis(timeout) : timeout;
   }
 
@@ -87,6 +87,6 @@ final class Candidacy {
     long version = master.vote(master.votes.request(ctx.myId, epoch, ctx.currentEpoch));
     effects.add(new Effect.Announce(master.events.vote(ctx.myId, epoch)));
     ctx.durability.whenSaved(version, effects);
-    return Ballot.open(epoch, master.voters(), master.settings.quorum()).with(ctx.myId, ctx.myId);
+    return Ballot.open(epoch, master.voters(), master.settings().quorum()).with(ctx.myId, ctx.myId);
   }
 }

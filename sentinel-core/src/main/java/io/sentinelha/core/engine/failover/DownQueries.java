@@ -31,7 +31,7 @@ public final class DownQueries {
         if (query.candidate().isPresent()) {
           master.observer.voteRequested(peerState.peer, query.epoch());
         }
-        peerState.peer.link.send(ctx, query, master.settings.renamedCommands());
+        peerState.peer.link.send(ctx, query, master.settings().renamedCommands());
       }
     }
   }
@@ -75,8 +75,10 @@ public final class DownQueries {
   private static boolean mayBeBlocked(MonitoredMaster master, PeerState voter) {
     boolean mayPostpone =
         voter.reportedDown()
-            && (!master.settings.isLossless() || master.heldBackSince != EngineTime.NEVER);
-    return mayPostpone || master.pause.stamp() > 0 || master.settings.failoverCooldownMillis() > 0;
+            && (!master.settings().isLossless() || master.heldBackSince != EngineTime.NEVER);
+    return mayPostpone
+        || master.pause.stamp() > 0
+        || master.settings().failoverCooldownMillis() > 0;
   }
 
   /**

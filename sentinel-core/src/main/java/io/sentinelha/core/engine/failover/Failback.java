@@ -38,7 +38,7 @@ public final class Failback {
   private Failback() {}
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (!master.settings.zones().hasFailback()) {
+    if (!master.settings().zones().hasFailback()) {
       master.failback = FailbackState.NONE;
       return;
     }
@@ -89,11 +89,11 @@ public final class Failback {
   }
 
   private static long waitMillis(MonitoredMaster master) {
-    return master.settings.zones().failbackAfterMillis() << master.failback.attempts();
+    return master.settings().zones().failbackAfterMillis() << master.failback.attempts();
   }
 
   private static Place place(MonitoredMaster master, DataNode node) {
-    ZoneSettings settings = master.settings.zones();
+    ZoneSettings settings = master.settings().zones();
     if (settings
         .failbackNode()
         .map(master.topology::canonicalAddress)
@@ -110,7 +110,7 @@ public final class Failback {
   private static boolean isSteady(EngineContext ctx, MonitoredMaster master) {
     boolean awaitsLeader =
         master.candidacy.votedFor().isPresent()
-            && ctx.now < master.votedAt + master.settings.failoverTimeoutMillis();
+            && ctx.now < master.votedAt + master.settings().failoverTimeoutMillis();
     return master.isIdle()
         && !awaitsLeader
         && FailoverInhibitors.of(ctx, master).isEmpty()

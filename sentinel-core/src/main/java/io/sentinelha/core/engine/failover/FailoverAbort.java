@@ -20,7 +20,7 @@ public final class FailoverAbort {
 
     FailoverReason reason = master.abortFailover();
     master.observer.aborted(why);
-    master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
+    master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
     report(ctx, master, reason, why);
   }
 

@@ -23,7 +23,7 @@ final class FailoverDelay {
     if (master.heldBackSince == EngineTime.NEVER) {
       return Optional.empty();
     }
-    long until = master.heldBackSince + master.settings.maxFailoverDelayMillis();
+    long until = master.heldBackSince + master.settings().maxFailoverDelayMillis();
     return ctx.now < until
         ? reason(ctx, master).map(why -> new Restraint(until, why))
         : Optional.empty();

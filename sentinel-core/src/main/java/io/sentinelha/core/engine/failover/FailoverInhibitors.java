@@ -20,7 +20,7 @@ public final class FailoverInhibitors {
 
   /** The reason why automatic failover is blocked; empty if it is not. */
   public static Optional<Restraint> of(EngineContext ctx, MonitoredMaster master) {
-    long cooldownEnd = master.movedAt + master.settings.failoverCooldownMillis();
+    long cooldownEnd = master.movedAt + master.settings().failoverCooldownMillis();
     boolean isCooling = master.movedAt != EngineTime.NEVER && ctx.now < cooldownEnd;
     if (master.pause.isActive(ctx.now)) {
       String why = master.pause.reason();
@@ -82,6 +82,6 @@ public final class FailoverInhibitors {
 
   private static long reconnectedBy(EngineContext ctx, MonitoredMaster master) {
     return master.resumedAt
-        + 2 * PollIntervals.reconnect(ctx, master.settings.downAfterMillis(), 0);
+        + 2 * PollIntervals.reconnect(ctx, master.settings().downAfterMillis(), 0);
   }
 }

@@ -120,7 +120,7 @@ public final class FailoverPauses {
           ctx,
           new LinkRequest.PauseFailovers(
               master.id, master.name, left, pause.stamp(), pause.reason()),
-          master.settings.renamedCommands());
+          master.settings().renamedCommands());
       deadline.at(peerState.pause.dueAt(pause.stamp()));
     }
   }

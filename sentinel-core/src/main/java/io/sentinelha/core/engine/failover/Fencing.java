@@ -24,7 +24,7 @@ public enum Fencing {
     if (isManaged(master)) {
       return PROMISES;
     }
-    if (!master.settings.isLossless()) {
+    if (!master.settings().isLossless()) {
       return NONE;
     }
     List<Optional<Report>> reports =
@@ -50,7 +50,7 @@ public enum Fencing {
   /** Whether the servers have made promises, so that only a view change makes a master. */
   public static boolean isManaged(MonitoredMaster master) {
     return hasPromised(master.node())
-        || (master.settings.isLossless()
+        || (master.settings().isLossless()
             && master.replicas().stream().anyMatch(Fencing::hasPromised));
   }
 

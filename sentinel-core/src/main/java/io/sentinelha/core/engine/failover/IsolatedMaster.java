@@ -29,7 +29,7 @@ public final class IsolatedMaster {
     if (refusesWrites(master)) {
       master
           .replicas()
-          .forEach(r -> r.pollInfo(ctx, Timings.WATCH_POLL, master.settings, deadline));
+          .forEach(r -> r.pollInfo(ctx, Timings.WATCH_POLL, master.settings(), deadline));
       isIsolated =
           isResponsive(ctx, master.node())
               && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, master, r))
@@ -50,8 +50,8 @@ public final class IsolatedMaster {
     }
     List<DataNode> healthy = healthyReplicas(ctx, master);
     // One is promoted, and the others must satisfy its guard.
-    return healthy.size() > master.settings.enforcedGuard().minReplicas()
-        && EngineTime.passed(ctx.now, master.movedAt, master.settings.failoverTimeoutMillis())
+    return healthy.size() > master.settings().enforcedGuard().minReplicas()
+        && EngineTime.passed(ctx.now, master.movedAt, master.settings().failoverTimeoutMillis())
         && (master.isDown() || canBegin(ctx, master, healthy));
   }
 
@@ -70,7 +70,7 @@ public final class IsolatedMaster {
    */
   private static boolean refusesWrites(MonitoredMaster master) {
     return master.writeRefusal.isActive()
-        && master.settings.enforcedGuard().isOn()
+        && master.settings().enforcedGuard().isOn()
         && master.node().role().reported() == Role.PRIMARY
         && (!Fencing.changesViews(master)
             || master.node().info().report().filter(Report::leading).isPresent());

@@ -34,7 +34,7 @@ public final class LeaderElection {
     if (master.isIdle()
         && master.isObjectivelyDown()
         && !FailoverInhibitors.blocksNow(ctx, master, deadline)) {
-      long timeout = master.settings.failoverTimeoutMillis();
+      long timeout = master.settings().failoverTimeoutMillis();
       boolean hopeless =
           master.candidacy.lacksReplica(ctx.now, timeout, deadline)
               && !SelectionStage.strategy(master).isPossible(ctx, master);
@@ -118,7 +118,7 @@ public final class LeaderElection {
       }
       case TOO_FEW -> {
         notElected(ctx, master, "too few votes arrived: " + count(ballot));
-        master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
+        master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
       }
       case OPEN -> giveUpAtDeadline(ctx, master, electing, deadline);
     }
@@ -155,7 +155,8 @@ public final class LeaderElection {
       EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
     long timeout =
         Math.min(
-            ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT), master.settings.failoverTimeoutMillis());
+            ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT),
+            master.settings().failoverTimeoutMillis());
     if (deadline.due(ctx.now, electing.since() + timeout)) {
       boolean unsaved = !ctx.durability.isSaved(electing.ownVote());
       notElected(
@@ -167,7 +168,7 @@ public final class LeaderElection {
                   + timeout
                   + " ms: "
                   + count(electing.ballot()));
-      master.candidacy.failed(ctx, master.settings.failoverTimeoutMillis());
+      master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
     }
   }
 

@@ -86,7 +86,7 @@ public final class LosslessMaintenance {
     Rank start = ServerViews.rank(master.node()).at(0);
     return !start.equals(Rank.NONE)
         && master.node().role().reported() == Role.PRIMARY
-        && reachable.size() > master.settings.enforcedGuard().syncReplicas()
+        && reachable.size() > master.settings().enforcedGuard().syncReplicas()
         && reachable.stream().allMatch(node -> ServerViews.rank(node).at(0).equals(start));
   }
 
@@ -98,7 +98,7 @@ public final class LosslessMaintenance {
     boolean mayBeReplaced =
         reachable.stream()
             .anyMatch(n -> ServerViews.rank(n).compareTo(ServerViews.rank(current)) > 0);
-    if (voters < Math.max(Ballot.majority(master.voters()), master.settings.quorum())
+    if (voters < Math.max(Ballot.majority(master.voters()), master.settings().quorum())
         || !ServerViews.hasQuorum(master)
         || (mayBeReplaced && FailoverInhibitors.of(ctx, master).isPresent())) {
       master.candidacy.blocked();
@@ -118,7 +118,7 @@ public final class LosslessMaintenance {
     boolean mayStayDetached =
         master.isDetached(node)
             && master.node().info().attached().size()
-                >= master.settings.enforcedGuard().syncReplicas();
+                >= master.settings().enforcedGuard().syncReplicas();
     if (node == master.node() || node.isReplicaOfMaster() || mayStayDetached) {
       node.roleRetry.reset();
       return;
@@ -166,7 +166,7 @@ public final class LosslessMaintenance {
       EngineContext ctx, MonitoredMaster master, DataNode node, LinkRequest request) {
     node.asked(ctx.now);
     master.send(node, request);
-    node.requestInfo(ctx, master.settings);
+    node.requestInfo(ctx, master.settings());
   }
 
   /** Whether a server is a member in the term that the master leads, and is attached to it. */
@@ -192,7 +192,7 @@ public final class LosslessMaintenance {
 
   /** Whether a replica's INFO is needed often, because it does not confirm writes yet. */
   public static boolean isAwaited(MonitoredMaster master, DataNode replica) {
-    return master.settings.isLossless()
+    return master.settings().isLossless()
         && replica.info().report().isPresent()
         && !isInPlace(master, replica);
   }

@@ -48,7 +48,7 @@ public final class MasterDrain {
   private static boolean isWorthPausing(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
     // A ping that is merely in flight is no reason to skip the pause.
-    return !master.settings.failsOverAtOnce()
+    return !master.settings().failsOverAtOnce()
         && node.link.silence(ctx.now) <= stepMillis(master)
         && !node.info().isReplica()
         && node.link.canSend(1);

@@ -184,7 +184,7 @@ public final class PromiseRound {
     if (isDue && node.link.canSend(2)) {
       node.asked(ctx.now);
       master.send(node, request);
-      node.requestInfo(ctx, master.settings);
+      node.requestInfo(ctx, master.settings());
     }
   }
 
@@ -277,7 +277,7 @@ public final class PromiseRound {
         stage
             .switchover()
             .map(SwitchoverRequest::until)
-            .orElse(stage.since() + master.settings.failoverTimeoutMillis());
+            .orElse(stage.since() + master.settings().failoverTimeoutMillis());
     Optional<DataNode> fetcher =
         candidates.stream()
             .filter(node -> !stage.refused().contains(node) && !deadline.due(ctx.now, limit))

@@ -67,7 +67,7 @@ public final class RedisFences {
     replica.pointedAt(Optional.empty()); // A refusal must not repeat an earlier REPLICAOF.
     master.send(
         replica, new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
-    replica.requestInfo(ctx, master.settings);
+    replica.requestInfo(ctx, master.settings());
     master.events.publish(EventName.SLAVE_DETACHED, replica);
   }
 

@@ -21,7 +21,7 @@ final class RedisQuorum {
   }
 
   static int needed(MonitoredMaster master) {
-    return master.replicas().size() - master.settings.enforcedGuard().syncReplicas() + 1;
+    return master.replicas().size() - master.settings().enforcedGuard().syncReplicas() + 1;
   }
 
   /**

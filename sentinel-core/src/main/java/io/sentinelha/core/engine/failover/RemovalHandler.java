@@ -111,7 +111,7 @@ public final class RemovalHandler {
       return Optional.of("ERR Supervisor " + peerState.peer.address + " is running: stop it first");
     }
     int remaining = master.voters() - 1;
-    if (ctx.isVoter(peerState.peer.runId) && remaining < master.settings.quorum()) {
+    if (ctx.isVoter(peerState.peer.runId) && remaining < master.settings().quorum()) {
       return Optional.of(
           "NOQUORUM Fewer supervisors than the quorum would remain: add one, or run 'sentinel set --all "
               + master.name
@@ -165,7 +165,7 @@ public final class RemovalHandler {
                 "NOREPLICAS The master has not committed the smaller replica set: start the other"
                     + " replicas and repeat the command"));
       } else {
-        master.node().pollInfo(ctx, POLL_MILLIS, master.settings, deadline);
+        master.node().pollInfo(ctx, POLL_MILLIS, master.settings(), deadline);
       }
     }
     if (master.removalRequest.orElse(null) instanceof Propagating request) {

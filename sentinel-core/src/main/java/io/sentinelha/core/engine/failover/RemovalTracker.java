@@ -123,7 +123,7 @@ public final class RemovalTracker {
       peerState.peer.link.send(
           ctx,
           new LinkRequest.SendRemovals(master.id, master.name, revision, master.removals.all()),
-          master.settings.renamedCommands());
+          master.settings().renamedCommands());
       deadline.at(peerState.removals.dueAt(revision));
     }
   }

@@ -29,7 +29,7 @@ public final class ReplicaReconfiguration {
       return; // Evaluated again after the save.
     }
     boolean timedOut =
-        deadline.due(ctx.now, stage.since() + master.settings.failoverTimeoutMillis() + 1);
+        deadline.due(ctx.now, stage.since() + master.settings().failoverTimeoutMillis() + 1);
     boolean isManaged = Fencing.isManaged(master);
     if (isManaged
         && (stage.promoted().isDown() || ServerViews.ledBy(master, stage.promoted()).isEmpty())) {
@@ -165,7 +165,7 @@ public final class ReplicaReconfiguration {
       boolean open =
           isToFollow(ctx, master, replica, stage)
               && replica.task().reconfiguration() == Reconfiguration.NONE;
-      if (underWay < master.settings.parallelSyncs() && open && replica.link.canSend(1)) {
+      if (underWay < master.settings().parallelSyncs() && open && replica.link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
         replica.reconfigure(Reconfiguration.SENT, ctx.now);
         master.events.publish(EventName.SLAVE_RECONF_SENT, replica);

@@ -31,10 +31,10 @@ public final class ReplicatedWrites {
         || !deadline.due(ctx.now, suspectedAt(ctx, master) + ctx.loopLag.lag(ctx.now))) {
       return;
     }
-    long share = master.settings.downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
+    long share = master.settings().downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
     long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(Timings.WATCH_POLL, share));
     for (DataNode replica : connectedReplicas(master)) {
-      replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings, deadline);
+      replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings(), deadline);
       if (receivesWrites(ctx, master, replica)) {
         deadline.at(heartbeatExpiresAt(master, replica));
       }
@@ -52,12 +52,12 @@ public final class ReplicatedWrites {
     MonitorLink link = master.node().link;
     return link.isSilent()
         && !link.view().isRefusing(ctx.now)
-        && master.settings.postponesOnWrites()
-        && !master.settings.isLossless();
+        && master.settings().postponesOnWrites()
+        && !master.settings().isLossless();
   }
 
   private static long suspectedAt(EngineContext ctx, MonitoredMaster master) {
-    return ctx.now - master.node().link.silence(ctx.now) + master.settings.downAfterMillis() / 2;
+    return ctx.now - master.node().link.silence(ctx.now) + master.settings().downAfterMillis() / 2;
   }
 
   private static List<DataNode> connectedReplicas(MonitoredMaster master) {
@@ -75,6 +75,6 @@ public final class ReplicatedWrites {
   }
 
   private static long heartbeatExpiresAt(MonitoredMaster master, DataNode replica) {
-    return replica.writes().writtenBy() + master.settings.downAfterMillis();
+    return replica.writes().writtenBy() + master.settings().downAfterMillis();
   }
 }

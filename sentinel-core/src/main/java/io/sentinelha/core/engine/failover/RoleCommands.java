@@ -92,7 +92,7 @@ public final class RoleCommands {
       resume(ctx, master, node, target);
     }
     if (node.role().reported() == Role.PRIMARY) {
-      node.requestInfo(ctx, master.settings); // Read its last offset before the sync replaces it.
+      node.requestInfo(ctx, master.settings()); // Read its last offset before the sync replaces it.
     } else {
       node.scheduleInfo();
     }
@@ -138,7 +138,7 @@ public final class RoleCommands {
   /** Sends the promotion command, followed by INFO to confirm it. */
   static void promote(
       EngineContext ctx, MonitoredMaster master, DataNode chosen, boolean withoutTransaction) {
-    PrimarySettings settings = master.settings;
+    PrimarySettings settings = master.settings();
     Optional<LinkRequest.Lead> lead =
         master.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
     // A master that only starts a new term keeps its clients.

@@ -122,7 +122,7 @@ public final class RoleReconciler {
    * reconfigure it; sooner if that leader is down, or an old fence was left behind.
    */
   private static boolean isAstray(EngineContext ctx, MonitoredMaster master, DataNode node) {
-    long usualWait = master.settings.failoverTimeoutMillis();
+    long usualWait = master.settings().failoverTimeoutMillis();
     long fencedIn = node.info().fencedIn();
     boolean isLeftOver = fencedIn != 0 && fencedIn < master.configEpoch.value();
     long wait =

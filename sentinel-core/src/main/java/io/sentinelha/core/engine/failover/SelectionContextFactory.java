@@ -58,7 +58,7 @@ public final class SelectionContextFactory {
 
   private static SelectionContext of(
       EngineContext ctx, MonitoredMaster master, Occasion occasion, boolean isGone) {
-    boolean offsetFirst = master.settings.offsetFirst() || master.settings.isLossless();
+    boolean offsetFirst = master.settings().offsetFirst() || master.settings().isLossless();
     SelectionContext usual = capture(ctx, master, occasion, isGone, offsetFirst);
     return wouldLoseWrites(master, usual) ? capture(ctx, master, occasion, isGone, true) : usual;
   }
@@ -77,13 +77,13 @@ public final class SelectionContextFactory {
         ctx.now,
         occasion,
         master,
-        new MasterState(isGone, group.writeRefusal.excusedMillis(group.settings, ctx.now)),
+        new MasterState(isGone, group.writeRefusal.excusedMillis(group.settings(), ctx.now)),
         replicas,
-        group.settings,
+        group.settings(),
         ctx.tuning.of(TunablePeriod.PING_PERIOD),
         ctx.tuning.of(TunablePeriod.INFO_PERIOD),
         groupData(group, master, replicas),
-        byRank || group.settings.isLossless()
+        byRank || group.settings().isLossless()
             ? Optional.empty()
             : adopted(group).map(node -> node.address),
         group.node().offsets(),

@@ -175,7 +175,7 @@ public final class ServerViews {
                 .filter(n -> !isFirstView || !n.isDown())
                 .map(n -> asMember(master, n, known))
             : known.stream();
-    int k = Math.max(1, master.settings.enforcedGuard().syncReplicas());
+    int k = Math.max(1, master.settings().enforcedGuard().syncReplicas());
     return new ViewChange(term, promises, new ReplicaSet(k, initial.toList()), Set.copyOf(known));
   }
 

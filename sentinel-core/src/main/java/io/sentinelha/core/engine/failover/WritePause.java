@@ -16,7 +16,7 @@ public final class WritePause {
   private WritePause() {}
 
   static long millis(MonitoredMaster master) {
-    return PrimarySettings.writePauseMillis(master.settings.downAfterMillis());
+    return PrimarySettings.writePauseMillis(master.settings().downAfterMillis());
   }
 
   /** Lifts a pause that no attempt needs any more, and renews the one that an attempt does. */

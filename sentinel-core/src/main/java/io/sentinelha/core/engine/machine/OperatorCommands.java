@@ -14,6 +14,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
@@ -72,7 +73,8 @@ final class OperatorCommands {
                 Epoch.ZERO,
                 settings,
                 List.of(),
-                List.of()));
+                List.of()),
+            FailoverRecorder::new);
     announceMonitored(ctx, added);
     ctx.answerWhenSaved(command.requestId());
   }
@@ -92,7 +94,7 @@ final class OperatorCommands {
   }
 
   static void announceMonitored(EngineContext ctx, MonitoredMaster master) {
-    String quorum = " quorum " + master.settings.quorum();
+    String quorum = " quorum " + master.settings().quorum();
     master.events.publish(EventName.MONITOR, quorum);
   }
 
@@ -117,13 +119,13 @@ final class OperatorCommands {
     MonitoredMaster master = found.get();
     try {
       for (int i = 0; i < command.options().size(); ) {
-        PrimarySettings before = master.settings;
+        PrimarySettings before = master.settings();
         SettingOptions.Applied applied = SettingOptions.apply(before, command.options(), i);
-        master.settings = applied.settings();
+        master.configure(applied.settings());
         master.scheduleSave();
         // Credentials and command names are fixed when a connection opens.
         if (applied.changesAuth()
-            || !before.renamedCommands().equals(master.settings.renamedCommands())) {
+            || !before.renamedCommands().equals(master.settings().renamedCommands())) {
           master.nodes().forEach(node -> node.link.closeAll(ctx));
         }
         master.events.publish(EventName.SET, " " + applied.shown());

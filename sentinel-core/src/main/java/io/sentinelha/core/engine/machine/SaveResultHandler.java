@@ -77,7 +77,7 @@ final class SaveResultHandler {
         ? RedisReconnectTiming.nextAnnounceTime(
             ctx.now,
             node.map(n -> n.link.brokenAt()).orElse(EngineTime.NEVER),
-            master.settings.downAfterMillis())
+            master.settings().downAfterMillis())
         : EngineTime.NEVER;
   }
 }

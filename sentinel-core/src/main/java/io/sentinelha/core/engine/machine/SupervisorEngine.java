@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -52,7 +51,7 @@ public final class SupervisorEngine {
   public SupervisorEngine(DurableState loaded, int listenPort, RandomGenerator random, long now) {
     this.ctx = new EngineContext(loaded, listenPort, random);
     this.ctx.now = now;
-    this.registry = new MasterRegistry(ctx, FailoverRecorder::new);
+    this.registry = new MasterRegistry(ctx);
     this.hellos = new HelloHandler(ctx, registry);
     this.voting = new VoteHandler(ctx, registry);
     this.operations = new OperatorCommands(ctx, registry);
@@ -60,7 +59,7 @@ public final class SupervisorEngine {
     this.links = new LinkEvents(ctx, registry, hellos, voting, operations);
     this.rules = new RuleRunner(ctx, registry);
     this.views = new SupervisorViewBuilder(ctx, registry);
-    loaded.primaries().forEach(registry::add);
+    loaded.primaries().forEach(master -> registry.add(master, FailoverRecorder::new));
     ctx.durability.forgetChanges(); // Loading is not a change.
   }
 
@@ -84,26 +83,11 @@ public final class SupervisorEngine {
     return ctx.drain();
   }
 
-  /** Writes a checkpoint of all state that later steps depend on. Call it between steps. */
-  public void save(StateCodec archive) {
-    archive.value(String.class, ctx.myId);
-    archive.integer(ctx.listenPort);
-    ctx.checkpoint(archive);
-    registry.checkpoint(archive);
-  }
-
   /**
-   * Restores a checkpoint: the same events, times and random numbers then give the same effects.
+   * Completes an engine that was read from a checkpoint, which has all fields but transient ones.
    */
-  public static SupervisorEngine load(StateCodec archive, RandomGenerator random) {
-    String myId = archive.value(String.class, "");
-    int listenPort = archive.integer(0);
-    DurableState nothing =
-        new DurableState(myId, Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
-    SupervisorEngine engine = new SupervisorEngine(nothing, listenPort, random, 0);
-    engine.ctx.checkpoint(archive);
-    engine.registry.checkpoint(archive);
-    return engine;
+  public void restoredWith(RandomGenerator random) {
+    ctx.random = random;
   }
 
   /** When to send a {@link Event.Tick} unless another event comes first. */

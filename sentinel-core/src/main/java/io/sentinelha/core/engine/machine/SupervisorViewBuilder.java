@@ -73,7 +73,7 @@ final class SupervisorViewBuilder {
         announcedAddress(master),
         of(master, master.node()),
         master.configEpoch,
-        master.settings,
+        master.settings(),
         master.objectivelyDownSince,
         master.failover().wireName(),
         master.activeFailover().map(Failover.Active::forced).orElse(false),

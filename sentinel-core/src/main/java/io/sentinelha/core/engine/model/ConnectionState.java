@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.ChannelKind;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 
@@ -83,14 +82,6 @@ final class ConnectionState {
     return state == State.OPEN
         && deadline.due(now, openedAt + age)
         && deadline.due(now, lastReceived + silence);
-  }
-
-  void checkpoint(StateCodec archive) {
-    state = archive.value(State.class, state);
-    attempt = archive.number(attempt);
-    openedAt = archive.number(openedAt);
-    retryAt = archive.number(retryAt);
-    lastReceived = archive.number(lastReceived);
   }
 
   /** When the connection was opened; meaningless unless it is open. */

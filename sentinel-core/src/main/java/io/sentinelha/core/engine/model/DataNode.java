@@ -10,11 +10,11 @@ import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A master or a replica as this supervisor knows it. The state is held in immutable records, which
@@ -51,7 +51,10 @@ public final class DataNode {
   public final RestartTracker restartTracker = new RestartTracker();
 
   private LastInfo info = LastInfo.NONE;
-  private String infoText = "";
+
+  /** No decision depends on it, so a checkpoint omits it. */
+  private transient @Nullable String infoText;
+
   private OffsetLog offsets = OffsetLog.EMPTY;
   private WriteProgress writes = WriteProgress.NONE;
 
@@ -147,7 +150,7 @@ public final class DataNode {
   }
 
   public String infoText() {
-    return infoText;
+    return infoText == null ? "" : infoText;
   }
 
   public OffsetLog offsets() {
@@ -441,31 +444,5 @@ public final class DataNode {
     roleRetry.reset();
     restartTracker.reset();
     scheduleInfo();
-  }
-
-  /** Archives everything but the INFO text, on which no decision depends. */
-  void checkpoint(StateCodec archive) {
-    info = archive.value(LastInfo.class, info);
-    offsets = archive.value(OffsetLog.class, offsets);
-    writes = archive.value(WriteProgress.class, writes);
-    health = archive.value(NodeHealth.class, health);
-    role = archive.value(ObservedRole.class, role);
-    task = archive.value(NodeTask.class, task);
-    infoPoll = archive.value(InfoPoll.class, infoPoll);
-    guardPoll = archive.value(GuardPoll.class, guardPoll);
-    writePause = archive.value(WritePause.class, writePause);
-    drainedAt = archive.number(drainedAt);
-    awaitsRepointing = archive.flag(awaitsRepointing);
-    affiliation = archive.value(Affiliation.class, affiliation);
-    hasBeenMaster = archive.flag(hasBeenMaster);
-
-    holdsOnlyCopy = archive.flag(holdsOnlyCopy);
-    leftAlone = archive.optional(LeftAlone.class, leftAlone);
-    link.checkpoint(archive);
-    hello.checkpoint(archive);
-    roleRetry.checkpoint(archive);
-    recovery.checkpoint(archive);
-
-    restartTracker.checkpoint(archive);
   }
 }

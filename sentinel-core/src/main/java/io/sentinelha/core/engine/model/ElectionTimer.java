@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -149,17 +148,6 @@ public final class ElectionTimer {
     failures = 0;
     timeouts = 0;
     lackedReplicaAt = EngineTime.NEVER;
-  }
-
-  void checkpoint(StateCodec archive) {
-    plannedAt = archive.number(plannedAt);
-    notBefore = archive.number(notBefore);
-    splits = archive.integer(splits);
-    failures = archive.integer(failures);
-    timeouts = archive.integer(timeouts);
-    votedFor = archive.optional(String.class, votedFor);
-    votedAt = archive.number(votedAt);
-    lackedReplicaAt = archive.number(lackedReplicaAt);
   }
 
   /** Cancels the planned election but keeps the backoff. */

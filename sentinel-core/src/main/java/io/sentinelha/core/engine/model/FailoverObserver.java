@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.StateCodec;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +16,10 @@ import java.util.Optional;
  * decision depends on it.
  */
 public interface FailoverObserver {
+  /** Makes the observer of a master that is still being constructed. */
+  interface Factory {
+    FailoverObserver create(EngineContext ctx, MonitoredMaster master);
+  }
 
   // Failure detection.
 
@@ -103,6 +107,4 @@ public interface FailoverObserver {
 
   /** The data lost in the last failover or restart, for display. */
   Optional<Loss> lastLoss();
-
-  void checkpoint(StateCodec archive);
 }

@@ -6,28 +6,21 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.quorum.Epoch;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 
 /** Publishes the events of one group, in Redis Sentinel's space-separated format. */
 public final class GroupEvents {
 
   private final EngineContext ctx;
-  private final String name;
-  private final Topology topology;
-  private final Supplier<PrimarySettings> settings;
+  private final GroupHandle group;
 
-  GroupEvents(
-      EngineContext ctx, String name, Topology topology, Supplier<PrimarySettings> settings) {
+  GroupEvents(EngineContext ctx, GroupHandle group) {
     this.ctx = ctx;
-    this.name = name;
-    this.topology = topology;
-    this.settings = settings;
+    this.group = group;
   }
 
   /** An event about the master. */
@@ -48,7 +41,7 @@ public final class GroupEvents {
     ctx.announce(
         node.isMaster()
             ? notice(event, suffix)
-            : of(event.level, event, replica(node, topology.master()) + suffix));
+            : of(event.level, event, replica(node.address, group.master) + suffix));
   }
 
   public void publish(EventName event, PeerSupervisor peer) {
@@ -56,17 +49,20 @@ public final class GroupEvents {
         of(
             event.level,
             event,
-            "sentinel " + peer.runId + " " + words(peer.address) + at(topology.master())));
+            "sentinel " + peer.runId + " " + words(peer.address) + at(group.master)));
   }
 
   /** The leader has demoted the former master, which is still the master in its model. */
   public void demoted(DataNode promoted) {
-    ctx.announce(EventName.CONVERT_TO_SLAVE.with(replica(topology.master(), promoted)));
+    ctx.announce(EventName.CONVERT_TO_SLAVE.with(replica(group.master, promoted.address)));
   }
 
   public void switched(Endpoint from, Endpoint to) {
     ctx.announce(
-        of(Level.WARNING, EventName.SWITCH_MASTER, name + " " + words(from) + " " + words(to)));
+        of(
+            Level.WARNING,
+            EventName.SWITCH_MASTER,
+            group.name + " " + words(from) + " " + words(to)));
   }
 
   /** The data lost in a failover, or in a restart if both addresses are equal. */
@@ -79,7 +75,7 @@ public final class GroupEvents {
             EventName.LOSS,
             String.join(
                 " ",
-                name,
+                group.name,
                 words(from),
                 words(to),
                 certainty,
@@ -94,8 +90,7 @@ public final class GroupEvents {
   // Events that wait for a save.
 
   public Notice notice(EventName event, String suffix) {
-    return of(
-        event.level, event, "master " + name + " " + words(topology.master().address) + suffix);
+    return of(event.level, event, "master " + group.name + " " + words(group.master) + suffix);
   }
 
   public Notice vote(String candidate, Epoch epoch) {
@@ -111,14 +106,14 @@ public final class GroupEvents {
     Endpoint from = ctx.announced(former);
     Endpoint to = ctx.announced(present);
     String role = isLeader ? "leader" : "observer";
-    return settings
-        .get()
+    return group
+        .settings
         .reconfigScript()
         .map(
             path ->
                 ctx.script(
                     path,
-                    name,
+                    group.name,
                     role,
                     "start",
                     from.host(),
@@ -132,15 +127,15 @@ public final class GroupEvents {
         level,
         event.wireName,
         details,
-        settings.get().notificationScript().filter(any -> level == Level.WARNING));
+        group.settings.notificationScript().filter(any -> level == Level.WARNING));
   }
 
-  private String replica(DataNode node, DataNode master) {
-    return "slave " + ctx.announced(node.address) + " " + words(node.address) + at(master);
+  private String replica(Endpoint node, Endpoint master) {
+    return "slave " + ctx.announced(node) + " " + words(node) + at(master);
   }
 
-  private String at(DataNode master) {
-    return " @ " + name + " " + words(master.address);
+  private String at(Endpoint master) {
+    return " @ " + group.name + " " + words(master);
   }
 
   /** An address as clients are given it, with a blank before the port. */

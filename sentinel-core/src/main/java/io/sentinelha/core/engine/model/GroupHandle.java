@@ -1,17 +1,20 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.PrimarySettings;
 
-/** What a group's nodes know of their group, which they share with its {@link Topology}. */
+/** What the parts of a monitored master know of their group. */
 final class GroupHandle {
-
-  /** The id of the monitored master. */
   final long id;
-
+  final String name;
   Endpoint master;
+  PrimarySettings settings;
 
-  GroupHandle(long id, Endpoint master) {
+  GroupHandle(long id, DurableState.Primary from) {
     this.id = id;
-    this.master = master;
+    this.name = from.name();
+    this.master = from.address();
+    this.settings = from.settings();
   }
 }

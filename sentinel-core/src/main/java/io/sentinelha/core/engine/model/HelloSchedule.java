@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 
@@ -46,10 +45,5 @@ public final class HelloSchedule {
   void connectionRenewed() {
     inFlight = false;
     sendNow();
-  }
-
-  void checkpoint(StateCodec archive) {
-    dueAt = archive.number(dueAt);
-    inFlight = archive.flag(inFlight);
   }
 }

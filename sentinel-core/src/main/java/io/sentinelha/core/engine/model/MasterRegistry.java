@@ -4,26 +4,21 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.LinkId;
-import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.quorum.Epoch;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The registry of monitored masters and peers, indexed by name, address, id and link. */
 public final class MasterRegistry {
 
   private final EngineContext ctx;
-  private final BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers;
+
   private final NodeIndex nodes = new NodeIndex();
   private final Map<String, MonitoredMaster> masters = new LinkedHashMap<>();
   private final Map<Long, MonitoredMaster> byId = new HashMap<>();
@@ -32,10 +27,8 @@ public final class MasterRegistry {
   private final Map<Endpoint, MonitoredMaster> byAddress = new HashMap<>();
   private long indexVersion = -1;
 
-  public MasterRegistry(
-      EngineContext ctx, BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
+  public MasterRegistry(EngineContext ctx) {
     this.ctx = ctx;
-    this.observers = observers;
   }
 
   public NodeIndex nodes() {
@@ -78,8 +71,8 @@ public final class MasterRegistry {
   }
 
   /** Starts monitoring a master with its saved replicas and peers. */
-  public MonitoredMaster add(DurableState.Primary from) {
-    MonitoredMaster master = make(ctx.newMasterId(), from, ctx.newLink());
+  public MonitoredMaster add(DurableState.Primary from, FailoverObserver.Factory observers) {
+    MonitoredMaster master = new MonitoredMaster(ctx, from, nodes, observers);
     masters.put(master.name, master);
     byId.put(master.id, master);
     from.replicas().forEach(master::addReplica);
@@ -87,10 +80,6 @@ public final class MasterRegistry {
     ctx.addressesChanged();
     master.scheduleEvaluation();
     return master;
-  }
-
-  private MonitoredMaster make(long id, DurableState.Primary from, LinkId link) {
-    return new MonitoredMaster(ctx, id, from, link, nodes, observers);
   }
 
   public void remove(MonitoredMaster master) {
@@ -169,64 +158,5 @@ public final class MasterRegistry {
 
   public int countDown() {
     return (int) masters.values().stream().filter(MonitoredMaster::isDown).count();
-  }
-
-  public void checkpoint(StateCodec archive) {
-    nodes.checkpoint(archive);
-    List<MonitoredMaster> monitored = List.copyOf(masters.values());
-    int count = archive.integer(monitored.size());
-    for (int i = 0; i < count; i++) {
-      MonitoredMaster master = checkpoint(archive, at(monitored, i));
-      masters.put(master.name, master);
-      byId.put(master.id, master);
-    }
-    checkpointPeers(archive);
-    for (MonitoredMaster master : masters.values()) {
-      master.checkpointPeerStates(archive, this::requirePeer);
-    }
-  }
-
-  /** Saves or loads a master without its peers; {@code given} is empty when loading. */
-  private MonitoredMaster checkpoint(StateCodec archive, Optional<MonitoredMaster> given) {
-    long id = archive.number(given.map(p -> p.id).orElse(0L));
-    LinkId link = archive.value(LinkId.class, given.map(p -> p.node().link.id).orElse(LinkId.NONE));
-    Endpoint address =
-        archive.value(Endpoint.class, given.map(p -> p.node().address).orElse(Endpoint.NOWHERE));
-    String name = archive.value(String.class, given.map(p -> p.name).orElse(""));
-    MonitoredMaster master = given.orElseGet(() -> make(id, unknown(name, address), link));
-    master.checkpoint(archive);
-    return master;
-  }
-
-  private static DurableState.Primary unknown(String name, Endpoint address) {
-    return new DurableState.Primary(
-        name, address, Epoch.ZERO, Epoch.ZERO, PrimarySettings.defaults(1), List.of(), List.of());
-  }
-
-  private void checkpointPeers(StateCodec archive) {
-    // Includes peers whose id now belongs to a peer at another address.
-    List<PeerSupervisor> linked =
-        peerByLink.values().stream()
-            .sorted(Comparator.comparingLong(peer -> peer.link.id.value()))
-            .toList();
-    int count = archive.integer(linked.size());
-    for (int i = 0; i < count; i++) {
-      PeerSupervisor peer = PeerSupervisor.checkpoint(ctx, archive, at(linked, i));
-      peerByLink.put(peer.link.id, peer);
-    }
-    List<LinkId> named =
-        archive.list(LinkId.class, peers.values().stream().map(p -> p.link.id).toList());
-    if (archive.isLoading()) {
-      named.stream().map(this::requirePeer).forEach(peer -> peers.put(peer.runId, peer));
-    }
-  }
-
-  /** Empty while loading, when the list has no elements yet. */
-  private static <T> Optional<T> at(List<T> all, int i) {
-    return i < all.size() ? Optional.of(all.get(i)) : Optional.empty();
-  }
-
-  private PeerSupervisor requirePeer(LinkId link) {
-    return peerOf(link).orElseThrow();
   }
 }

@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.LinkView;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -397,25 +396,6 @@ public final class MonitorLink {
 
   public String localHost() {
     return localHost;
-  }
-
-  void checkpoint(StateCodec archive) {
-    command.checkpoint(archive);
-    pubsub.ifPresent(channel -> channel.checkpoint(archive));
-    localHost = archive.value(String.class, localHost);
-    pending = archive.integer(pending);
-    lostAt = archive.number(lostAt);
-    hadValidReply = archive.flag(hadValidReply);
-    unansweredSince = archive.number(unansweredSince);
-    lastPingSent = archive.number(lastPingSent);
-    lastValidReply = archive.number(lastValidReply);
-    lastReply = archive.number(lastReply);
-    refusedSince = archive.number(refusedSince);
-    lastRefusal = archive.number(lastRefusal);
-    authRejectedOn = archive.number(authRejectedOn);
-    untried = archive.flag(untried);
-    brokenAt = archive.number(brokenAt);
-    renewAt = archive.number(renewAt);
   }
 
   /** Whether the remote end replies with an authentication error. */

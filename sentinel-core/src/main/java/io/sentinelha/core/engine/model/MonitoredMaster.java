@@ -6,12 +6,10 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.IgnoredHello;
-import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -26,9 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one monitored master and its group: data nodes, peers, votes and this supervisor's
@@ -40,7 +38,7 @@ public final class MonitoredMaster extends Schedulable {
 
   public final long id;
   public final String name;
-  public PrimarySettings settings;
+
   public Epoch configEpoch;
   public Votes votes;
 
@@ -57,6 +55,7 @@ public final class MonitoredMaster extends Schedulable {
   public final GroupEvents events;
 
   private final EngineContext ctx;
+  private final GroupHandle group;
 
   private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
   private Failover failover = Failover.idle();
@@ -105,77 +104,25 @@ public final class MonitoredMaster extends Schedulable {
 
   // Caches, cleared on every change.
   private Optional<DurableState.Primary> durable = Optional.empty();
-  private Optional<SupervisorView.PrimaryView> view = Optional.empty();
+  private transient SupervisorView.@Nullable PrimaryView view;
 
   /** Starts monitoring a master; its replicas and peers are added afterwards. */
   MonitoredMaster(
       EngineContext ctx,
-      long id,
       DurableState.Primary from,
-      LinkId link,
       NodeIndex index,
-      BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
+      FailoverObserver.Factory observers) {
     this.ctx = ctx;
 
-    this.id = id;
-    this.observer = observers.apply(ctx, this);
+    this.id = ctx.newMasterId();
+    this.observer = observers.create(ctx, this);
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
-    this.settings = from.settings();
+    this.group = new GroupHandle(id, from);
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
-    this.topology = new Topology(ctx, index, id, from.address(), link);
-    this.events = new GroupEvents(ctx, name, topology, () -> settings);
-  }
-
-  /** Saves or loads everything but the constructor's arguments and the peer states. */
-  void checkpoint(StateCodec archive) {
-    topology.checkpoint(archive);
-    settings = archive.value(PrimarySettings.class, settings);
-    configEpoch = archive.value(Epoch.class, configEpoch);
-    votes = archive.value(Votes.class, votes);
-    votedVersion = archive.number(votedVersion);
-    votedAt = archive.number(votedAt);
-    candidacy.checkpoint(archive);
-    failover = archive.value(Failover.class, failover);
-    objectivelyDownSince = archive.number(objectivelyDownSince);
-    guardUnsatisfied = archive.flag(guardUnsatisfied);
-    writeRefusal = archive.value(WriteRefusal.class, writeRefusal);
-    durable = archive.optional(DurableState.Primary.class, durable);
-    observer.checkpoint(archive);
-
-    quietUntil = archive.number(quietUntil);
-    evaluatedAt = archive.number(evaluatedAt);
-    lastLeader = archive.optional(String.class, lastLeader);
-
-    pause = archive.value(FailoverPause.class, pause);
-    pauseRequest = archive.optional(PauseRequest.class, pauseRequest);
-    failback = archive.value(FailbackState.class, failback);
-    archive
-        .list(IgnoredHello.class, List.copyOf(ignoredHellos.values()))
-        .forEach(ignored -> ignoredHellos.put(ignored.hello().runId(), ignored));
-    resumedAt = archive.number(resumedAt);
-    removals.checkpoint(archive);
-    removalRequest = archive.optional(RemovalRequest.class, removalRequest);
-    movedAt = archive.number(movedAt);
-    isBlockAnnounced = archive.flag(isBlockAnnounced);
-    heldBackSince = archive.number(heldBackSince);
-    switchoverVote = archive.optional(SwitchoverVote.class, switchoverVote);
-    archive
-        .list(ProxyState.Registration.class, List.copyOf(proxies.values()))
-        .forEach(proxy -> proxies.put(proxy.status().id(), proxy));
-    proxyHold = archive.optional(ProxyHold.class, proxyHold);
-    ctx.timers.checkpoint(archive, this);
-  }
-
-  /** Saves or loads the peer states, after the peers themselves. */
-  void checkpointPeerStates(StateCodec archive, Function<LinkId, PeerSupervisor> peers) {
-    List<LinkId> order =
-        archive.list(LinkId.class, peerStates.values().stream().map(o -> o.peer.link.id).toList());
-    for (LinkId link : order) {
-      PeerSupervisor peer = peers.apply(link);
-      peerStates.computeIfAbsent(peer.runId, any -> new PeerState(peer, 0)).checkpoint(archive);
-    }
+    this.topology = new Topology(ctx, index, group);
+    this.events = new GroupEvents(ctx, group);
   }
 
   // Queries.
@@ -183,6 +130,10 @@ public final class MonitoredMaster extends Schedulable {
   /** False between a promotion and its save, when the new address must not be published yet. */
   public boolean isAddressSaved() {
     return !(failover instanceof Failover.Reconfiguring r) || ctx.durability.isSaved(r.moved());
+  }
+
+  public PrimarySettings settings() {
+    return group.settings;
   }
 
   public DataNode node() {
@@ -212,7 +163,7 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Sends a request to a data node, under the group's names for the commands. */
   public void send(DataNode node, LinkRequest request) {
-    node.link.send(ctx, request, settings.renamedCommands());
+    node.link.send(ctx, request, group.settings.renamedCommands());
   }
 
   /** The state of a peer for this master; empty if its id now belongs to another address. */
@@ -278,7 +229,7 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Whether the master answers, though it may be marked as down for its role or its data. */
   public boolean answers() {
-    return node().link.answersWithin(ctx.now, settings.downAfterMillis());
+    return node().link.answersWithin(ctx.now, group.settings.downAfterMillis());
   }
 
   /** Whether the master takes no writes, even if it is not marked as down yet. */
@@ -287,7 +238,7 @@ public final class MonitoredMaster extends Schedulable {
     boolean hangs =
         !node().isDrained()
             && node().link.silence(ctx.now)
-                > PrimarySettings.writePauseMillis(settings.downAfterMillis()) / 2;
+                > PrimarySettings.writePauseMillis(group.settings.downAfterMillis()) / 2;
     return isDown()
         || hangs
         || node().link.isRefused()
@@ -297,7 +248,7 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Whether the master still had no good replica after a whole down-after of isolation. */
   public boolean isIsolated() {
-    return writeRefusal.isIsolationConfirmed(settings, node().info().receivedAt());
+    return writeRefusal.isIsolationConfirmed(group.settings, node().info().receivedAt());
   }
 
   public boolean isObjectivelyDown() {
@@ -333,6 +284,10 @@ public final class MonitoredMaster extends Schedulable {
     nodes().forEach(node -> node.beingPromoted(false));
     advance(stage.abort());
     return stage.reason();
+  }
+
+  public void configure(PrimarySettings settings) {
+    group.settings = settings;
   }
 
   public void beginSwitchoverVote(String leader, Epoch epoch) {
@@ -437,7 +392,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenForced() {
     return failover.planned().isPresent()
-        || settings.isLossless()
+        || group.settings.isLossless()
         || node().info().report().flatMap(Report::view).isPresent();
   }
 
@@ -500,7 +455,7 @@ public final class MonitoredMaster extends Schedulable {
         address,
         configEpoch,
         votes.epoch(),
-        settings,
+        group.settings,
         others,
         peers,
         pause.durable(),
@@ -512,7 +467,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Called when the rules begin to evaluate this master. */
   public void evaluated() {
     evaluatedAt = ctx.now;
-    view = Optional.empty();
+    view = null;
   }
 
   /**
@@ -535,15 +490,15 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Invalidates the view after a change that affects no decision. */
   public void viewChanged() {
-    view = Optional.empty();
+    view = null;
   }
 
   /** The cached view, rebuilt if it was invalidated. */
   public SupervisorView.PrimaryView view(
       Function<MonitoredMaster, SupervisorView.PrimaryView> make) {
-    if (view.isEmpty()) {
-      view = Optional.of(make.apply(this));
+    if (view == null) {
+      view = make.apply(this);
     }
-    return view.get();
+    return view;
   }
 }

@@ -3,10 +3,8 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The data nodes of all masters, indexed by link. */
@@ -49,13 +47,5 @@ public final class NodeIndex {
 
   public int count() {
     return byLink.size();
-  }
-
-  /** From now on, the checkpoint refers to a node by its link id. */
-  void checkpoint(StateCodec archive) {
-    archive.references(
-        DataNode.class,
-        node -> node.link.id.value(),
-        id -> Objects.requireNonNull(byLink.get(new LinkId(id))));
   }
 }

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 
 /** Tracks whether a peer has confirmed the latest pause or list of removals, and when to resend. */
@@ -34,11 +33,5 @@ public final class PeerDelivery {
   void connectionRenewed() {
     confirmed = 0;
     sentAt = EngineTime.NEVER;
-  }
-
-  void checkpoint(StateCodec archive) {
-    confirmed = archive.number(confirmed);
-    sent = archive.number(sent);
-    sentAt = archive.number(sentAt);
   }
 }

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
@@ -22,7 +21,7 @@ public final class PeerState {
   private Epoch votedIn = Epoch.ZERO;
 
   /** When the peer became known for this master. */
-  private long discoveredAt;
+  private final long discoveredAt;
 
   public long lastHelloAt = EngineTime.NEVER;
   public Epoch configEpoch = Epoch.ZERO;
@@ -143,25 +142,6 @@ public final class PeerState {
     hello.connectionRenewed();
     pause.connectionRenewed();
     removals.connectionRenewed();
-  }
-
-  void checkpoint(StateCodec archive) {
-    downSince = archive.number(downSince);
-    reportsDown = archive.flag(reportsDown);
-    reportedAt = archive.number(reportedAt);
-    votedFor = archive.optional(String.class, votedFor);
-    votedIn = archive.value(Epoch.class, votedIn);
-    lastHelloAt = archive.number(lastHelloAt);
-    configEpoch = archive.value(Epoch.class, configEpoch);
-    queriedAt = archive.number(queriedAt);
-    queryInFlight = archive.flag(queryInFlight);
-    queryIsStale = archive.flag(queryIsStale);
-    voteAskedIn = archive.number(voteAskedIn);
-    hello.checkpoint(archive);
-    discoveredAt = archive.number(discoveredAt);
-
-    pause.checkpoint(archive);
-    removals.checkpoint(archive);
   }
 
   /** Discards the answers about the former master. */

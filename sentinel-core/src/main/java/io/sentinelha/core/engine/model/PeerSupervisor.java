@@ -2,18 +2,14 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -46,34 +42,10 @@ public final class PeerSupervisor extends Schedulable {
   final Set<Long> masterIds = new LinkedHashSet<>();
 
   PeerSupervisor(EngineContext ctx, String runId, Endpoint address) {
-    this(ctx, runId, address, ctx.newLink());
-  }
-
-  private PeerSupervisor(EngineContext ctx, String runId, Endpoint address, LinkId link) {
     this.ctx = ctx;
     this.runId = runId;
     this.address = address;
-    this.link = new MonitorLink(link, Audience.PEER, ctx.now);
-  }
-
-  /** Saves or loads a peer without its per-master state; {@code given} is empty when loading. */
-  static PeerSupervisor checkpoint(
-      EngineContext ctx, StateCodec archive, Optional<PeerSupervisor> given) {
-    String runId = archive.value(String.class, given.map(p -> p.runId).orElse(""));
-    Endpoint address =
-        archive.value(Endpoint.class, given.map(p -> p.address).orElse(Endpoint.NOWHERE));
-    LinkId id = archive.value(LinkId.class, given.map(p -> p.link.id).orElse(LinkId.NONE));
-    PeerSupervisor peer = given.orElseGet(() -> new PeerSupervisor(ctx, runId, address, id));
-    peer.link.checkpoint(archive);
-    peer.isSentinelHa = archive.flag(peer.isSentinelHa);
-    peer.infoRequested = archive.flag(peer.infoRequested);
-    peer.infoRequestedAt = archive.number(peer.infoRequestedAt);
-    peer.abstains = archive.flag(peer.abstains);
-    peer.hasNoMemberList = archive.flag(peer.hasNoMemberList);
-    peer.zone = archive.value(String.class, peer.zone);
-    peer.masterIds.addAll(archive.list(Long.class, List.copyOf(peer.masterIds)));
-    ctx.timers.checkpoint(archive, peer);
-    return peer;
+    this.link = new MonitorLink(ctx.newLink(), Audience.PEER, ctx.now);
   }
 
   /** How many masters share the link. */

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Removal;
-import io.sentinelha.core.engine.StateCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,10 +57,5 @@ public final class RemovalLog {
   public void detached(Removal removal) {
     records =
         records.stream().map(r -> r.equals(removal) ? r.in(Removal.State.DETACHED) : r).toList();
-  }
-
-  void checkpoint(StateCodec archive) {
-    records = archive.list(Removal.class, records);
-    revision = archive.number(revision);
   }
 }

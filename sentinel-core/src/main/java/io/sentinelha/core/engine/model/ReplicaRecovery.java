@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
 
@@ -54,10 +53,5 @@ public final class ReplicaRecovery {
     if (offset >= target) {
       target = NOTHING;
     }
-  }
-
-  void checkpoint(StateCodec archive) {
-    target = archive.number(target);
-    since = archive.number(since);
   }
 }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.List;
 import java.util.Map;
@@ -146,16 +145,5 @@ public final class RestartTracker {
     return shouldHaveThem
         && 2 * unseenChanges < replica.keys().orElse(0)
         && DataOrder.of(master, replica) == DataOrder.EMPTY;
-  }
-
-  void checkpoint(StateCodec archive) {
-    last = archive.value(LastReport.class, last);
-    start = archive.optional(NodeData.class, start);
-    witnesses = archive.list(Endpoint.class, witnesses);
-
-    unseenChanges = archive.number(unseenChanges);
-    wasPaused = archive.flag(wasPaused);
-    awaitsFirstInfo = archive.flag(awaitsFirstInfo);
-    servingSince = archive.number(servingSince);
   }
 }

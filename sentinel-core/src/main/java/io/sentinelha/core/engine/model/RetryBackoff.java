@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineTime;
 
@@ -34,11 +33,5 @@ public final class RetryBackoff {
     neededAt = EngineTime.NEVER;
     sentAt = EngineTime.NEVER;
     attempts = 0;
-  }
-
-  void checkpoint(StateCodec archive) {
-    neededAt = archive.number(neededAt);
-    sentAt = archive.number(sentAt);
-    attempts = archive.integer(attempts);
   }
 }

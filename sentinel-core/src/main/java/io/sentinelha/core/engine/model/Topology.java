@@ -1,11 +1,9 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.StateCodec;
 import io.sentinelha.core.engine.context.EngineContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,15 +22,15 @@ public final class Topology {
   private DataNode master;
   private final Map<Endpoint, DataNode> replicas = new LinkedHashMap<>();
 
-  Topology(EngineContext ctx, NodeIndex index, long id, Endpoint address, LinkId link) {
+  Topology(EngineContext ctx, NodeIndex index, GroupHandle group) {
     this.ctx = ctx;
     this.index = index;
-    this.group = new GroupHandle(id, address);
-    this.master = create(address, Role.PRIMARY, link);
+    this.group = group;
+    this.master = create(group.master, Role.PRIMARY);
   }
 
-  private DataNode create(Endpoint address, Role assumed, LinkId link) {
-    DataNode node = new DataNode(group, address, assumed, link, ctx.now);
+  private DataNode create(Endpoint address, Role assumed) {
+    DataNode node = new DataNode(group, address, assumed, ctx.newLink(), ctx.now);
     index.add(node);
     return node;
   }
@@ -261,7 +259,7 @@ public final class Topology {
 
   /** Before a group's first failover, no replica's address has been the master's. */
   void addReplica(Endpoint address, boolean hasFailedOver) {
-    DataNode replica = create(address, Role.REPLICA, ctx.newLink());
+    DataNode replica = create(address, Role.REPLICA);
     replica.affiliation = hasFailedOver ? Affiliation.UNKNOWN : Affiliation.NEWCOMER;
     replicas.put(address, replica);
   }
@@ -281,13 +279,13 @@ public final class Topology {
     dropAll();
     replicas.clear();
     group.master = address;
-    master = create(address, Role.PRIMARY, ctx.newLink());
+    master = create(address, Role.PRIMARY);
   }
 
   /** The nodes keep their links, and the former master becomes a replica. */
   void moveTo(Endpoint to) {
     DataNode former = master;
-    DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY, ctx.newLink()));
+    DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY));
     nodes().stream()
         .filter(node -> node != next)
         .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyAfterSwitchTo(next));
@@ -304,18 +302,5 @@ public final class Topology {
     next.assume(Role.PRIMARY, ctx.now);
     former.assume(Role.REPLICA, ctx.now);
     next.link.resetDownTimer(ctx.now);
-  }
-
-  void checkpoint(StateCodec archive) {
-    master.checkpoint(archive);
-    List<Endpoint> addresses = archive.list(Endpoint.class, List.copyOf(replicas.keySet()));
-    List<LinkId> links =
-        archive.list(LinkId.class, replicas.values().stream().map(r -> r.link.id).toList());
-    for (int i = 0; i < addresses.size(); i++) {
-      LinkId link = links.get(i);
-      replicas
-          .computeIfAbsent(addresses.get(i), a -> create(a, Role.REPLICA, link))
-          .checkpoint(archive);
-    }
   }
 }

@@ -22,7 +22,7 @@ public final class ZoneLookup {
     if (!reported.isEmpty()) {
       return reported;
     }
-    for (NodeZone configured : master.settings.zones().nodes()) {
+    for (NodeZone configured : master.settings().zones().nodes()) {
       if (master.topology.canonicalAddress(configured.address()).equals(address)) {
         return configured.zone();
       }

@@ -82,7 +82,7 @@ public final class DownDetection {
 
   private static Optional<Cause> whyDown(
       EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
-    PrimarySettings settings = master.settings;
+    PrimarySettings settings = master.settings();
     long downAfter = settings.downAfterMillis();
     if (isSilent(ctx, node.link, downAfter, node.isDown(), deadline)) {
       return Optional.of(Cause.SILENCE);
@@ -189,7 +189,7 @@ public final class DownDetection {
 
   private static void check(
       EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
-    long downAfter = master.settings.downAfterMillis();
+    long downAfter = master.settings().downAfterMillis();
     boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown(), deadline);
     if (down != peerState.isDown()) {
       peerState.downSince = down ? ctx.now : EngineTime.NEVER;
@@ -206,7 +206,7 @@ public final class DownDetection {
         agreeing++;
       }
     }
-    DownCount count = DownCount.of(master.isDown(), agreeing, master.settings.quorum());
+    DownCount count = DownCount.of(master.isDown(), agreeing, master.settings().quorum());
     if (count.reached() && !master.isObjectivelyDown()) {
       master.objectivelyDownSince = ctx.now;
       master.observer.agreed(count.agreeing(), count.quorum());

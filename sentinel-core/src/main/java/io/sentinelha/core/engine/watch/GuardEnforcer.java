@@ -22,7 +22,7 @@ public final class GuardEnforcer {
   private GuardEnforcer() {}
 
   public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    for (DataNode node : master.settings.isLossless() ? master.nodes() : List.of(master.node())) {
+    for (DataNode node : master.settings().isLossless() ? master.nodes() : List.of(master.node())) {
       long readAt = node.guardPoll().readAt();
       long period =
           node == master.node() ? Timings.WATCH_POLL : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
@@ -38,18 +38,18 @@ public final class GuardEnforcer {
 
   /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
   private static boolean applies(MonitoredMaster master, DataNode node) {
-    return master.settings.enforcedGuard().isOn()
+    return master.settings().enforcedGuard().isOn()
         && master.isIdle()
         && (node == master.node()
             ? node.role().reported() == Role.PRIMARY
-            : master.settings.isLossless()
+            : master.settings().isLossless()
                 && node.info().report().isPresent()
                 && !master.topology.isAddressReassigned(node));
   }
 
   /** Corrects the settings that a node has reported, if they differ from the guard. */
   public static void read(EngineContext ctx, MonitoredMaster master, DataNode node, Guard found) {
-    Guard wanted = master.settings.enforcedGuard();
+    Guard wanted = master.settings().enforcedGuard();
     if (!applies(master, node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
       return;
     }
@@ -78,7 +78,7 @@ public final class GuardEnforcer {
   /** Applies the number of good replicas in the master's INFO. */
   static void infoReceived(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
-    Guard guard = master.settings.enforcedGuard();
+    Guard guard = master.settings().enforcedGuard();
     master.writeRefusal = master.writeRefusal.updatedBy(node.info());
     if (guard.isOn() && node.info().goodReplicas() < 0) {
       return;

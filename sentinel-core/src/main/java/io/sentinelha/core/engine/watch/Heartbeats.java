@@ -34,7 +34,10 @@ public final class Heartbeats {
   /** Connects to and pings a peer. */
   public void run(PeerSupervisor peer, List<MonitoredMaster> masters, NextDeadline deadline) {
     long downAfter =
-        masters.stream().mapToLong(m -> m.settings.downAfterMillis()).min().orElse(Long.MAX_VALUE);
+        masters.stream()
+            .mapToLong(m -> m.settings().downAfterMillis())
+            .min()
+            .orElse(Long.MAX_VALUE);
     peer.link.maintain(
         ctx,
         new MonitorLink.Target(
@@ -53,7 +56,7 @@ public final class Heartbeats {
 
   /** Connects to and polls a master's nodes, and sends the hellos about it. */
   public void run(MonitoredMaster master, NextDeadline deadline) {
-    PrimarySettings settings = master.settings;
+    PrimarySettings settings = master.settings();
     long downAfter = settings.downAfterMillis();
     Optional<HelloWriter> hello = HelloWriter.of(ctx, master);
     boolean isQuiet = !deadline.due(ctx.now, master.quietUntil);
@@ -118,7 +121,7 @@ public final class Heartbeats {
     boolean possible = peerState.hello.isIdle() && peer.link.canSend(peer.references());
     if (possible && deadline.due(ctx.now, peerState.hello.dueAt())) {
       peerState.hello.sent();
-      peer.link.send(ctx, hello.to(peer.link), master.settings.renamedCommands());
+      peer.link.send(ctx, hello.to(peer.link), master.settings().renamedCommands());
     }
   }
 
@@ -139,7 +142,7 @@ public final class Heartbeats {
         return Timings.DECISION_POLL;
       }
       boolean urgent =
-          master.settings.enforcedGuard().isOn()
+          master.settings().enforcedGuard().isOn()
               || node.role().reported() == Role.REPLICA
               || node.info().isLoading();
       return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;

@@ -94,7 +94,7 @@ final class HelloFilter {
     boolean hasNoReplica =
         master.replicas().isEmpty() && master.node().info().receivedAt() != EngineTime.NEVER;
     return master.configEpoch.value() == 0
-        && (hasNoReplica || master.voters() < master.settings.quorum());
+        && (hasNoReplica || master.voters() < master.settings().quorum());
   }
 
   private static boolean replicatesFrom(EngineContext ctx, DataNode node, Endpoint master) {

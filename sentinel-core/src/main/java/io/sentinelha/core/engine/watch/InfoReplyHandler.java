@@ -42,7 +42,7 @@ public final class InfoReplyHandler {
     info.role().ifPresent(role -> updateRole(ctx, master, node, role));
     master.observer.infoReceived(node);
     if (node == master.node()) {
-      node.logOffset(ctx.tuning.of(TunablePeriod.INFO_PERIOD), master.settings);
+      node.logOffset(ctx.tuning.of(TunablePeriod.INFO_PERIOD), master.settings());
       GuardEnforcer.infoReceived(ctx, master);
     }
     if (Fencing.isManaged(master)
@@ -77,7 +77,7 @@ public final class InfoReplyHandler {
       return;
     }
     master.events.publish(EventName.REBOOT, node);
-    node.restartedAt(master.settings.rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER);
+    node.restartedAt(master.settings().rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER);
     if (node != master.node()) {
       node.recovery.begin(ctx.now);
       master.node().scheduleInfo();

@@ -45,7 +45,7 @@ final class ReplicaSelectionTest {
 
   private final EngineContext ctx =
       new EngineContext(EngineFixture.state(1_000), 26379, new SplittableRandom(1));
-  private final MasterRegistry directory = new MasterRegistry(ctx, FailoverRecorder::new);
+  private final MasterRegistry directory = new MasterRegistry(ctx);
   private final MonitoredMaster master = master();
   private final List<DataNode> replicas = new ArrayList<>();
   private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
@@ -57,7 +57,7 @@ final class ReplicaSelectionTest {
   private MonitoredMaster master() {
     ctx.now = NOW;
 
-    MonitoredMaster added = directory.add(EngineFixture.state(1_000).primaries().get(0));
+    MonitoredMaster added = directory.add(EngineFixture.state(1_000).primaries().get(0), FailoverRecorder::new);
     added.node().wentDown(NOW - 2_000);
     return added;
   }
@@ -156,7 +156,7 @@ final class ReplicaSelectionTest {
             NodeSnapshot.of(master, master.node()),
             new MasterState(masterGone, 0),
             replicas.stream().map(r -> NodeSnapshot.of(master, r)).toList(),
-            master.settings,
+            master.settings(),
             1_000,
             10_000,
             new NodeData(Optional.of(STREAM), OptionalLong.of(9), KeyStats.UNKNOWN, false),
@@ -205,7 +205,7 @@ final class ReplicaSelectionTest {
         .isEqualTo(text(told, "no INFO since it was down"));
     directory.add(
         new DurableState.Primary(
-            "other", OTHER_MASTER, Epoch.ZERO, Epoch.ZERO, master.settings, List.of(), List.of()));
+            "other", OTHER_MASTER, Epoch.ZERO, Epoch.ZERO, master.settings(), List.of(), List.of()), FailoverRecorder::new);
     assertThat(reason(r -> r.follows = Optional.of(OTHER_MASTER)))
         .isEqualTo(text(told, "its address now belongs to another server"));
     occasion = Occasion.PLANNED;
@@ -223,11 +223,10 @@ final class ReplicaSelectionTest {
         .isEqualTo(text(told, "its address leads to the master itself"));
     members = Set.of();
     Endpoint inZone = new Endpoint("10.0.0." + (3 + master.replicas().size()), 6379);
-    master.settings =
-        master.settings.withZones(
+    master.configure(master.settings().withZones(
             ZoneSettings.DEFAULT
                 .with("zone-policy", "require")
-                .with("node-zones", EngineFixture.MASTER + "=a," + inZone + "=a"));
+                .with("node-zones", EngineFixture.MASTER + "=a," + inZone + "=a")));
     assertThat(reason(r -> r.runId = "outside"))
         .isEqualTo(
             text(told, "zone-policy is require")
