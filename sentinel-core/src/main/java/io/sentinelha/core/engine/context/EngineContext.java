@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -61,6 +62,7 @@ public final class EngineContext {
   public boolean crashAfterPromotion;
 
   private List<Effect> out = new ArrayList<>();
+  private long nextDeadline;
   private long addressVersion;
   private long lastLink;
   private long lastMaster;
@@ -109,6 +111,33 @@ public final class EngineContext {
   /** Whether this supervisor may lead a failover now. */
   public boolean mayLead() {
     return isVoter(myId) && !electorate.map(Electorate::isChanging).orElse(false);
+  }
+
+  /** Runs the rules of each master and peer whose timer has fired, and sets the timer again. */
+  public void runTimers(Consumer<TimerQueue.Schedulable> rules) {
+    timers.run(
+        now,
+        scheduled -> {
+          nextDeadline = Long.MAX_VALUE;
+          rules.accept(scheduled);
+          return nextDeadline;
+        });
+  }
+
+  /**
+   * Whether a time has come; if not, the rules that are running now run again then. {@link
+   * EngineTime#NEVER} is always due.
+   */
+  public boolean isDue(long moment) {
+    if (now < moment) {
+      wakeAt(moment);
+    }
+    return now >= moment;
+  }
+
+  /** Makes the rules that are running now run again by this time. */
+  public void wakeAt(long moment) {
+    nextDeadline = Math.min(nextDeadline, moment);
   }
 
   public LinkId newLink() {

@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
@@ -21,14 +20,12 @@ final class Candidacy {
 
   private Candidacy() {}
 
-  static boolean isDue(
-      EngineContext ctx, MonitoredMaster master, long delay, NextDeadline deadline) {
+  static boolean isDue(EngineContext ctx, MonitoredMaster master, long delay) {
     return master.candidacy.isDue(
         ctx,
         leaderTimeout(master),
         isLeaderDown(master),
-        delay + ElectionStagger.delayMillis(ctx, master),
-        deadline);
+        delay + ElectionStagger.delayMillis(ctx, master));
   }
 
   /** How long a leader may take for one stage. */

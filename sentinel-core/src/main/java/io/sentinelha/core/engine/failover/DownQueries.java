@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
@@ -18,7 +17,7 @@ public final class DownQueries {
 
   private DownQueries() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     boolean isCandidate =
         master.failover() instanceof Electing electing && electing.asking() != EngineTime.NEVER;
     if (!master.isDown() && !isCandidate) {
@@ -27,7 +26,7 @@ public final class DownQueries {
     long period = period(ctx, master);
     for (PeerState peerState : master.peerStates()) {
       LinkRequest.IsDown query = query(ctx, master, peerState);
-      if (peerState.beginQuery(ctx, period, query, deadline)) {
+      if (peerState.beginQuery(ctx, period, query)) {
         if (query.candidate().isPresent()) {
           master.observer.voteRequested(peerState.peer, query.epoch());
         }

@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.FailbackState;
 import io.sentinelha.core.engine.model.FailbackState.Healthy;
@@ -37,7 +36,7 @@ public final class Failback {
 
   private Failback() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     if (!master.settings().zones().hasFailback()) {
       master.failback = FailbackState.NONE;
       return;
@@ -48,7 +47,7 @@ public final class Failback {
     }
     long wait = waitMillis(master) + ElectionStagger.delayMillis(ctx, master);
     master.failback.healthy().stream()
-        .filter(healthy -> deadline.due(ctx.now, healthy.since() + wait))
+        .filter(healthy -> ctx.isDue(healthy.since() + wait))
         .flatMap(healthy -> master.replica(healthy.address()).stream())
         .min(
             Comparator.comparing((DataNode node) -> place(master, node))

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PollIntervals;
 import java.util.Optional;
@@ -36,11 +35,11 @@ public final class FailoverInhibitors {
   }
 
   /** Whether a failover that is due is blocked; publishes that once per outage. */
-  static boolean blocksNow(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  static boolean blocksNow(EngineContext ctx, MonitoredMaster master) {
     FailoverDelay.failoverIsDue(ctx, master);
     Optional<Restraint> restraint = of(ctx, master);
     if (restraint.isPresent()) {
-      deadline.at(restraint.get().until());
+      ctx.wakeAt(restraint.get().until());
       master.candidacy.blocked(); // The backoff of earlier attempts must not outlast the restraint.
       if (!master.isBlockAnnounced) {
         master.isBlockAnnounced = true;

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.FailoverPause;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PauseRequest;
@@ -78,8 +77,8 @@ public final class FailoverPauses {
   }
 
   /** Ends an expired pause, forwards the latest command and replies to the operator. */
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (!master.pause.lifted() && deadline.due(ctx.now, master.pause.until())) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
+    if (!master.pause.lifted() && ctx.isDue(master.pause.until())) {
       master.pause = master.pause.ended();
       master.scheduleSave();
       announceEnd(master, "the pause has expired");
@@ -91,9 +90,9 @@ public final class FailoverPauses {
         && !FailoverInhibitors.mayNotHaveReconnected(ctx, master)) {
       master.node().restartTracker.expectRestart(false);
     }
-    FailoverInhibitors.of(ctx, master).ifPresent(restraint -> deadline.at(restraint.until()));
+    FailoverInhibitors.of(ctx, master).ifPresent(restraint -> ctx.wakeAt(restraint.until()));
     if (ctx.now < master.pause.until()) {
-      master.peerStates().forEach(peerState -> forward(ctx, master, peerState, deadline));
+      master.peerStates().forEach(peerState -> forward(ctx, master, peerState));
     }
     if (master.pauseRequest.isPresent()) {
       PauseRequest command = master.pauseRequest.get();
@@ -101,19 +100,18 @@ public final class FailoverPauses {
       boolean isSafe = ctx.durability.isSaved(command.version());
       // The deadline is for the peers. A slow save is not a failed one.
       boolean isSettled = isSafe || ctx.durability.isFailing();
-      if ((isSafe && isKnown) || (deadline.due(ctx.now, command.answerBy()) && isSettled)) {
+      if ((isSafe && isKnown) || (ctx.isDue(command.answerBy()) && isSettled)) {
         answer(ctx, master);
       }
     }
   }
 
-  private static void forward(
-      EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
+  private static void forward(EngineContext ctx, MonitoredMaster master, PeerState peerState) {
     FailoverPause pause = master.pause;
     boolean wants = peerState.peer.isSentinelHa && !peerState.pause.hasConfirmed(pause.stamp());
     if (wants
         && peerState.peer.link.canSend(peerState.peer.references())
-        && deadline.due(ctx.now, peerState.pause.dueAt(pause.stamp()))) {
+        && ctx.isDue(peerState.pause.dueAt(pause.stamp()))) {
       peerState.pause.sent(pause.stamp(), ctx.now);
       long left = pause.lifted() ? 0 : pause.until() - ctx.now;
       peerState.peer.link.send(
@@ -121,7 +119,7 @@ public final class FailoverPauses {
           new LinkRequest.PauseFailovers(
               master.id, master.name, left, pause.stamp(), pause.reason()),
           master.settings().renamedCommands());
-      deadline.at(peerState.pause.dueAt(pause.stamp()));
+      ctx.wakeAt(peerState.pause.dueAt(pause.stamp()));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Draining;
@@ -19,29 +18,29 @@ public final class FailoverStages {
 
   private FailoverStages() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     Failover before;
     do {
       before = master.failover();
-      step(ctx, master, deadline);
+      step(ctx, master);
     } while (master.failover() != before);
   }
 
-  private static void step(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  private static void step(EngineContext ctx, MonitoredMaster master) {
     if (WritePause.hasExpired(ctx, master)) {
       FailoverAbort.undo(ctx, master);
     } else if (master.failover() instanceof Draining draining) {
-      MasterDrain.run(ctx, master, draining, deadline);
+      MasterDrain.run(ctx, master, draining);
     } else if (master.failover() instanceof Selecting selecting) {
-      SelectionStage.run(ctx, master, selecting, deadline);
+      SelectionStage.run(ctx, master, selecting);
     } else if (master.failover() instanceof Promising promising) {
-      PromiseRound.run(ctx, master, promising, deadline);
+      PromiseRound.run(ctx, master, promising);
     } else if (master.failover() instanceof SendingPromotion sending) {
-      ReplicaPromotion.sendWhenConnected(ctx, master, sending, deadline);
+      ReplicaPromotion.sendWhenConnected(ctx, master, sending);
     } else if (master.failover() instanceof AwaitingPromotion awaiting) {
-      ReplicaPromotion.await(ctx, master, awaiting, deadline);
+      ReplicaPromotion.await(ctx, master, awaiting);
     } else if (master.failover() instanceof Reconfiguring reconfiguring) {
-      ReplicaReconfiguration.run(ctx, master, reconfiguring, deadline);
+      ReplicaReconfiguration.run(ctx, master, reconfiguring);
     }
   }
 }

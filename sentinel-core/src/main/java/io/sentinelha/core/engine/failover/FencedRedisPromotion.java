@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -19,12 +18,7 @@ final class FencedRedisPromotion extends RedisPromotion {
   }
 
   @Override
-  boolean prepare(
-      EngineContext ctx,
-      MonitoredMaster master,
-      Selecting stage,
-      DataNode best,
-      NextDeadline deadline) {
+  boolean prepare(EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode best) {
     Optional<String> risk = RedisQuorum.risk(master, best, any -> true);
     if (stage.forced()) {
       if (risk.isPresent()) {
@@ -34,7 +28,7 @@ final class FencedRedisPromotion extends RedisPromotion {
       return true;
     }
     if (risk.isEmpty()) {
-      if (RedisFences.await(ctx, master, stage, deadline)) {
+      if (RedisFences.await(ctx, master, stage)) {
         return false;
       }
       risk =

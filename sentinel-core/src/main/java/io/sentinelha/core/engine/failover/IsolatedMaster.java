@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WriteRefusal;
@@ -23,13 +22,11 @@ public final class IsolatedMaster {
   private IsolatedMaster() {}
 
   /** Polls the replicas of a master that refuses writes, and notes since when it is isolated. */
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     WriteRefusal refusal = master.writeRefusal;
     boolean isIsolated = false;
     if (refusesWrites(master)) {
-      master
-          .replicas()
-          .forEach(r -> r.pollInfo(ctx, Timings.WATCH_POLL, master.settings(), deadline));
+      master.replicas().forEach(r -> r.pollInfo(ctx, Timings.WATCH_POLL, master.settings()));
       isIsolated =
           isResponsive(ctx, master.node())
               && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, master, r))

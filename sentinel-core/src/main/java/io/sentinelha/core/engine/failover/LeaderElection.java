@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.FailoverReason;
@@ -29,33 +28,32 @@ public final class LeaderElection {
 
   private LeaderElection() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     master.isBlockAnnounced &= master.isObjectivelyDown();
     if (master.isIdle()
         && master.isObjectivelyDown()
-        && !FailoverInhibitors.blocksNow(ctx, master, deadline)) {
+        && !FailoverInhibitors.blocksNow(ctx, master)) {
       long timeout = master.settings().failoverTimeoutMillis();
       boolean hopeless =
-          master.candidacy.lacksReplica(ctx.now, timeout, deadline)
+          master.candidacy.lacksReplica(ctx, timeout)
               && !SelectionStage.strategy(master).isPossible(ctx, master);
       if (hopeless && Fencing.changesViews(master)) {
         master.candidacy.blocked();
-      } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0, deadline)) {
+      } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0)) {
         Candidacy.start(ctx, master, new FailoverReason.Outage());
       }
     }
     if (master.failover() instanceof Electing electing) {
-      advance(ctx, master, electing, deadline);
+      advance(ctx, master, electing);
       if (master.isIdle()) {
-        deadline.at(ctx.now); // Evaluate again, to schedule the next election.
+        ctx.wakeAt(ctx.now); // Evaluate again, to schedule the next election.
       }
     }
   }
 
-  private static void advance(
-      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+  private static void advance(EngineContext ctx, MonitoredMaster master, Electing electing) {
     if (!ctx.durability.isSaved(electing.ownVote())) {
-      giveUpAtDeadline(ctx, master, electing, deadline);
+      giveUpAtDeadline(ctx, master, electing);
       return; // Evaluated again after the save.
     }
     if (electing.forced() && !master.needsVotesWhenForced()) {
@@ -82,7 +80,7 @@ public final class LeaderElection {
         electing.asking() == EngineTime.NEVER
             ? master.advance(electing.askingSince(ctx.now))
             : electing;
-    countVotes(ctx, master, asking, deadline);
+    countVotes(ctx, master, asking);
   }
 
   /** Redis Sentinel votes only in the newest epoch that it knows. */
@@ -100,10 +98,9 @@ public final class LeaderElection {
     master.observer.electionMoved(epoch);
   }
 
-  private static void countVotes(
-      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+  private static void countVotes(EngineContext ctx, MonitoredMaster master, Electing electing) {
     Ballot ballot = electing.ballot().among(master.voters());
-    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, master, electing, deadline))) {
+    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, master, electing))) {
       case WON -> win(ctx, master, electing);
       case LOST -> {
         String winner = ballot.winner().orElseThrow();
@@ -120,7 +117,7 @@ public final class LeaderElection {
         notElected(ctx, master, "too few votes arrived: " + count(ballot));
         master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
       }
-      case OPEN -> giveUpAtDeadline(ctx, master, electing, deadline);
+      case OPEN -> giveUpAtDeadline(ctx, master, electing);
     }
   }
 
@@ -130,11 +127,10 @@ public final class LeaderElection {
   }
 
   /** The number of votes that may still arrive from connected peers. */
-  private static int expectedVotes(
-      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+  private static int expectedVotes(EngineContext ctx, MonitoredMaster master, Electing electing) {
     int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
     long voteTimeout = ctx.throttle.stretchTimeout(Timings.VOTE_TIMEOUT << doublings);
-    boolean isOverdue = deadline.due(ctx.now, electing.asking() + voteTimeout);
+    boolean isOverdue = ctx.isDue(electing.asking() + voteTimeout);
     // A switchover is not retried, and has a timeout of its own.
     boolean isSwitchover = electing.switchover().isPresent();
     int expected = 0;
@@ -152,12 +148,12 @@ public final class LeaderElection {
   }
 
   private static void giveUpAtDeadline(
-      EngineContext ctx, MonitoredMaster master, Electing electing, NextDeadline deadline) {
+      EngineContext ctx, MonitoredMaster master, Electing electing) {
     long timeout =
         Math.min(
             ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT),
             master.settings().failoverTimeoutMillis());
-    if (deadline.due(ctx.now, electing.since() + timeout)) {
+    if (ctx.isDue(electing.since() + timeout)) {
       boolean unsaved = !ctx.durability.isSaved(electing.ownVote());
       notElected(
           ctx,

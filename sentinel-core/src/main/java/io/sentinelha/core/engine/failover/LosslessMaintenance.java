@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.Ballot;
@@ -32,7 +31,7 @@ public final class LosslessMaintenance {
 
   private LosslessMaintenance() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     if (!Fencing.changesViews(master) || !master.isIdle()) {
       return;
     }
@@ -54,7 +53,7 @@ public final class LosslessMaintenance {
                 ? led.isEmpty()
                 : Fencing.of(master) == Fencing.PROMISES && isReadyForFirstView(master, reachable));
     if (needsViewChange) {
-      reelect(ctx, master, reachable, deadline);
+      reelect(ctx, master, reachable);
       return;
     }
     master.candidacy.cancel();
@@ -63,7 +62,7 @@ public final class LosslessMaintenance {
         send(ctx, master, node, new LinkRequest.FenceReplica(epoch, false));
       }
       if (led.isPresent()) {
-        reattach(ctx, master, node, deadline);
+        reattach(ctx, master, node);
         admit(ctx, master, node, led.get());
       }
     }
@@ -90,8 +89,7 @@ public final class LosslessMaintenance {
         && reachable.stream().allMatch(node -> ServerViews.rank(node).at(0).equals(start));
   }
 
-  private static void reelect(
-      EngineContext ctx, MonitoredMaster master, List<DataNode> reachable, NextDeadline deadline) {
+  private static void reelect(EngineContext ctx, MonitoredMaster master, List<DataNode> reachable) {
     DataNode current = master.node();
     long voters =
         1 + master.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
@@ -102,7 +100,7 @@ public final class LosslessMaintenance {
         || !ServerViews.hasQuorum(master)
         || (mayBeReplaced && FailoverInhibitors.of(ctx, master).isPresent())) {
       master.candidacy.blocked();
-    } else if (ctx.mayLead() && Candidacy.isDue(ctx, master, GRACE_MILLIS, deadline)) {
+    } else if (ctx.mayLead() && Candidacy.isDue(ctx, master, GRACE_MILLIS)) {
       if (current.hasInfoSince(ctx.now, FRESH_MILLIS)) {
         MasterReelection.start(ctx, master);
       } else {
@@ -112,8 +110,7 @@ public final class LosslessMaintenance {
   }
 
   /** Makes a server a replica of the master, which is known to lead the latest term. */
-  private static void reattach(
-      EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
+  private static void reattach(EngineContext ctx, MonitoredMaster master, DataNode node) {
     boolean isReplica = node.role().reported() == Role.REPLICA;
     boolean mayStayDetached =
         master.isDetached(node)
@@ -125,7 +122,7 @@ public final class LosslessMaintenance {
     }
 
     long from = node.roleRetry.neededSince(ctx.now) + (1 + master.peersAhead()) * GRACE_MILLIS;
-    if (!deadline.due(ctx.now, from) || !node.roleRetry.isDue(ctx.now) || node.info().isLoading()) {
+    if (!ctx.isDue(from) || !node.roleRetry.isDue(ctx.now) || node.info().isLoading()) {
       return;
     }
     if (node.info().receivedAt() < from) {

@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Draining;
 import io.sentinelha.core.engine.model.FailoverReason;
@@ -19,17 +18,15 @@ public final class MasterDrain {
 
   private MasterDrain() {}
 
-  static void run(
-      EngineContext ctx, MonitoredMaster master, Draining stage, NextDeadline deadline) {
+  static void run(EngineContext ctx, MonitoredMaster master, Draining stage) {
     switch (stage.step()) {
-      case PROXIES -> awaitProxies(ctx, master, stage, deadline);
-      case PAUSE -> awaitPause(ctx, master, stage, deadline);
-      case REPLICA -> awaitReplica(ctx, master, stage, deadline);
+      case PROXIES -> awaitProxies(ctx, master, stage);
+      case PAUSE -> awaitPause(ctx, master, stage);
+      case REPLICA -> awaitReplica(ctx, master, stage);
     }
   }
 
-  private static void awaitProxies(
-      EngineContext ctx, MonitoredMaster master, Draining stage, NextDeadline deadline) {
+  private static void awaitProxies(EngineContext ctx, MonitoredMaster master, Draining stage) {
     if (stage.isReelection()) {
       // It needs no pause, but its promise interrupts the writes of a master that is serving.
       boolean isServing = !master.isDown() && ServerViews.ledBy(master, master.node()).isPresent();
@@ -38,7 +35,7 @@ public final class MasterDrain {
       }
     } else if (!stage.reason().mustCatchUp() && !isWorthPausing(ctx, master)) {
       master.advance(stage.toSelecting(ctx.now));
-    } else if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began(), deadline)
+    } else if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())
         && ProxyCoordinator.areDrained(ctx, master)) {
       master.advance(stage.pausing(ctx.now));
       WritePause.send(ctx, master, stage.reason().mustCatchUp());
@@ -59,9 +56,8 @@ public final class MasterDrain {
     return WritePause.millis(master) / 2;
   }
 
-  private static void awaitPause(
-      EngineContext ctx, MonitoredMaster master, Draining stage, NextDeadline deadline) {
-    if (deadline.due(ctx.now, stage.since() + stepMillis(master)) || !master.node().link.isOpen()) {
+  private static void awaitPause(EngineContext ctx, MonitoredMaster master, Draining stage) {
+    if (ctx.isDue(stage.since() + stepMillis(master)) || !master.node().link.isOpen()) {
       cannotPause(ctx, master, stage, "it does not answer");
     }
   }
@@ -95,9 +91,8 @@ public final class MasterDrain {
     }
   }
 
-  private static void awaitReplica(
-      EngineContext ctx, MonitoredMaster master, Draining stage, NextDeadline deadline) {
-    boolean isLate = deadline.due(ctx.now, stage.since() + stepMillis(master));
+  private static void awaitReplica(EngineContext ctx, MonitoredMaster master, Draining stage) {
+    boolean isLate = ctx.isDue(stage.since() + stepMillis(master));
     boolean isPaused =
         master.node().link.isOpen() && ctx.now < stage.since() + WritePause.millis(master);
     boolean mayGoOn = isLate && !stage.reason().mustCatchUp();

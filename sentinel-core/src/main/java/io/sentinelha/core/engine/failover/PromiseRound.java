@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Promising;
@@ -51,17 +50,16 @@ public final class PromiseRound {
   private final EngineContext ctx;
   private final MonitoredMaster master;
   private final Promising stage;
-  private final NextDeadline deadline;
+
   private final Fencing fencing;
   private final List<DataNode> servers;
   private ViewChange change;
 
-  private PromiseRound(
-      EngineContext ctx, MonitoredMaster master, Promising stage, NextDeadline deadline) {
+  private PromiseRound(EngineContext ctx, MonitoredMaster master, Promising stage) {
     this.ctx = ctx;
     this.master = master;
     this.stage = stage;
-    this.deadline = deadline;
+
     this.fencing = Fencing.of(master);
     // An isolated master's promise would force its successor to copy from it, which cannot succeed.
     // If a quorum needs it, it is asked: the others refuse its stream once they have promised.
@@ -76,9 +74,8 @@ public final class PromiseRound {
     this.change = ServerViews.viewChange(master, stage.term(), stage.known(), this::hasPromised);
   }
 
-  static void run(
-      EngineContext ctx, MonitoredMaster master, Promising stage, NextDeadline deadline) {
-    new PromiseRound(ctx, master, stage, deadline).advance();
+  static void run(EngineContext ctx, MonitoredMaster master, Promising stage) {
+    new PromiseRound(ctx, master, stage).advance();
   }
 
   /**
@@ -87,17 +84,13 @@ public final class PromiseRound {
    * down may have been silent for most of down-after-milliseconds.
    */
   static boolean mayInterruptMaster(
-      EngineContext ctx,
-      MonitoredMaster master,
-      Failover.Active stage,
-      long began,
-      NextDeadline deadline) {
+      EngineContext ctx, MonitoredMaster master, Failover.Active stage, long began) {
     if (stage.switchover().isEmpty()
         || !Fencing.changesViews(master)
         || ServerViews.hasQuorumSince(master, began)) {
       return true;
     }
-    if (deadline.due(ctx.now, stage.since() + Candidacy.leaderTimeout(master))) {
+    if (ctx.isDue(stage.since() + Candidacy.leaderTimeout(master))) {
       FailoverAbort.abort(
           ctx,
           master,
@@ -121,7 +114,7 @@ public final class PromiseRound {
       return;
     }
     servers.stream().filter(node -> !hasPromised(node)).forEach(this::askForPromise);
-    boolean late = deadline.due(ctx.now, stage.since() + Candidacy.leaderTimeout(master));
+    boolean late = ctx.isDue(stage.since() + Candidacy.leaderTimeout(master));
     Optional<ReplicaSet> lacking = change.setWithoutQuorum();
     if (!late
         && servers.stream().anyMatch(lacking.isPresent() ? this::mayYetPromise : this::isAwaited)) {
@@ -178,8 +171,7 @@ public final class PromiseRound {
     boolean isDue =
         askedAt == EngineTime.NEVER
             || (!node.isInfoPending()
-                && deadline.due(
-                    ctx.now,
+                && ctx.isDue(
                     askedAt + (stage.refused().contains(node) ? REFUSED_MILLIS : REPEAT_MILLIS)));
     if (isDue && node.link.canSend(2)) {
       node.asked(ctx.now);
@@ -196,7 +188,7 @@ public final class PromiseRound {
     return !hasPromised(node)
         && ServerViews.isReachable(node)
         && !stage.refused().contains(node)
-        && (isWanted(node) || !deadline.due(ctx.now, stage.since() + STRAGGLER_MILLIS));
+        && (isWanted(node) || !ctx.isDue(stage.since() + STRAGGLER_MILLIS));
   }
 
   /** The target of a switchover, or else a master that is only to be confirmed. */
@@ -280,7 +272,7 @@ public final class PromiseRound {
             .orElse(stage.since() + master.settings().failoverTimeoutMillis());
     Optional<DataNode> fetcher =
         candidates.stream()
-            .filter(node -> !stage.refused().contains(node) && !deadline.due(ctx.now, limit))
+            .filter(node -> !stage.refused().contains(node) && !ctx.isDue(limit))
             .findFirst();
     // In a switch, a replica copies from the old master before that one is allowed to stay.
     boolean avoidsMaster = isSwitch() && fetcher.filter(node -> node != master.node()).isPresent();
@@ -311,7 +303,7 @@ public final class PromiseRound {
         && ZoneRules.mayCatchUp(
             NodeSnapshot.of(master, server), SelectionContextFactory.of(ctx, master))
         && !change.isUpToDate(promise(server))
-        && !deadline.due(ctx.now, stage.since() + ZONE_CATCH_UP_MILLIS);
+        && !ctx.isDue(stage.since() + ZONE_CATCH_UP_MILLIS);
   }
 
   private void fetch(DataNode node) {

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -13,7 +12,7 @@ interface PromotionStrategy {
   boolean isPossible(EngineContext ctx, MonitoredMaster master);
 
   /** Replaces a master that has failed, or that an operator wants replaced at any cost. */
-  void replace(EngineContext ctx, MonitoredMaster master, Selecting stage, NextDeadline deadline);
+  void replace(EngineContext ctx, MonitoredMaster master, Selecting stage);
 
   /** Promotes a replica that has all writes of the paused master. */
   void switchTo(EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode target);

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -89,13 +88,12 @@ public final class ProxyCoordinator {
   }
 
   /** Expires registrations and ends the drain. It runs before the rules that wait for that. */
-  public static void beforeFailover(
-      EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void beforeFailover(EngineContext ctx, MonitoredMaster master) {
     if (master.proxies.isEmpty() && master.proxyHold.isEmpty()) {
       return;
     }
     for (Registration proxy : List.copyOf(master.proxies.values())) {
-      if (deadline.due(ctx.now, proxy.reportedAt() + EXPIRY_MILLIS)) {
+      if (ctx.isDue(proxy.reportedAt() + EXPIRY_MILLIS)) {
         if (awaited(master).contains(proxy)) {
           announce(master, EventName.PROXY_TIMEOUT, proxy.status());
         }
@@ -105,16 +103,15 @@ public final class ProxyCoordinator {
     master
         .proxyHold
         .filter(hold -> hold.stage() == Stage.DRAINING)
-        .ifPresent(hold -> drain(ctx, master, hold, deadline));
+        .ifPresent(hold -> drain(ctx, master, hold));
   }
 
-  private static void drain(
-      EngineContext ctx, MonitoredMaster master, ProxyHold hold, NextDeadline deadline) {
+  private static void drain(EngineContext ctx, MonitoredMaster master, ProxyHold hold) {
     // A switchover with a short timeout keeps half of it for the switch itself.
     long millis = master.failover().planned().map(s -> s.millis() / 2).orElse(DRAIN_MILLIS);
     long until = hold.since() + Math.min(DRAIN_MILLIS, millis);
     List<Registration> pending = awaited(master);
-    if (!pending.isEmpty() && !master.isDown() && !deadline.due(ctx.now, until)) {
+    if (!pending.isEmpty() && !master.isDown() && !ctx.isDue(until)) {
       return;
     }
     long silentBefore = Math.max(hold.since(), ctx.now - SILENCE_MILLIS);
@@ -157,21 +154,19 @@ public final class ProxyCoordinator {
   }
 
   /** Moves or releases the proxies, once the switch has succeeded or failed. */
-  public static void afterFailover(
-      EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void afterFailover(EngineContext ctx, MonitoredMaster master) {
     ProxyHold hold = master.proxyHold.orElse(null);
     if (hold == null || !master.isAddressSaved()) {
       return;
     }
     if (master.configEpoch.value() != hold.fromEpoch()) {
-      move(ctx, master, hold, deadline);
+      move(ctx, master, hold);
     } else if (master.isIdle()) {
       release(ctx, master, hold);
     }
   }
 
-  private static void move(
-      EngineContext ctx, MonitoredMaster master, ProxyHold before, NextDeadline deadline) {
+  private static void move(EngineContext ctx, MonitoredMaster master, ProxyHold before) {
     ProxyHold hold = before.stage() == Stage.MOVING ? before : before.to(Stage.MOVING, ctx.now);
     long epoch = master.configEpoch.value();
     if (before.stage() != Stage.MOVING) {
@@ -180,7 +175,7 @@ public final class ProxyCoordinator {
       master.events.publish(EventName.PROXY_MOVE, " epoch " + epoch);
     }
     List<Registration> pending = awaited(master);
-    if (pending.isEmpty() || deadline.due(ctx.now, hold.since() + MOVE_MILLIS)) {
+    if (pending.isEmpty() || ctx.isDue(hold.since() + MOVE_MILLIS)) {
       passOver(master, pending);
       release(ctx, master, hold);
     }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -45,8 +44,7 @@ public final class RedisFences {
   }
 
   /** Fences the replicas that answer, and returns whether one of them is still awaited. */
-  static boolean await(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
+  static boolean await(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
     List<DataNode> awaited =
         RedisQuorum.answering(master).stream()
             .filter(r -> !hasStopped(master, r, selecting))
@@ -59,7 +57,7 @@ public final class RedisFences {
       }
     }
     return !awaited.isEmpty()
-        && !deadline.due(ctx.now, selecting.since() + Candidacy.leaderTimeout(master) / 2);
+        && !ctx.isDue(selecting.since() + Candidacy.leaderTimeout(master) / 2);
   }
 
   private static void fence(EngineContext ctx, MonitoredMaster master, DataNode replica) {
@@ -75,7 +73,7 @@ public final class RedisFences {
    * Re-elects a running master whose replica was left fenced. The leader that fenced it may have
    * saved a promotion, which must be superseded before this master confirms writes again.
    */
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     if (Fencing.of(master) != Fencing.REDIS || !master.isIdle() || master.isDown()) {
       return;
     }
@@ -83,7 +81,7 @@ public final class RedisFences {
       master.candidacy.cancel();
     } else if (master.node().role().reported() == Role.PRIMARY
         && ctx.mayLead()
-        && Candidacy.isDue(ctx, master, 0, deadline)) {
+        && Candidacy.isDue(ctx, master, 0)) {
       MasterReelection.start(ctx, master);
     }
   }

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -29,12 +28,7 @@ class RedisPromotion implements PromotionStrategy {
   }
 
   /** Whether to promote the best replica now. If not, the attempt waits or has been aborted. */
-  boolean prepare(
-      EngineContext ctx,
-      MonitoredMaster master,
-      Selecting stage,
-      DataNode best,
-      NextDeadline deadline) {
+  boolean prepare(EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode best) {
     return true;
   }
 
@@ -51,10 +45,9 @@ class RedisPromotion implements PromotionStrategy {
 
   /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
   @Override
-  public void replace(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, NextDeadline deadline) {
+  public void replace(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
     SelectionContext selection = SelectionContextFactory.of(ctx, master);
-    if (SelectionDelay.awaitsFreshInfo(selecting, selection, deadline)) {
+    if (SelectionDelay.awaitsFreshInfo(ctx, selecting, selection)) {
       return;
     }
     Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
@@ -73,7 +66,7 @@ class RedisPromotion implements PromotionStrategy {
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
     if (best.isEmpty()) {
       ReplicaPromotion.abortWithoutReplica(ctx, master, selecting.forced());
-    } else if (prepare(ctx, master, selecting, best.get(), deadline)) {
+    } else if (prepare(ctx, master, selecting, best.get())) {
       announceRisk(ctx, master, selecting, best.get(), selection);
       ReplicaPromotion.promote(ctx, master, selecting, best.get());
     }

@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.Removal.Kind;
 import io.sentinelha.core.engine.Removal.State;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.RemovalRequest;
@@ -151,13 +150,13 @@ public final class RemovalHandler {
     }
   }
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     if (master.removalRequest.orElse(null) instanceof LeavingReplicaSet request) {
       if (ServerViews.ledBy(master, master.node())
           .filter(v -> !v.hasMember(request.memberId()))
           .isPresent()) {
         propagate(ctx, master, request.requestId(), request.removal());
-      } else if (deadline.due(ctx.now, request.until())) {
+      } else if (ctx.isDue(request.until())) {
         answer(
             ctx,
             master,
@@ -165,7 +164,7 @@ public final class RemovalHandler {
                 "NOREPLICAS The master has not committed the smaller replica set: start the other"
                     + " replicas and repeat the command"));
       } else {
-        master.node().pollInfo(ctx, POLL_MILLIS, master.settings(), deadline);
+        master.node().pollInfo(ctx, POLL_MILLIS, master.settings());
       }
     }
     if (master.removalRequest.orElse(null) instanceof Propagating request) {
@@ -174,7 +173,7 @@ public final class RemovalHandler {
           sentinelHaPeers(master).stream()
               .allMatch(p -> hasConfirmed(master, p) || p.isDown() || !p.peer.link.isOpen());
       boolean isSettled = isSafe || ctx.durability.isFailing();
-      if ((isSafe && isKnown) || (deadline.due(ctx.now, request.until()) && isSettled)) {
+      if ((isSafe && isKnown) || (ctx.isDue(request.until()) && isSettled)) {
         answer(
             ctx,
             master,
@@ -182,7 +181,7 @@ public final class RemovalHandler {
                 ? new EngineReply.OkWithMessage(outcome(master))
                 : new EngineReply.Refused(EngineContext.NOT_SAVED));
       } else {
-        deadline.at(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
+        ctx.wakeAt(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
       }
     }
   }

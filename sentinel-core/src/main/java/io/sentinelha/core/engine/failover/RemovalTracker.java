@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.Removal.Kind;
 import io.sentinelha.core.engine.Removal.State;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -87,8 +86,7 @@ public final class RemovalTracker {
         .ifPresent(removal -> add(master, removal.in(State.RETURNED)));
   }
 
-  public static void run(
-      EngineContext ctx, MasterRegistry registry, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MasterRegistry registry, MonitoredMaster master) {
     if (master.removals.all().isEmpty()) {
       return;
     }
@@ -98,7 +96,7 @@ public final class RemovalTracker {
         master.events.publish(EventName.SENTINEL_REMOVED, peerState.peer);
         registry.removePeer(master, peerState);
       } else {
-        forward(ctx, master, peerState, deadline);
+        forward(ctx, master, peerState);
       }
     }
     // A failover may be about to promote the replica, or to copy from it.
@@ -112,19 +110,18 @@ public final class RemovalTracker {
     }
   }
 
-  private static void forward(
-      EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
+  private static void forward(EngineContext ctx, MonitoredMaster master, PeerState peerState) {
     long revision = master.removals.revision();
     if (peerState.peer.isSentinelHa
         && !peerState.removals.hasConfirmed(revision)
         && peerState.peer.link.canSend(peerState.peer.references())
-        && deadline.due(ctx.now, peerState.removals.dueAt(revision))) {
+        && ctx.isDue(peerState.removals.dueAt(revision))) {
       peerState.removals.sent(revision, ctx.now);
       peerState.peer.link.send(
           ctx,
           new LinkRequest.SendRemovals(master.id, master.name, revision, master.removals.all()),
           master.settings().renamedCommands());
-      deadline.at(peerState.removals.dueAt(revision));
+      ctx.wakeAt(peerState.removals.dueAt(revision));
     }
   }
 }

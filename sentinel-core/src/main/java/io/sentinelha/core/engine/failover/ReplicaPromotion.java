@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Promising;
@@ -93,13 +92,13 @@ public final class ReplicaPromotion {
   }
 
   static void sendWhenConnected(
-      EngineContext ctx, MonitoredMaster master, SendingPromotion sending, NextDeadline deadline) {
+      EngineContext ctx, MonitoredMaster master, SendingPromotion sending) {
     DataNode chosen = sending.chosen();
     if (chosen.link.canSend(1)) {
       RoleCommands.promote(ctx, master, chosen, false);
       master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
       master.advance(sending.toAwaitingPromotion(ctx.now));
-    } else if (isLost(ctx, master, chosen, sending.since(), deadline)) {
+    } else if (isLost(ctx, master, chosen, sending.since())) {
       FailoverAbort.abort(
           ctx,
           master,
@@ -162,19 +161,15 @@ public final class ReplicaPromotion {
     }
   }
 
-  static void await(
-      EngineContext ctx,
-      MonitoredMaster master,
-      AwaitingPromotion awaiting,
-      NextDeadline deadline) {
+  static void await(EngineContext ctx, MonitoredMaster master, AwaitingPromotion awaiting) {
     if (awaiting.hasRestarted()) {
       FailoverAbort.abort(
           ctx, master, EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica has restarted");
-    } else if (mayStillObey(master, awaiting) && !isLate(ctx, master, awaiting.since(), deadline)) {
+    } else if (mayStillObey(master, awaiting) && !isLate(ctx, master, awaiting.since())) {
       if (awaiting.chosen().isDown()) {
         WritePause.lift(master); // The wait is too long to hold the clients.
       }
-    } else if (isLost(ctx, master, awaiting.chosen(), awaiting.since(), deadline)) {
+    } else if (isLost(ctx, master, awaiting.chosen(), awaiting.since())) {
       if (Fencing.changesViews(master)) {
         master.candidacy.timedOut();
       } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
@@ -203,19 +198,14 @@ public final class ReplicaPromotion {
 
   /** Whether the chosen replica went down or has timed out. */
   private static boolean isLost(
-      EngineContext ctx,
-      MonitoredMaster master,
-      DataNode chosen,
-      long since,
-      NextDeadline deadline) {
-    return isLate(ctx, master, since, deadline) || (chosen.isDown() && chosen.link.isSilent());
+      EngineContext ctx, MonitoredMaster master, DataNode chosen, long since) {
+    return isLate(ctx, master, since) || (chosen.isDown() && chosen.link.isSilent());
   }
 
-  private static boolean isLate(
-      EngineContext ctx, MonitoredMaster master, long since, NextDeadline deadline) {
+  private static boolean isLate(EngineContext ctx, MonitoredMaster master, long since) {
     long timeout = Candidacy.leaderTimeout(master);
     long most = master.failover().planned().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
-    return deadline.due(ctx.now, since + most + 1);
+    return ctx.isDue(since + most + 1);
   }
 
   /** Advances a failover in progress by a node's INFO. */

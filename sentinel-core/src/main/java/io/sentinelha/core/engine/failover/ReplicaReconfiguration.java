@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
@@ -23,13 +22,11 @@ public final class ReplicaReconfiguration {
 
   private ReplicaReconfiguration() {}
 
-  static void run(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage, NextDeadline deadline) {
+  static void run(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     if (!ctx.durability.isSaved(stage.moved())) {
       return; // Evaluated again after the save.
     }
-    boolean timedOut =
-        deadline.due(ctx.now, stage.since() + master.settings().failoverTimeoutMillis() + 1);
+    boolean timedOut = ctx.isDue(stage.since() + master.settings().failoverTimeoutMillis() + 1);
     boolean isManaged = Fencing.isManaged(master);
     if (isManaged
         && (stage.promoted().isDown() || ServerViews.ledBy(master, stage.promoted()).isEmpty())) {
@@ -47,7 +44,7 @@ public final class ReplicaReconfiguration {
       return;
     }
     if (!stage.formerDemoted()) {
-      if (awaitsPeers(ctx, master, stage, deadline)
+      if (awaitsPeers(ctx, master, stage)
           || (!timedOut && !isManaged && mayHaveUndone(ctx, master, stage))) {
         return;
       }
@@ -55,7 +52,7 @@ public final class ReplicaReconfiguration {
       demoteFormer(ctx, master, stage);
       return; // The stage has changed, so it is evaluated again.
     }
-    expire(ctx, master, deadline);
+    expire(ctx, master);
     if (hasLostWrites(master, stage)) {
       master.scheduleEvaluation(); // The new master needs a failover of its own.
     } else if (timedOut) {
@@ -89,18 +86,18 @@ public final class ReplicaReconfiguration {
    * disconnected just once, so one that was sent back to it would stay there.
    */
   private static boolean awaitsPeers(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage, NextDeadline deadline) {
+      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     return master.hasDrained()
-        && !master.peerStates().stream().allMatch(o -> knowsNewMaster(ctx, o, stage, deadline))
-        && !deadline.due(ctx.now, stage.since() + Timings.PROPAGATION);
+        && !master.peerStates().stream().allMatch(o -> knowsNewMaster(ctx, o, stage))
+        && !ctx.isDue(stage.since() + Timings.PROPAGATION);
   }
 
   private static boolean knowsNewMaster(
-      EngineContext ctx, PeerState peerState, Reconfiguring stage, NextDeadline deadline) {
+      EngineContext ctx, PeerState peerState, Reconfiguring stage) {
     return peerState.isDown()
         || (peerState.peer.isSentinelHa
             ? !stage.epoch().isAfter(peerState.configEpoch)
-            : deadline.due(ctx.now, stage.since() + Timings.REDIS_PROPAGATION));
+            : ctx.isDue(stage.since() + Timings.REDIS_PROPAGATION));
   }
 
   /**
@@ -136,11 +133,11 @@ public final class ReplicaReconfiguration {
   }
 
   /** A replica that makes no progress counts as done, so that the others can proceed. */
-  private static void expire(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  private static void expire(EngineContext ctx, MonitoredMaster master) {
     long timeout = ctx.tuning.of(TunablePeriod.SLAVE_RECONF_TIMEOUT);
     for (DataNode replica : master.replicas()) {
       if (replica.task().reconfiguration() == Reconfiguration.SENT
-          && deadline.due(ctx.now, replica.task().since() + timeout + 1)) {
+          && ctx.isDue(replica.task().since() + timeout + 1)) {
         master.events.publish(EventName.SLAVE_RECONF_SENT_TIMEOUT, replica);
         master.observer.noteNode(What.REPLICA_TIMED_OUT, replica);
         replica.reconfigure(Reconfiguration.DONE, ctx.now);

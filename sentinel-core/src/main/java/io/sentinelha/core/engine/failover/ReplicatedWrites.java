@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -26,17 +25,16 @@ public final class ReplicatedWrites {
   private ReplicatedWrites() {}
 
   /** Samples the replicas of a silent master. */
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
-    if (!applies(ctx, master)
-        || !deadline.due(ctx.now, suspectedAt(ctx, master) + ctx.loopLag.lag(ctx.now))) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
+    if (!applies(ctx, master) || !ctx.isDue(suspectedAt(ctx, master) + ctx.loopLag.lag(ctx.now))) {
       return;
     }
     long share = master.settings().downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
     long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(Timings.WATCH_POLL, share));
     for (DataNode replica : connectedReplicas(master)) {
-      replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings(), deadline);
+      replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings());
       if (receivesWrites(ctx, master, replica)) {
-        deadline.at(heartbeatExpiresAt(master, replica));
+        ctx.wakeAt(heartbeatExpiresAt(master, replica));
       }
     }
   }

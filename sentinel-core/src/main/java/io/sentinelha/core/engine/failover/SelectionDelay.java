@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Timings;
-import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import java.util.Optional;
 
@@ -13,13 +13,13 @@ final class SelectionDelay {
 
   /** Whether fresher INFO replies are expected soon. */
   static boolean awaitsFreshInfo(
-      Selecting selecting, SelectionContext selection, NextDeadline deadline) {
-    long now = selection.now();
-    boolean mayWait = !deadline.due(now, selecting.since() + Timings.DECISION_POLL);
+      EngineContext ctx, Selecting selecting, SelectionContext selection) {
+
+    boolean mayWait = !ctx.isDue(selecting.since() + Timings.DECISION_POLL);
     if (mayWait && isInfoMissing(selecting.began(), selection)) {
       return true;
     }
-    boolean mayDrain = !deadline.due(now, selecting.since() + Timings.STREAM_END);
+    boolean mayDrain = !ctx.isDue(selecting.since() + Timings.STREAM_END);
     return mayDrain && selection.masterState().isGone() && isAnyReplicaDraining(selection);
   }
 

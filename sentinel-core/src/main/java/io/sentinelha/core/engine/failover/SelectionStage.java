@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
@@ -20,14 +19,13 @@ final class SelectionStage {
     };
   }
 
-  static void run(
-      EngineContext ctx, MonitoredMaster master, Selecting stage, NextDeadline deadline) {
+  static void run(EngineContext ctx, MonitoredMaster master, Selecting stage) {
     if (stage.isReelection()) {
       strategy(master).keep(ctx, master, stage);
     } else if (stage.switchover().isPresent()) {
-      switchOver(ctx, master, stage, deadline);
+      switchOver(ctx, master, stage);
     } else if (stage.forced() || master.isObjectivelyDown()) {
-      strategy(master).replace(ctx, master, stage, deadline);
+      strategy(master).replace(ctx, master, stage);
     } else {
       FailoverAbort.abort(
           ctx,
@@ -37,9 +35,8 @@ final class SelectionStage {
     }
   }
 
-  private static void switchOver(
-      EngineContext ctx, MonitoredMaster master, Selecting stage, NextDeadline deadline) {
-    if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began(), deadline)) {
+  private static void switchOver(EngineContext ctx, MonitoredMaster master, Selecting stage) {
+    if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())) {
       SelectionContextFactory.switchoverTarget(ctx, master)
           .ifPresentOrElse(
               target -> strategy(master).switchTo(ctx, master, stage, target),

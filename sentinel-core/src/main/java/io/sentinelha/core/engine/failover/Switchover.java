@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
@@ -119,7 +118,7 @@ public final class Switchover {
   }
 
   /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     Failover stage = master.failover();
     if (stage instanceof Reconfiguring r
         && r.formerDemoted()
@@ -127,7 +126,7 @@ public final class Switchover {
       ctx.answer(r.reason().requestId(), EngineReply.OK);
       master.advance(r.withSwitchoverAnswered());
     } else if (isAbortable(stage)
-        && stage.planned().filter(p -> deadline.due(ctx.now, p.until())).isPresent()) {
+        && stage.planned().filter(p -> ctx.isDue(p.until())).isPresent()) {
       FailoverAbort.abort(
           ctx,
           master,

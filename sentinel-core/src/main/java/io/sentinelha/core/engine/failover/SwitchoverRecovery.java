@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.SwitchoverVote;
@@ -35,7 +34,7 @@ public final class SwitchoverRecovery {
     }
   }
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     if (master.switchoverVote().isEmpty()) {
       return;
     }
@@ -48,7 +47,7 @@ public final class SwitchoverRecovery {
       master.endSwitchoverVote();
       return;
     }
-    deadline.at(ctx.now + Timings.DECISION_POLL);
+    ctx.wakeAt(ctx.now + Timings.DECISION_POLL);
     if (!master.isIdle() || master.isDown()) {
       return;
     }

@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -22,8 +21,7 @@ final class ViewChangePromotion implements PromotionStrategy {
   }
 
   @Override
-  public void replace(
-      EngineContext ctx, MonitoredMaster master, Selecting stage, NextDeadline deadline) {
+  public void replace(EngineContext ctx, MonitoredMaster master, Selecting stage) {
     askForPromises(ctx, master, stage, Optional.empty());
   }
 

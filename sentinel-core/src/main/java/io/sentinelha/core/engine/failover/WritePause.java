@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
@@ -20,12 +19,12 @@ public final class WritePause {
   }
 
   /** Lifts a pause that no attempt needs any more, and renews the one that an attempt does. */
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     if (master.isIdle() || (master.failover() instanceof Reconfiguring r && r.formerDemoted())) {
       lift(master);
     } else if (master.hasDrained()
         && !hasExpired(ctx, master)
-        && deadline.due(ctx.now, master.node().drainedAt + millis(master) / 2)) {
+        && ctx.isDue(master.node().drainedAt + millis(master) / 2)) {
       send(ctx, master, false);
     }
   }

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.machine;
 
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Failback;
@@ -43,47 +42,42 @@ final class RuleRunner {
     this.heartbeats = new Heartbeats(ctx, registry.nodes());
   }
 
-  /** Returns when to run the rules for this master or peer again. */
-  long evaluate(Schedulable scheduled) {
-    NextDeadline deadline = new NextDeadline();
-    if (scheduled instanceof MonitoredMaster master) {
-      evaluate(master, deadline);
-    } else if (scheduled instanceof PeerSupervisor peer) {
-      heartbeats.run(peer, registry.mastersOf(peer), deadline);
+  void evaluate(Schedulable scheduled) {
+    if (scheduled instanceof PeerSupervisor peer) {
+      heartbeats.run(peer, registry.mastersOf(peer));
     } else {
-      throw new AssertionError("no rules for " + scheduled);
+      evaluate((MonitoredMaster) scheduled);
     }
-    return deadline.next();
   }
 
-  private void evaluate(MonitoredMaster master, NextDeadline deadline) {
+  private void evaluate(MonitoredMaster master) {
     master.evaluated();
-    hellos.review(master, deadline);
+    hellos.review(master);
     FailoverAbort.reportInterruption(ctx, master);
-    RemovalTracker.run(ctx, registry, master, deadline);
-    RemovalHandler.run(ctx, master, deadline);
-    FailoverPauses.run(ctx, master, deadline);
-    ProxyCoordinator.beforeFailover(ctx, master, deadline);
+    RemovalTracker.run(ctx, registry, master);
+    RemovalHandler.run(ctx, master);
+    FailoverPauses.run(ctx, master);
+    ProxyCoordinator.beforeFailover(ctx, master);
     if (!ctx.tilt.isActive()) {
-      IsolatedMaster.run(ctx, master, deadline);
-      DownDetection.run(ctx, master, deadline);
-      ReplicatedWrites.run(ctx, master, deadline);
+      IsolatedMaster.run(ctx, master);
+      DownDetection.run(ctx, master);
+      ReplicatedWrites.run(ctx, master);
 
-      WritePause.run(ctx, master, deadline);
-      LosslessMaintenance.run(ctx, master, deadline);
-      RedisFences.run(ctx, master, deadline);
-      Failback.run(ctx, master, deadline);
-      LeaderElection.run(ctx, master, deadline);
-      FailoverStages.run(ctx, master, deadline);
-      Switchover.run(ctx, master, deadline);
+      WritePause.run(ctx, master);
+      LosslessMaintenance.run(ctx, master);
+      RedisFences.run(ctx, master);
+      Failback.run(ctx, master);
+      LeaderElection.run(ctx, master);
+      FailoverStages.run(ctx, master);
+      Switchover.run(ctx, master);
 
-      SwitchoverRecovery.run(ctx, master, deadline);
+      SwitchoverRecovery.run(ctx, master);
       RoleReconciler.run(ctx, master);
-      GuardEnforcer.run(ctx, master, deadline);
-      DownQueries.run(ctx, master, deadline);
+      GuardEnforcer.run(ctx, master);
+      DownQueries.run(ctx, master);
     }
-    ProxyCoordinator.afterFailover(ctx, master, deadline);
+    ProxyCoordinator.afterFailover(ctx, master);
     // Last, because the rules above may have made an INFO or a hello due.
-    heartbeats.run(master, deadline);
+    heartbeats.run(master);
   }
 }

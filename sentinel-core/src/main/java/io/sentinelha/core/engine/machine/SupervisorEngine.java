@@ -78,7 +78,7 @@ public final class SupervisorEngine {
     }
     ctx.throttle.update(ctx.now, registry.masters().size(), registry::countDown);
     dispatch(event);
-    ctx.timers.run(ctx.now, rules::evaluate);
+    ctx.runTimers(rules::evaluate);
     ctx.durability.flush(ctx.now, this::durable, ctx.pending());
     return ctx.drain();
   }

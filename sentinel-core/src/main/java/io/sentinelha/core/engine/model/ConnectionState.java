@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 
 /** The state of one of a link's connections, and when to reconnect it. */
 final class ConnectionState {
@@ -44,8 +44,8 @@ final class ConnectionState {
   }
 
   /** Whether to connect now; if it is too early, registers the deadline. */
-  boolean shouldConnect(long now, NextDeadline deadline) {
-    return state == State.CLOSED && deadline.due(now, retryAt);
+  boolean shouldConnect(EngineContext ctx) {
+    return state == State.CLOSED && ctx.isDue(retryAt);
   }
 
   void retryBy(long moment) {
@@ -78,10 +78,8 @@ final class ConnectionState {
   }
 
   /** Whether this connection is open, at least {@code age} old, and silent for {@code silence}. */
-  boolean isStale(long now, long age, long silence, NextDeadline deadline) {
-    return state == State.OPEN
-        && deadline.due(now, openedAt + age)
-        && deadline.due(now, lastReceived + silence);
+  boolean isStale(EngineContext ctx, long age, long silence) {
+    return state == State.OPEN && ctx.isDue(openedAt + age) && ctx.isDue(lastReceived + silence);
   }
 
   /** When the connection was opened; meaningless unless it is open. */

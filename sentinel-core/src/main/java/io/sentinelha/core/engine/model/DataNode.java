@@ -12,7 +12,6 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -233,12 +232,11 @@ public final class DataNode {
   }
 
   /** Asks for INFO when the last request is older than the period. */
-  public void pollInfo(
-      EngineContext ctx, long period, PrimarySettings settings, NextDeadline deadline) {
+  public void pollInfo(EngineContext ctx, long period, PrimarySettings settings) {
     if (isInfoPending() || !link.canSend(1)) {
       return;
     }
-    if (infoPoll.sentAt == EngineTime.NEVER || deadline.due(ctx.now, infoPoll.sentAt + period)) {
+    if (infoPoll.sentAt == EngineTime.NEVER || ctx.isDue(infoPoll.sentAt + period)) {
       requestInfo(ctx, settings);
     }
   }

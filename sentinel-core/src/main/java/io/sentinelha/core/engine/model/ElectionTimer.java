@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import java.util.Optional;
 
 /**
@@ -36,20 +35,14 @@ public final class ElectionTimer {
    * @param stagger the delay that lets the peers ahead in the stagger go first
    */
   public boolean isDue(
-      EngineContext ctx,
-      long failoverTimeout,
-      boolean leaderIsDown,
-      long stagger,
-      NextDeadline deadline) {
-    if (votedFor.isPresent()
-        && !leaderIsDown
-        && !deadline.due(ctx.now, votedAt + failoverTimeout)) {
+      EngineContext ctx, long failoverTimeout, boolean leaderIsDown, long stagger) {
+    if (votedFor.isPresent() && !leaderIsDown && !ctx.isDue(votedAt + failoverTimeout)) {
       return false;
     }
     if (plannedAt == EngineTime.NEVER) {
       plannedAt = Math.max(ctx.now, notBefore);
     }
-    return deadline.due(ctx.now, plannedAt + stagger);
+    return ctx.isDue(plannedAt + stagger);
   }
 
   /** The number of consecutive split votes. */
@@ -61,10 +54,9 @@ public final class ElectionTimer {
    * Whether the last attempt found no eligible replica, so that a retry should wait for one.
    * Expires after two failover timeouts.
    */
-  public boolean lacksReplica(long now, long failoverTimeout, NextDeadline deadline) {
+  public boolean lacksReplica(EngineContext ctx, long failoverTimeout) {
     return lackedReplicaAt != EngineTime.NEVER
-        && !deadline.due(
-            now, lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
+        && !ctx.isDue(lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
   }
 
   /** Whether no attempt has failed since the master went down. */

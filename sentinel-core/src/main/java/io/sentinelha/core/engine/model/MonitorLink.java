@@ -12,7 +12,6 @@ import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import java.util.Map;
 import java.util.Optional;
 
@@ -99,25 +98,25 @@ public final class MonitorLink {
       long helloMillis) {}
 
   /** Opens closed connections and replaces stuck ones. */
-  public void maintain(EngineContext ctx, Target target, NextDeadline deadline) {
+  public void maintain(EngineContext ctx, Target target) {
     if (!target.address.isReachable()) {
       return;
     }
-    closeIfStuck(ctx, target, deadline);
-    closeIfAuthRejected(ctx, deadline);
+    closeIfStuck(ctx, target);
+    closeIfAuthRejected(ctx);
     if (isRefused() && refusedMillis() < target.refusedDownAfterMillis) {
       command.retryBy(refusedSince + target.refusedDownAfterMillis); // That attempt decides.
     }
-    open(ctx, command, target, deadline);
+    open(ctx, command, target);
     pubsub.ifPresent(
         channel -> {
           long silence = HELLOS_MISSED * target.helloMillis;
-          if (channel.isStale(ctx.now, minimumAge(ctx), silence, deadline)) {
+          if (channel.isStale(ctx, minimumAge(ctx), silence)) {
             close(ctx, channel);
           }
           // If the command connection fails, this one would fail too.
           if (command.isOpen()) {
-            open(ctx, channel, target, deadline);
+            open(ctx, channel, target);
           }
         });
   }
@@ -127,9 +126,8 @@ public final class MonitorLink {
     channel.closed(ctx.now);
   }
 
-  private void open(
-      EngineContext ctx, ConnectionState channel, Target target, NextDeadline deadline) {
-    if (!channel.shouldConnect(ctx.now, deadline)) {
+  private void open(EngineContext ctx, ConnectionState channel, Target target) {
+    if (!channel.shouldConnect(ctx)) {
       return;
     }
     if (channel == command && channel.attempt() == 0) {
@@ -154,28 +152,28 @@ public final class MonitorLink {
   }
 
   /** If a ping is unanswered for half of down-after, the connection itself may be broken. */
-  private void closeIfStuck(EngineContext ctx, Target target, NextDeadline deadline) {
+  private void closeIfStuck(EngineContext ctx, Target target) {
     if (!command.isOpen() || unansweredSince == EngineTime.NEVER) {
       return;
     }
     long half = target.downAfterMillis / 2;
     long lag = ctx.loopLag.lag(ctx.now);
     boolean stuck =
-        deadline.due(ctx.now, command.openedAt() + minimumAge(ctx))
-            && deadline.due(ctx.now, unansweredSince + half + lag)
-            && deadline.due(ctx.now, lastReply + half + lag);
+        ctx.isDue(command.openedAt() + minimumAge(ctx))
+            && ctx.isDue(unansweredSince + half + lag)
+            && ctx.isDue(lastReply + half + lag);
     if (stuck && renewAt == EngineTime.NEVER) {
       renewAt = ctx.throttle.nextRenewal(ctx.now);
     }
-    if (stuck && deadline.due(ctx.now, renewAt)) {
+    if (stuck && ctx.isDue(renewAt)) {
       close(ctx, command);
       lostAt = ctx.now;
     }
   }
 
-  private void closeIfAuthRejected(EngineContext ctx, NextDeadline deadline) {
+  private void closeIfAuthRejected(EngineContext ctx) {
     boolean lockedOut = command.isOpen() && authRejectedOn == command.attempt();
-    if (lockedOut && deadline.due(ctx.now, command.openedAt() + LOGIN_RETRY_MILLIS)) {
+    if (lockedOut && ctx.isDue(command.openedAt() + LOGIN_RETRY_MILLIS)) {
       close(ctx, command);
       pubsub.ifPresent(channel -> close(ctx, channel)); // It is not authenticated either.
     }
@@ -276,18 +274,18 @@ public final class MonitorLink {
   }
 
   /** Sends a ping if one is due, even if the last one is unanswered. */
-  public void ping(EngineContext ctx, long period, int references, NextDeadline deadline) {
+  public void ping(EngineContext ctx, long period, int references) {
     if (!canSend(references)) {
       return;
     }
     if (lastPingSent == EngineTime.NEVER
-        || deadline.due(ctx.now, PollIntervals.nextPing(ctx, lastPingSent, period))) {
+        || ctx.isDue(PollIntervals.nextPing(ctx, lastPingSent, period))) {
       lastPingSent = ctx.now;
       if (unansweredSince == EngineTime.NEVER) {
         unansweredSince = ctx.now;
       }
       send(ctx, new LinkRequest.Ping(), Map.of());
-      deadline.at(PollIntervals.nextPing(ctx, ctx.now, period));
+      ctx.wakeAt(PollIntervals.nextPing(ctx, ctx.now, period));
     }
   }
 

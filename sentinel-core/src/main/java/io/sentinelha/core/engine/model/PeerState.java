@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
 
@@ -59,15 +58,15 @@ public final class PeerState {
   }
 
   /** Whether the peer recently reported the master as down. */
-  public boolean reportsDown(long now, long validMillis, NextDeadline deadline) {
+  public boolean reportsDown(EngineContext ctx, long validMillis) {
     if (!reportsDown) {
       return false;
     }
-    if (now - reportedAt > validMillis) {
+    if (ctx.now - reportedAt > validMillis) {
       reportsDown = false;
       return false;
     }
-    deadline.at(reportedAt + validMillis + 1);
+    ctx.wakeAt(reportedAt + validMillis + 1);
     return true;
   }
 
@@ -110,22 +109,19 @@ public final class PeerState {
   }
 
   /** Whether to send the query now: once per period, but an epoch's first vote request at once. */
-  public boolean beginQuery(
-      EngineContext ctx, long period, LinkRequest.IsDown question, NextDeadline deadline) {
+  public boolean beginQuery(EngineContext ctx, long period, LinkRequest.IsDown question) {
     if (queryInFlight || !peer.link.canSend(peer.references())) {
       return false; // The answer triggers another evaluation.
     }
     boolean newCandidacy = question.candidate().isPresent() && question.epoch() != voteAskedIn;
 
-    if (newCandidacy
-        || queriedAt == EngineTime.NEVER
-        || deadline.due(ctx.now, queriedAt + period)) {
+    if (newCandidacy || queriedAt == EngineTime.NEVER || ctx.isDue(queriedAt + period)) {
       queryInFlight = true;
       queriedAt = ctx.now;
       if (question.candidate().isPresent()) {
         voteAskedIn = question.epoch();
       }
-      deadline.at(ctx.now + period);
+      ctx.wakeAt(ctx.now + period);
       return true;
     }
     return false;

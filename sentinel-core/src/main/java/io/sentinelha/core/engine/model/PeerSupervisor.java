@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -58,9 +57,9 @@ public final class PeerSupervisor extends Schedulable {
   }
 
   /** Sends INFO once per connection, and periodically to Sentinel HA peers, which may abstain. */
-  public void pollInfo(NextDeadline deadline) {
+  public void pollInfo() {
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
-    boolean isRefreshDue = isSentinelHa && deadline.due(ctx.now, infoRequestedAt + infoPeriod);
+    boolean isRefreshDue = isSentinelHa && ctx.isDue(infoRequestedAt + infoPeriod);
     if ((!infoRequested || isRefreshDue) && link.canSend(references())) {
       infoRequested = true;
       infoRequestedAt = ctx.now;

@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.EventLoopLag;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
@@ -33,19 +32,18 @@ public final class DownDetection {
 
   private DownDetection() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     for (DataNode node : master.nodes()) {
-      check(ctx, master, node, deadline);
+      check(ctx, master, node);
     }
     for (PeerState peerState : master.peerStates()) {
-      check(ctx, master, peerState, deadline);
+      check(ctx, master, peerState);
     }
-    count(ctx, master, deadline);
+    count(ctx, master);
   }
 
-  private static void check(
-      EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
-    Optional<Cause> cause = whyDown(ctx, master, node, deadline);
+  private static void check(EngineContext ctx, MonitoredMaster master, DataNode node) {
+    Optional<Cause> cause = whyDown(ctx, master, node);
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.wentDown(ctx.now);
@@ -80,11 +78,10 @@ public final class DownDetection {
     }
   }
 
-  private static Optional<Cause> whyDown(
-      EngineContext ctx, MonitoredMaster master, DataNode node, NextDeadline deadline) {
+  private static Optional<Cause> whyDown(EngineContext ctx, MonitoredMaster master, DataNode node) {
     PrimarySettings settings = master.settings();
     long downAfter = settings.downAfterMillis();
-    if (isSilent(ctx, node.link, downAfter, node.isDown(), deadline)) {
+    if (isSilent(ctx, node.link, downAfter, node.isDown())) {
       return Optional.of(Cause.SILENCE);
     }
     // A replaced master must stay down until it replies, or its return would not be fenced.
@@ -95,7 +92,7 @@ public final class DownDetection {
       return Optional.empty();
     }
     boolean isReplaced = master.failover() instanceof Failover.Reconfiguring;
-    if (!isReplaced && actsAsReplica(ctx, master, downAfter, deadline)) {
+    if (!isReplaced && actsAsReplica(ctx, master, downAfter)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
     if (cameBackEmpty(master) || master.topology.hasLostData()) {
@@ -104,7 +101,7 @@ public final class DownDetection {
     if (IsolatedMaster.needsFailover(ctx, master)) {
       return Optional.of(Cause.ISOLATED);
     }
-    return restartTakesTooLong(ctx, node, settings, deadline)
+    return restartTakesTooLong(ctx, node, settings)
         ? Optional.of(Cause.RESTART_TOO_LONG)
         : Optional.empty();
   }
@@ -114,7 +111,7 @@ public final class DownDetection {
    * stays down until it replies, whatever the lag.
    */
   private static boolean isSilent(
-      EngineContext ctx, MonitorLink link, long downAfter, boolean wasDown, NextDeadline deadline) {
+      EngineContext ctx, MonitorLink link, long downAfter, boolean wasDown) {
     if (!link.isSilent()) {
       return false;
     }
@@ -123,7 +120,7 @@ public final class DownDetection {
       return true;
     }
     long due = ctx.now - link.silence(ctx.now) + downAfter + 1;
-    deadline.at(lag > 0 ? Math.max(due, ctx.now + EventLoopLag.REPORT_MILLIS) : due);
+    ctx.wakeAt(lag > 0 ? Math.max(due, ctx.now + EventLoopLag.REPORT_MILLIS) : due);
     return false;
   }
 
@@ -138,8 +135,7 @@ public final class DownDetection {
    * long as from Redis Sentinel: an operator may be importing data, or a newer configuration may
    * arrive.
    */
-  private static boolean actsAsReplica(
-      EngineContext ctx, MonitoredMaster master, long downAfter, NextDeadline deadline) {
+  private static boolean actsAsReplica(EngineContext ctx, MonitoredMaster master, long downAfter) {
     DataNode node = master.node();
     if (node.role().reported() != Role.REPLICA) {
       return false;
@@ -149,8 +145,7 @@ public final class DownDetection {
         node.role().wasMaster() && master.topology.importer().isEmpty()
             ? Timings.WATCH_POLL
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
-    return deadline.due(ctx.now, node.role().since() + wait)
-        && node.info().receivedAt() > node.role().since();
+    return ctx.isDue(node.role().since() + wait) && node.info().receivedAt() > node.role().since();
   }
 
   /**
@@ -180,17 +175,15 @@ public final class DownDetection {
   }
 
   private static boolean restartTakesTooLong(
-      EngineContext ctx, DataNode node, PrimarySettings settings, NextDeadline deadline) {
+      EngineContext ctx, DataNode node, PrimarySettings settings) {
     return settings.rebootDownAfterMillis() > 0
         && node.health().restartedAt() != EngineTime.NEVER
-        && deadline.due(
-            ctx.now, node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
+        && ctx.isDue(node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
   }
 
-  private static void check(
-      EngineContext ctx, MonitoredMaster master, PeerState peerState, NextDeadline deadline) {
+  private static void check(EngineContext ctx, MonitoredMaster master, PeerState peerState) {
     long downAfter = master.settings().downAfterMillis();
-    boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown(), deadline);
+    boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown());
     if (down != peerState.isDown()) {
       peerState.downSince = down ? ctx.now : EngineTime.NEVER;
       EventName event = down ? EventName.SDOWN : EventName.SDOWN_CLEARED;
@@ -198,11 +191,11 @@ public final class DownDetection {
     }
   }
 
-  private static void count(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  private static void count(EngineContext ctx, MonitoredMaster master) {
     long valid = REPORT_VALID_PERIODS * ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     int agreeing = 0;
     for (PeerState peerState : master.peerStates()) {
-      if (peerState.reportsDown(ctx.now, valid, deadline) && ctx.isVoter(peerState.peer.runId)) {
+      if (peerState.reportsDown(ctx, valid) && ctx.isVoter(peerState.peer.runId)) {
         agreeing++;
       }
     }

@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
@@ -21,7 +20,7 @@ public final class GuardEnforcer {
 
   private GuardEnforcer() {}
 
-  public static void run(EngineContext ctx, MonitoredMaster master, NextDeadline deadline) {
+  public static void run(EngineContext ctx, MonitoredMaster master) {
     for (DataNode node : master.settings().isLossless() ? master.nodes() : List.of(master.node())) {
       long readAt = node.guardPoll().readAt();
       long period =
@@ -29,7 +28,7 @@ public final class GuardEnforcer {
       if (applies(master, node)
           && !node.guardPoll().inFlight()
           && node.link.canSend(1)
-          && (readAt == EngineTime.NEVER || deadline.due(ctx.now, readAt + period))) {
+          && (readAt == EngineTime.NEVER || ctx.isDue(readAt + period))) {
         node.guardRequested(ctx.now);
         master.send(node, new LinkRequest.ReadGuard());
       }

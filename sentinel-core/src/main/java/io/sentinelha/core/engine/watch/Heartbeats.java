@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
@@ -32,7 +31,7 @@ public final class Heartbeats {
   }
 
   /** Connects to and pings a peer. */
-  public void run(PeerSupervisor peer, List<MonitoredMaster> masters, NextDeadline deadline) {
+  public void run(PeerSupervisor peer, List<MonitoredMaster> masters) {
     long downAfter =
         masters.stream()
             .mapToLong(m -> m.settings().downAfterMillis())
@@ -47,23 +46,21 @@ public final class Heartbeats {
             downAfter,
             PollIntervals.reconnect(ctx, downAfter, 0),
             0,
-            0), // Peers have no subscription.
-        deadline);
-    peer.link.ping(
-        ctx, PollIntervals.ping(ctx, downAfter, nodes.count()), peer.references(), deadline);
-    peer.pollInfo(deadline);
+            0)); // Peers have no subscription.
+    peer.link.ping(ctx, PollIntervals.ping(ctx, downAfter, nodes.count()), peer.references());
+    peer.pollInfo();
   }
 
   /** Connects to and polls a master's nodes, and sends the hellos about it. */
-  public void run(MonitoredMaster master, NextDeadline deadline) {
+  public void run(MonitoredMaster master) {
     PrimarySettings settings = master.settings();
     long downAfter = settings.downAfterMillis();
     Optional<HelloWriter> hello = HelloWriter.of(ctx, master);
-    boolean isQuiet = !deadline.due(ctx.now, master.quietUntil);
+    boolean isQuiet = !ctx.isDue(master.quietUntil);
     // The peers go first: a paused master's clients wait until all of them know the new one.
     for (PeerState peerState : master.peerStates()) {
       if (!isQuiet || peerState.peer.isSentinelHa) {
-        hello.ifPresent(h -> sendHello(master, peerState, h, deadline));
+        hello.ifPresent(h -> sendHello(master, peerState, h));
       }
     }
     for (DataNode node : master.nodes()) {
@@ -80,32 +77,27 @@ public final class Heartbeats {
               // After the first refusal, only the attempt at the deadline matters.
               PollIntervals.reconnect(ctx, downAfter, node.link.isRefused() ? 0 : refused),
               refused,
-              PollIntervals.hello(ctx, nodes.count())),
-          deadline);
+              PollIntervals.hello(ctx, nodes.count())));
       // INFO goes before PING, because a decision may be waiting for it.
-      node.pollInfo(ctx, infoPeriod(master, node), settings, deadline);
+      node.pollInfo(ctx, infoPeriod(master, node), settings);
       boolean blocksHellos =
           node.isDrained() || node.pausedUntil() > ctx.now || node.blocksHellos();
       if (!isQuiet && !blocksHellos) {
-        hello.ifPresent(h -> sendHello(master, node, h, pingPeriod, deadline));
+        hello.ifPresent(h -> sendHello(master, node, h, pingPeriod));
       }
-      node.link.ping(ctx, pingPeriod, 1, deadline);
+      node.link.ping(ctx, pingPeriod, 1);
     }
   }
 
   /** Publishes a hello if it is due, or slightly early in place of a ping, saving a request. */
   private void sendHello(
-      MonitoredMaster master,
-      DataNode node,
-      HelloWriter hello,
-      long pingPeriod,
-      NextDeadline deadline) {
+      MonitoredMaster master, DataNode node, HelloWriter hello, long pingPeriod) {
     if (!node.hello.isIdle() || !node.link.canSend(1)) {
       return;
     }
     boolean instead =
         node.hello.dueAt() <= ctx.now + pingPeriod && node.link.isNextPingDue(ctx, pingPeriod);
-    if (instead || deadline.due(ctx.now, node.hello.dueAt())) {
+    if (instead || ctx.isDue(node.hello.dueAt())) {
       if (PollIntervals.hello(ctx, nodes.count())
           > pingPeriod) { // Otherwise no ping would ever be sent.
         node.link.countAsPing(ctx);
@@ -115,11 +107,10 @@ public final class Heartbeats {
     }
   }
 
-  private void sendHello(
-      MonitoredMaster master, PeerState peerState, HelloWriter hello, NextDeadline deadline) {
+  private void sendHello(MonitoredMaster master, PeerState peerState, HelloWriter hello) {
     PeerSupervisor peer = peerState.peer;
     boolean possible = peerState.hello.isIdle() && peer.link.canSend(peer.references());
-    if (possible && deadline.due(ctx.now, peerState.hello.dueAt())) {
+    if (possible && ctx.isDue(peerState.hello.dueAt())) {
       peerState.hello.sent();
       peer.link.send(ctx, hello.to(peer.link), master.settings().renamedCommands());
     }

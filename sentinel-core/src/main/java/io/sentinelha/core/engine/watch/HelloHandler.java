@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.IgnoredHello.Reason;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
@@ -111,21 +110,20 @@ public final class HelloHandler {
   }
 
   /** Checks the ignored hellos again, against newer INFO replies and hellos. */
-  public void review(MonitoredMaster master, NextDeadline deadline) {
+  public void review(MonitoredMaster master) {
     if (master.ignoredHellos.isEmpty()) {
       return;
     }
     for (IgnoredHello ignored : List.copyOf(master.ignoredHellos.values())) {
       HelloMessage hello = ignored.hello();
-      if (deadline.due(ctx.now, ignored.receivedAt() + SHOWN_MILLIS)) {
+      if (ctx.isDue(ignored.receivedAt() + SHOWN_MILLIS)) {
         master.ignoredHellos.remove(hello.runId());
       } else if (HelloFilter.reasonToIgnore(ctx, master, hello, ignored.since(), false).isEmpty()) {
         master.ignoredHellos.remove(hello.runId());
         if (hello.configEpoch() > master.configEpoch.value()) {
           apply(master, hello, true);
         }
-      } else if (!ignored.isLogged()
-          && deadline.due(ctx.now, ignored.since() + Timings.WATCH_POLL)) {
+      } else if (!ignored.isLogged() && ctx.isDue(ignored.since() + Timings.WATCH_POLL)) {
         // The nodes have had time to reply to INFO.
         master.ignoredHellos.put(hello.runId(), ignored.logged());
         String details =
