@@ -425,12 +425,12 @@ public final class FailoverRecorder implements FailoverObserver {
   @Override
   public void infoReceived(DataNode node) {
     lossTracker.infoReceived(node);
-    if (node.role().reported() == Role.PRIMARY && node.address.equals(master.address())) {
+    if (node.role.reported == Role.PRIMARY && node.address.equals(master.address())) {
       lastAsMaster = ctx.now;
-    } else if (node.role().reported() == Role.PRIMARY
+    } else if (node.role.reported == Role.PRIMARY
         && node != master.node()
         && master.isDown()
-        && !node.task().beingPromoted()) {
+        && !node.task.beingPromoted) {
       noteDuringOutage(What.CLAIMS_ROLE, node.address.toString(), "");
     }
     if (progress.infoReceived(master, node)) {

@@ -119,7 +119,7 @@ record LossEstimate(
     boolean isEnd =
         offset.isPresent()
             && node.info().runId().equals(progress.runId())
-            && (node.role().reported() == Role.REPLICA || node.wasPausedAtLastInfo());
+            && (node.role.reported == Role.REPLICA || node.wasPausedAtLastInfo());
     long endedAt = isEnd && !end.isFinal ? node.info().receivedAt() : end.at;
     End next = new End(true, end.isFinal || isEnd, endedAt);
     return new LossEstimate(former, successor, progress, length, kept, caughtUpAt, next)

@@ -72,7 +72,7 @@ final class LossTracker {
   }
 
   private Moment isBack(DataNode node) {
-    String role = node.role().reported() == Role.PRIMARY ? "master" : "replica";
+    String role = node.role.reported == Role.PRIMARY ? "master" : "replica";
     String details = "reports that it is a " + role;
     return new Moment(ctx.now, What.FORMER_IS_BACK, node.address.toString(), details);
   }

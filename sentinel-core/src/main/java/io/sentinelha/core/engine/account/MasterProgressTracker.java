@@ -34,7 +34,7 @@ final class MasterProgressTracker {
       compare(master, node);
       return false;
     }
-    if (node.role().reported() != Role.PRIMARY
+    if (node.role.reported != Role.PRIMARY
         || node.info().isLoading()
         || node.info().runId().isEmpty()) {
       return false; // The stream is another master's, or is not fully loaded.

@@ -15,9 +15,9 @@ public final class DemotedMaster {
 
   public static boolean runsAsReplica(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
-    return node.role().reported() == Role.REPLICA
+    return node.role.reported == Role.REPLICA
         && master.answers()
-        && node.hasInfoSince(ctx.now, ctx.tuning.of(TunablePeriod.INFO_PERIOD))
+        && node.hasInfoSince(ctx.tuning.of(TunablePeriod.INFO_PERIOD))
         && node.link.canSend(1);
   }
 

@@ -30,7 +30,7 @@ public final class DownQueries {
         if (query.candidate().isPresent()) {
           master.observer.voteRequested(peerState.peer, query.epoch());
         }
-        peerState.peer.link.send(ctx, query, master.settings().renamedCommands());
+        peerState.peer.link.send(query, master.settings().renamedCommands());
       }
     }
   }
@@ -38,7 +38,7 @@ public final class DownQueries {
   private static long period(EngineContext ctx, MonitoredMaster master) {
     long usual = ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     boolean undecided = !master.isObjectivelyDown() || master.failover() instanceof Electing;
-    long since = master.isDown() ? master.node().health().downSince() : master.failover().since();
+    long since = master.isDown() ? master.node().health.downSince : master.failover().since();
     return undecided && isUrgent(ctx, since)
         ? Math.min(usual, ctx.throttle.stretch(Timings.DECISION_POLL))
         : usual;
@@ -87,7 +87,7 @@ public final class DownQueries {
     boolean useful =
         master.isDown()
             && !master.isObjectivelyDown()
-            && isUrgent(ctx, master.node().health().downSince());
+            && isUrgent(ctx, master.node().health.downSince);
     if (useful) {
       master.peerStates().stream().filter(o -> !o.reportedDown()).forEach(PeerState::scheduleQuery);
       master.scheduleEvaluation();

@@ -114,11 +114,11 @@ public final class Failback {
         && !awaitsLeader
         && FailoverInhibitors.of(ctx, master).isEmpty()
         && !master.isDown()
-        && master.node().role().reported() == Role.PRIMARY;
+        && master.node().role.reported == Role.PRIMARY;
   }
 
   private static boolean isHealthy(EngineContext ctx, MonitoredMaster master, DataNode replica) {
-    return replica.role().reported() == Role.REPLICA
+    return replica.role.reported == Role.REPLICA
         && replica.followsMaster()
         && replica.info().replicationUp()
         && Switchover.refusal(ctx, master, Optional.of(replica.address)).isEmpty();

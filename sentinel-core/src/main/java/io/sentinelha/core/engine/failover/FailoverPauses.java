@@ -115,7 +115,6 @@ public final class FailoverPauses {
       peerState.pause.sent(pause.stamp(), ctx.now);
       long left = pause.lifted() ? 0 : pause.until() - ctx.now;
       peerState.peer.link.send(
-          ctx,
           new LinkRequest.PauseFailovers(
               master.id, master.name, left, pause.stamp(), pause.reason()),
           master.settings().renamedCommands());

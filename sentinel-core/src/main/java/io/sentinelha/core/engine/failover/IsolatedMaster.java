@@ -26,7 +26,7 @@ public final class IsolatedMaster {
     WriteRefusal refusal = master.writeRefusal;
     boolean isIsolated = false;
     if (refusesWrites(master)) {
-      master.replicas().forEach(r -> r.pollInfo(ctx, Timings.WATCH_POLL, master.settings()));
+      master.replicas().forEach(r -> r.pollInfo(Timings.WATCH_POLL));
       isIsolated =
           isResponsive(ctx, master.node())
               && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, master, r))
@@ -68,13 +68,13 @@ public final class IsolatedMaster {
   private static boolean refusesWrites(MonitoredMaster master) {
     return master.writeRefusal.isActive()
         && master.settings().enforcedGuard().isOn()
-        && master.node().role().reported() == Role.PRIMARY
+        && master.node().role.reported == Role.PRIMARY
         && (!Fencing.changesViews(master)
             || master.node().info().report().filter(Report::leading).isPresent());
   }
 
   private static boolean isResponsive(EngineContext ctx, DataNode node) {
-    return node.link.isOpen() && node.hasInfoSince(ctx.now, Timings.WATCHED_INFO_VALID);
+    return node.link.isOpen() && node.hasInfoSince(Timings.WATCHED_INFO_VALID);
   }
 
   /** The master lists a replica during its full sync, after which writes resume. */

@@ -84,7 +84,7 @@ public final class LosslessMaintenance {
   private static boolean isReadyForFirstView(MonitoredMaster master, List<DataNode> reachable) {
     Rank start = ServerViews.rank(master.node()).at(0);
     return !start.equals(Rank.NONE)
-        && master.node().role().reported() == Role.PRIMARY
+        && master.node().role.reported == Role.PRIMARY
         && reachable.size() > master.settings().enforcedGuard().syncReplicas()
         && reachable.stream().allMatch(node -> ServerViews.rank(node).at(0).equals(start));
   }
@@ -101,7 +101,7 @@ public final class LosslessMaintenance {
         || (mayBeReplaced && FailoverInhibitors.of(ctx, master).isPresent())) {
       master.candidacy.blocked();
     } else if (ctx.mayLead() && Candidacy.isDue(ctx, master, GRACE_MILLIS)) {
-      if (current.hasInfoSince(ctx.now, FRESH_MILLIS)) {
+      if (current.hasInfoSince(FRESH_MILLIS)) {
         MasterReelection.start(ctx, master);
       } else {
         current.scheduleInfo(); // A leader may have finished since the last INFO.
@@ -111,7 +111,7 @@ public final class LosslessMaintenance {
 
   /** Makes a server a replica of the master, which is known to lead the latest term. */
   private static void reattach(EngineContext ctx, MonitoredMaster master, DataNode node) {
-    boolean isReplica = node.role().reported() == Role.REPLICA;
+    boolean isReplica = node.role.reported == Role.REPLICA;
     boolean mayStayDetached =
         master.isDetached(node)
             && master.node().info().attached().size()
@@ -156,14 +156,14 @@ public final class LosslessMaintenance {
   }
 
   private static boolean isDue(EngineContext ctx, DataNode node) {
-    return node.link.canSend(2) && ctx.now >= node.task().requestedAt() + REPEAT_MILLIS;
+    return node.link.canSend(2) && ctx.now >= node.task.requestedAt + REPEAT_MILLIS;
   }
 
   private static void send(
       EngineContext ctx, MonitoredMaster master, DataNode node, LinkRequest request) {
-    node.asked(ctx.now);
-    master.send(node, request);
-    node.requestInfo(ctx, master.settings());
+    node.task.requestedAt = ctx.now;
+    node.send(request);
+    node.requestInfo();
   }
 
   /** Whether a server is a member in the term that the master leads, and is attached to it. */

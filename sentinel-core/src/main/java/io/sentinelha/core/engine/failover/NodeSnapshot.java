@@ -9,8 +9,6 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NodeHealth;
-import io.sentinelha.core.engine.model.ObservedRole;
 import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
@@ -29,8 +27,9 @@ import java.util.Optional;
 public record NodeSnapshot(
     Endpoint address,
     LastInfo info,
-    ObservedRole role,
-    NodeHealth health,
+    boolean isReplica,
+    long downSince,
+    long lastDownAt,
     LinkView link,
     boolean isAlias,
     boolean isRecovering,
@@ -47,12 +46,13 @@ public record NodeSnapshot(
     return new NodeSnapshot(
         node.address,
         node.info(),
-        node.role(),
-        node.health(),
+        node.role.reported == Role.REPLICA,
+        node.health.downSince,
+        node.health.lastDownAt,
         node.link.view(),
         node.isAliasOf(master.node()),
         !node.recovery.isComplete(),
-        node.task().refusedPromotion(),
+        node.task.refusedPromotion,
         ZoneLookup.of(master, node),
         master
             .failover()
@@ -67,8 +67,9 @@ public record NodeSnapshot(
     return new NodeSnapshot(
         address,
         info,
-        role,
-        health,
+        isReplica,
+        downSince,
+        lastDownAt,
         link,
         isAlias,
         isRecovering,
@@ -80,11 +81,7 @@ public record NodeSnapshot(
   }
 
   boolean isDown() {
-    return health.downSince() != EngineTime.NEVER;
-  }
-
-  boolean isReplica() {
-    return role.reported() == Role.REPLICA;
+    return downSince != EngineTime.NEVER;
   }
 
   NodeData data() {

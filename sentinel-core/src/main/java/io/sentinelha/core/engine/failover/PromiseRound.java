@@ -154,7 +154,7 @@ public final class PromiseRound {
     long epoch = stage.epoch().value();
     if (fencing != Fencing.FENCE_COMMAND) {
       repeat(node, new LinkRequest.Promise(stage.term()));
-    } else if (node.role().reported() == Role.REPLICA) {
+    } else if (node.role.reported == Role.REPLICA) {
       repeat(node, new LinkRequest.FenceReplica(epoch, true));
     } else { // Only a replica can be fenced; any master will do.
       servers.stream()
@@ -167,16 +167,16 @@ public final class PromiseRound {
 
   /** Sends a request followed by INFO, and repeats it until INFO shows its effect. */
   private void repeat(DataNode node, LinkRequest request) {
-    long askedAt = node.task().requestedAt();
+    long askedAt = node.task.requestedAt;
     boolean isDue =
         askedAt == EngineTime.NEVER
             || (!node.isInfoPending()
                 && ctx.isDue(
                     askedAt + (stage.refused().contains(node) ? REFUSED_MILLIS : REPEAT_MILLIS)));
     if (isDue && node.link.canSend(2)) {
-      node.asked(ctx.now);
-      master.send(node, request);
-      node.requestInfo(ctx, master.settings());
+      node.task.requestedAt = ctx.now;
+      node.send(request);
+      node.requestInfo();
     }
   }
 
@@ -228,7 +228,7 @@ public final class PromiseRound {
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
                 .thenComparing(node -> isSwitch() && node == master.node())
-                .thenComparing(node -> node.role().reported() != Role.PRIMARY)
+                .thenComparing(node -> node.role.reported != Role.PRIMARY)
                 .thenComparing(
                     node -> NodeSnapshot.of(master, node), ReplicaSelection.order(context)))
         .toList();
@@ -261,7 +261,7 @@ public final class PromiseRound {
 
   private boolean isUsableMaster() {
     DataNode node = master.node();
-    return node.link.isOpen() && (!node.isDown() || node.role().reported() == Role.REPLICA);
+    return node.link.isOpen() && (!node.isDown() || node.role.reported == Role.REPLICA);
   }
 
   private void choose(List<DataNode> candidates, Optional<Witnesses> lacking) {
@@ -320,8 +320,8 @@ public final class PromiseRound {
       String details = " from " + address.hostAndPort() + " bytes " + bytes;
       master.events.publish(EventName.SLAVE_CATCH_UP, node, details);
       master.advance(stage.fetchingBy(node));
-      node.asked(EngineTime.NEVER);
-      if (node.role().reported() == Role.PRIMARY) {
+      node.task.requestedAt = EngineTime.NEVER;
+      if (node.role.reported == Role.PRIMARY) {
         RoleCommands.replicaOf(ctx, master, node, from);
       }
     }

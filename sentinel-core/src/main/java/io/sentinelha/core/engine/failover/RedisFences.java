@@ -40,7 +40,7 @@ public final class RedisFences {
     // REPLICAOF would end a bundled replica's refusal, which protects its data.
     boolean refusesMaster =
         replica.info().masterLostWrites() || replica.info().refusesEmptyMaster();
-    return replica.role().reported() == Role.REPLICA && !holds(master, replica) && !refusesMaster;
+    return replica.role.reported == Role.REPLICA && !holds(master, replica) && !refusesMaster;
   }
 
   /** Fences the replicas that answer, and returns whether one of them is still awaited. */
@@ -51,7 +51,7 @@ public final class RedisFences {
             .toList();
     for (DataNode replica : awaited) {
       if (mayAcknowledge(master, replica)
-          && replica.task().requestedAt() < selecting.since()
+          && replica.task.requestedAt < selecting.since()
           && replica.link.canSend(1)) {
         fence(ctx, master, replica);
       }
@@ -61,11 +61,11 @@ public final class RedisFences {
   }
 
   private static void fence(EngineContext ctx, MonitoredMaster master, DataNode replica) {
-    replica.asked(ctx.now);
-    replica.pointedAt(Optional.empty()); // A refusal must not repeat an earlier REPLICAOF.
-    master.send(
-        replica, new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
-    replica.requestInfo(ctx, master.settings());
+    replica.task.requestedAt = ctx.now;
+    replica.task.replicaOfTarget =
+        Optional.empty(); // A refusal must not repeat an earlier REPLICAOF.
+    replica.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
+    replica.requestInfo();
     master.events.publish(EventName.SLAVE_DETACHED, replica);
   }
 
@@ -79,7 +79,7 @@ public final class RedisFences {
     }
     if (RedisQuorum.answering(master).stream().noneMatch(r -> isLeftBehind(master, r))) {
       master.candidacy.cancel();
-    } else if (master.node().role().reported() == Role.PRIMARY
+    } else if (master.node().role.reported == Role.PRIMARY
         && ctx.mayLead()
         && Candidacy.isDue(ctx, master, 0)) {
       MasterReelection.start(ctx, master);
@@ -87,7 +87,7 @@ public final class RedisFences {
   }
 
   private static boolean isLeftBehind(MonitoredMaster master, DataNode replica) {
-    long since = Math.max(replica.role().followsSince(), Math.max(master.movedAt, master.votedAt));
+    long since = Math.max(replica.role.followsSince, Math.max(master.movedAt, master.votedAt));
     return holds(master, replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
   }
 

@@ -71,7 +71,7 @@ final class RedisQuorum {
    */
   private static boolean isComparable(DataNode other, DataNode best) {
     return other == best
-        || other.role().reported() == Role.PRIMARY
+        || other.role.reported == Role.PRIMARY
         || best.info()
             .history()
             .filter(own -> hasId(other, own.id()) || hasId(other, own.previousId()))
@@ -79,7 +79,7 @@ final class RedisQuorum {
   }
 
   private static boolean isAhead(DataNode other, DataNode best) {
-    return best.role().reported() == Role.REPLICA // A master's own replica only seems to be ahead.
+    return best.role.reported == Role.REPLICA // A master's own replica only seems to be ahead.
         && best.info().history().filter(own -> hasId(other, own.id())).isPresent()
         && other.info().offset() > best.info().offset();
   }

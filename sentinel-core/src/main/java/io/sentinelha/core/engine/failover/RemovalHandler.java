@@ -83,7 +83,7 @@ public final class RemovalHandler {
     } else {
       // First the replica set: as long as the server is a member, a view change may need it.
       String id = member.get().id();
-      master.send(master.node(), new LinkRequest.RemoveMember(id));
+      master.node().send(new LinkRequest.RemoveMember(id));
       master.removalRequest =
           Optional.of(
               new LeavingReplicaSet(command.requestId(), removal, id, ctx.now + WAIT_MILLIS));
@@ -164,7 +164,7 @@ public final class RemovalHandler {
                 "NOREPLICAS The master has not committed the smaller replica set: start the other"
                     + " replicas and repeat the command"));
       } else {
-        master.node().pollInfo(ctx, POLL_MILLIS, master.settings());
+        master.node().pollInfo(POLL_MILLIS);
       }
     }
     if (master.removalRequest.orElse(null) instanceof Propagating request) {

@@ -118,7 +118,6 @@ public final class RemovalTracker {
         && ctx.isDue(peerState.removals.dueAt(revision))) {
       peerState.removals.sent(revision, ctx.now);
       peerState.peer.link.send(
-          ctx,
           new LinkRequest.SendRemovals(master.id, master.name, revision, master.removals.all()),
           master.settings().renamedCommands());
       ctx.wakeAt(peerState.removals.dueAt(revision));

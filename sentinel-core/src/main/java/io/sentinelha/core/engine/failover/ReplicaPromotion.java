@@ -132,7 +132,7 @@ public final class ReplicaPromotion {
     if (again) {
       RoleCommands.repeatPlain(ctx, master, node);
     }
-    node.pointedAt(Optional.empty());
+    node.task.replicaOfTarget = Optional.empty();
   }
 
   /** A server refused to lead. If it is still a replica, the role change is being retried. */
@@ -151,9 +151,9 @@ public final class ReplicaPromotion {
 
   /** The replica rejected both forms of the command, so abort at once if another is eligible. */
   private static void tryAnother(EngineContext ctx, MonitoredMaster master, DataNode refusing) {
-    refusing.refusedPromotion();
+    refusing.task.refusedPromotion = true;
     if (SelectionContextFactory.bestReplica(ctx, master)
-        .filter(next -> !next.task().refusedPromotion())
+        .filter(next -> !next.task.refusedPromotion)
         .isPresent()) {
       FailoverAbort.abort(
           ctx, master, EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica refuses to be promoted");
@@ -214,7 +214,7 @@ public final class ReplicaPromotion {
       confirm(ctx, master, awaiting);
     } else if (master.failover() instanceof Reconfiguring stage
         && node != master.node()
-        && node.role().reported() == Role.REPLICA) {
+        && node.role.reported == Role.REPLICA) {
       ReplicaReconfiguration.replicaReported(ctx, master, stage, node);
     }
   }
@@ -227,7 +227,7 @@ public final class ReplicaPromotion {
     boolean hasTakenOver =
         awaiting.lead().isPresent()
             ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
-            : promoted.role().reported() == Role.PRIMARY && !promoted.isInfoPending();
+            : promoted.role.reported == Role.PRIMARY && !promoted.isInfoPending();
     if (!hasTakenOver || awaiting.hasRestarted()) {
       return;
     }

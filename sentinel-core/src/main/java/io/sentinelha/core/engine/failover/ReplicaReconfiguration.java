@@ -39,7 +39,7 @@ public final class ReplicaReconfiguration {
     if (stage.promoted().isDown() && !timedOut) {
       return; // No node can sync from it now. If it stays down, the next failover replaces it.
     }
-    if (stage.promoted().role().reported() == Role.REPLICA) {
+    if (stage.promoted().role.reported == Role.REPLICA) {
       undone(ctx, master, stage);
       return;
     }
@@ -136,11 +136,11 @@ public final class ReplicaReconfiguration {
   private static void expire(EngineContext ctx, MonitoredMaster master) {
     long timeout = ctx.tuning.of(TunablePeriod.SLAVE_RECONF_TIMEOUT);
     for (DataNode replica : master.replicas()) {
-      if (replica.task().reconfiguration() == Reconfiguration.SENT
-          && ctx.isDue(replica.task().since() + timeout + 1)) {
+      if (replica.task.reconfiguration == Reconfiguration.SENT
+          && ctx.isDue(replica.task.reconfigurationSentAt + timeout + 1)) {
         master.events.publish(EventName.SLAVE_RECONF_SENT_TIMEOUT, replica);
         master.observer.noteNode(What.REPLICA_TIMED_OUT, replica);
-        replica.reconfigure(Reconfiguration.DONE, ctx.now);
+        replica.task.reconfiguration = Reconfiguration.DONE;
       }
     }
   }
@@ -155,16 +155,15 @@ public final class ReplicaReconfiguration {
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE
-            : master.replicas().stream()
-                .filter(r -> r.task().reconfiguration().isUnderWay())
-                .count();
+            : master.replicas().stream().filter(r -> r.task.reconfiguration.isUnderWay()).count();
     for (DataNode replica : master.replicas()) {
       boolean open =
           isToFollow(ctx, master, replica, stage)
-              && replica.task().reconfiguration() == Reconfiguration.NONE;
+              && replica.task.reconfiguration == Reconfiguration.NONE;
       if (underWay < master.settings().parallelSyncs() && open && replica.link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
-        replica.reconfigure(Reconfiguration.SENT, ctx.now);
+        replica.task.reconfiguration = Reconfiguration.SENT;
+        replica.task.reconfigurationSentAt = ctx.now;
         master.events.publish(EventName.SLAVE_RECONF_SENT, replica);
         master.observer.noteNode(What.REPLICA_TOLD, replica);
         underWay++;
@@ -177,8 +176,8 @@ public final class ReplicaReconfiguration {
     for (DataNode replica : master.replicas()) {
       boolean isPending =
           isToFollow(ctx, master, replica, stage)
-              && (replica.task().reconfiguration() == Reconfiguration.NONE
-                  || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
+              && (replica.task.reconfiguration == Reconfiguration.NONE
+                  || replica.task.reconfiguration == Reconfiguration.IN_PROGRESS);
       if (isPending && replica.link.canSend(1)) {
         RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
         master.events.publish(EventName.SLAVE_RECONF_SENT_BE, replica);
@@ -191,7 +190,7 @@ public final class ReplicaReconfiguration {
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
     return master.replicas().stream()
         .filter(r -> !r.isDown() && isToFollow(ctx, master, r, stage))
-        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
+        .allMatch(r -> r.task.reconfiguration == Reconfiguration.DONE);
   }
 
   private static boolean isToFollow(
@@ -212,21 +211,21 @@ public final class ReplicaReconfiguration {
     }
     master.advance(stage.finish());
     master.moveTo(to);
-    master.node().confirmedAsMaster(); // It reported the role when it was promoted.
+    master.node().role.wasMaster = true; // It reported the role when it was promoted.
   }
 
   /** Advances a replica's reconfiguration by its latest INFO. */
   static void replicaReported(
       EngineContext ctx, MonitoredMaster master, Reconfiguring stage, DataNode replica) {
-    if (replica.task().reconfiguration() == Reconfiguration.SENT
+    if (replica.task.reconfiguration == Reconfiguration.SENT
         && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {
-      replica.reconfigure(Reconfiguration.IN_PROGRESS, ctx.now);
+      replica.task.reconfiguration = Reconfiguration.IN_PROGRESS;
       master.events.publish(EventName.SLAVE_RECONF_INPROG, replica);
       master.observer.noteNode(What.REPLICA_FOLLOWS, replica);
     }
-    if (replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS
+    if (replica.task.reconfiguration == Reconfiguration.IN_PROGRESS
         && replica.info().replicationUp()) {
-      replica.reconfigure(Reconfiguration.DONE, ctx.now);
+      replica.task.reconfiguration = Reconfiguration.DONE;
       master.events.publish(EventName.SLAVE_RECONF_DONE, replica);
       master.observer.noteNode(What.REPLICA_LINKED, replica);
     }

@@ -67,7 +67,7 @@ public final class ReplicaSelection {
           new Exclusion(
               "subjectively down",
               (r, c) -> r.isDown(),
-              (r, c) -> ", for " + (c.now() - r.health().downSince()) + " ms"),
+              (r, c) -> ", for " + (c.now() - r.downSince()) + " ms"),
           new Exclusion(
               "no connection to it",
               (r, c) -> !r.link().connected(),
@@ -88,9 +88,7 @@ public final class ReplicaSelection {
               (r, c) -> EngineTime.passed(c.now(), r.info().receivedAt(), c.oldestInfo() + 1),
               (r, c) ->
                   ": " + ago(r.info().receivedAt(), c) + ", " + c.oldestInfo() + " ms allowed"),
-          exclusion(
-              "no INFO since it was down",
-              (r, c) -> r.info().receivedAt() < r.health().lastDownAt()),
+          exclusion("no INFO since it was down", (r, c) -> r.info().receivedAt() < r.lastDownAt()),
           exclusion(
               "not yet in the replica set",
               (r, c) ->

@@ -32,7 +32,7 @@ public final class ReplicatedWrites {
     long share = master.settings().downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
     long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(Timings.WATCH_POLL, share));
     for (DataNode replica : connectedReplicas(master)) {
-      replica.pollInfo(ctx, ctx.throttle.stretch(period), master.settings());
+      replica.pollInfo(ctx.throttle.stretch(period));
       if (receivesWrites(ctx, master, replica)) {
         ctx.wakeAt(heartbeatExpiresAt(master, replica));
       }
@@ -60,7 +60,7 @@ public final class ReplicatedWrites {
 
   private static List<DataNode> connectedReplicas(MonitoredMaster master) {
     return master.replicas().stream()
-        .filter(r -> !r.isDown() && r.role().reported() == Role.REPLICA)
+        .filter(r -> !r.isDown() && r.role.reported == Role.REPLICA)
         .filter(r -> r.followsMaster() && r.info().replicationUp())
         .limit(MAX_REPLICAS_SAMPLED)
         .toList();

@@ -53,14 +53,14 @@ public final class RoleCommands {
   static boolean replicaOf(
       EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
     boolean isSent = send(ctx, master, node, target, false);
-    node.pointedAt(Optional.of(target.address).filter(any -> isSent));
+    node.task.replicaOfTarget = Optional.of(target.address).filter(any -> isSent);
     return isSent;
   }
 
   /** Repeats the last REPLICAOF without the transaction, which one forbidden command may abort. */
   static void repeatPlain(EngineContext ctx, MonitoredMaster master, DataNode node) {
     master.nodes().stream()
-        .filter(target -> node.task().replicaOfTarget().equals(Optional.of(target.address)))
+        .filter(target -> node.task.replicaOfTarget.equals(Optional.of(target.address)))
         .forEach(target -> send(ctx, master, node, target, true));
   }
 
@@ -80,8 +80,7 @@ public final class RoleCommands {
         Fencing.changesViews(master)
             ? OptionalLong.of(epochOf(master, target))
             : OptionalLong.empty();
-    master.send(
-        node,
+    node.send(
         new LinkRequest.ChangeRole(
             Optional.of(ctx.announced(target.address)),
             Guard.OFF,
@@ -91,8 +90,8 @@ public final class RoleCommands {
     if (epoch.isPresent()) {
       resume(ctx, master, node, target);
     }
-    if (node.role().reported() == Role.PRIMARY) {
-      node.requestInfo(ctx, master.settings()); // Read its last offset before the sync replaces it.
+    if (node.role.reported == Role.PRIMARY) {
+      node.requestInfo(); // Read its last offset before the sync replaces it.
     } else {
       node.scheduleInfo();
     }
@@ -106,7 +105,7 @@ public final class RoleCommands {
   private static boolean answersWithError(
       EngineContext ctx, MonitoredMaster master, DataNode node) {
     return !Fencing.changesViews(master)
-        && node.role().reported() == Role.PRIMARY
+        && node.role.reported == Role.PRIMARY
         && node.link.view().isRefusing(ctx.now);
   }
 
@@ -122,10 +121,10 @@ public final class RoleCommands {
    * Makes a bundled replica that already has this master connect now; REPLICAOF would do nothing.
    */
   static void resume(EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
-    if (node.role().reported() == Role.REPLICA
+    if (node.role.reported == Role.REPLICA
         && node.info().replicatesFrom().equals(Optional.of(target.address))
         && node.link.canSend(1)) {
-      master.send(node, new LinkRequest.FenceReplica(epochOf(master, target), false));
+      node.send(new LinkRequest.FenceReplica(epochOf(master, target), false));
       node.scheduleInfo();
     }
   }
@@ -142,11 +141,10 @@ public final class RoleCommands {
     Optional<LinkRequest.Lead> lead =
         master.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
     // A master that only starts a new term keeps its clients.
-    if (lead.isEmpty() || chosen != master.node() || chosen.role().reported() != Role.PRIMARY) {
+    if (lead.isEmpty() || chosen != master.node() || chosen.role.reported != Role.PRIMARY) {
       OptionalLong epoch = lead.stream().mapToLong(l -> l.view().term().epoch()).findAny();
       master.observer.promotionSent(chosen);
-      master.send(
-          chosen,
+      chosen.send(
           new LinkRequest.ChangeRole(
               Optional.empty(),
               settings.enforcedGuard(),
@@ -154,7 +152,7 @@ public final class RoleCommands {
               epoch,
               abortsFailover(ctx, master, chosen)));
     }
-    lead.ifPresent(request -> master.send(chosen, request));
-    chosen.requestInfo(ctx, settings);
+    lead.ifPresent(request -> chosen.send(request));
+    chosen.requestInfo();
   }
 }

@@ -41,7 +41,7 @@ public final class RoleReconciler {
       resume(master, current);
     }
     for (DataNode node : master.replicas()) {
-      if (node.hasInfoSince(ctx.now, master.batchMillis())) {
+      if (node.hasInfoSince(master.batchMillis())) {
         reconcile(ctx, master, node);
       }
     }
@@ -56,12 +56,12 @@ public final class RoleReconciler {
         master.isObjectivelyDown() || master.hasMajority(o -> o.peer.isSentinelHa && !o.isDown());
     return !master.isIdle()
         || (mayBeAgreed
-            && ctx.now < master.node().health().downSince() + Timings.STALE_MASTER_PAUSE / 2
+            && ctx.now < master.node().health.downSince + Timings.STALE_MASTER_PAUSE / 2
             && FailoverInhibitors.of(ctx, master).isEmpty());
   }
 
   private static void reconcile(EngineContext ctx, MonitoredMaster master, DataNode node) {
-    boolean isMaster = node.role().reported() == Role.PRIMARY;
+    boolean isMaster = node.role.reported == Role.PRIMARY;
     Optional<LeftAlone> leftAlone = RoleCommands.whyLeftAlone(master, node, master.current());
     if (master.isIdle() && !master.isDown() && node.leaveAlone(leftAlone)) {
       String reason = " reason=" + TextValidator.quoted(leftAlone.orElseThrow().text());
@@ -78,8 +78,7 @@ public final class RoleReconciler {
     } else if (master.isIdle() && !master.topology.isUnrelated(node) && !master.isDetached(node)) {
       if (!isMaster) {
         correct(ctx, master, node, isAstray(ctx, master, node), EventName.FIX_SLAVE_CONFIG);
-      } else if (!node.task().beingPromoted()
-          && master.nodes().stream().noneMatch(node::isAliasOf)) {
+      } else if (!node.task.beingPromoted && master.nodes().stream().noneMatch(node::isAliasOf)) {
         demote(ctx, master, node);
       }
     }
@@ -91,8 +90,8 @@ public final class RoleReconciler {
    * first.
    */
   private static void demote(EngineContext ctx, MonitoredMaster master, DataNode node) {
-    boolean isBack = node.role().returnedInRole() && node.mayBeFormerMaster();
-    long downAt = node.health().lastDownAt();
+    boolean isBack = node.role.returnedInRole && node.mayBeFormerMaster();
+    long downAt = node.health.lastDownAt;
     if (isBack
         && downAt != EngineTime.NEVER
         && !master.isDown()
@@ -100,14 +99,13 @@ public final class RoleReconciler {
       pause(ctx, master, node);
     }
     long usualWait = HELLOS_BEFORE_CORRECTION * ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
-    boolean isStable =
-        node.noDownFor(ctx.now, usualWait) && ctx.now - node.role().since() > usualWait;
+    boolean isStable = node.noDownFor(usualWait) && ctx.now - node.role.since > usualWait;
     // The winner of a recent election may have promoted this very node.
     boolean expectsSwitch =
         master.votes.epoch().isAfter(master.configEpoch)
             && !EngineTime.passed(ctx.now, master.votedAt, usualWait);
     boolean isDue =
-        isStable || (isBack && isConfirmedSince(master, node.role().since() + Timings.ROLE_SEEN));
+        isStable || (isBack && isConfirmedSince(master, node.role.since + Timings.ROLE_SEEN));
     correct(ctx, master, node, isDue && !expectsSwitch, EventName.CONVERT_TO_SLAVE);
   }
 
@@ -129,7 +127,7 @@ public final class RoleReconciler {
         master.isLastLeaderDown() || isLeftOver
             ? Math.min(usualWait, Timings.ROLE_SEEN)
             : usualWait;
-    return node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
+    return node.noDownFor(wait) && ctx.now - node.role.followsSince > wait;
   }
 
   private static void correct(
@@ -154,27 +152,22 @@ public final class RoleReconciler {
 
   /** While the master loads, nothing shows which nodes are related to it. */
   private static boolean looksSane(EngineContext ctx, MonitoredMaster master) {
-    return master.node().role().reported() == Role.PRIMARY
+    return master.node().role.reported == Role.PRIMARY
         && !master.node().info().isLoading()
         && !master.isDown()
-        && master
-            .node()
-            .hasInfoSince(ctx.now, INFOS_WHILE_SANE * ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+        && master.node().hasInfoSince(INFOS_WHILE_SANE * ctx.tuning.of(TunablePeriod.INFO_PERIOD));
   }
 
   /** Starts or renews the pause of a node whose writes would be discarded. */
   private static void pause(EngineContext ctx, MonitoredMaster master, DataNode node) {
     if (EngineTime.passed(
-            ctx.now,
-            node.pausedUntil() - Timings.STALE_MASTER_PAUSE,
-            Timings.STALE_MASTER_PAUSE / 2)
+            ctx.now, node.pause.until - Timings.STALE_MASTER_PAUSE, Timings.STALE_MASTER_PAUSE / 2)
         && node.link.canSend(1)) {
-      boolean isFirst = node.pausedUntil() == EngineTime.NEVER;
-      node.pauseUntil(ctx.now + Timings.STALE_MASTER_PAUSE);
+      boolean isFirst = node.pause.until == EngineTime.NEVER;
+      node.pause.until = ctx.now + Timings.STALE_MASTER_PAUSE;
       // Clients are disconnected only once, and only when there is another master to find.
       boolean disconnectsClients = isFirst && master.peersAhead() == 0 && node != master.node();
-      master.send(
-          node, new LinkRequest.PauseWrites(Timings.STALE_MASTER_PAUSE, disconnectsClients));
+      node.send(new LinkRequest.PauseWrites(Timings.STALE_MASTER_PAUSE, disconnectsClients));
       if (isFirst) {
         master.events.publish(EventName.FENCE, node);
       }
@@ -182,9 +175,9 @@ public final class RoleReconciler {
   }
 
   private static void resume(MonitoredMaster master, DataNode node) {
-    if (node.pausedUntil() != EngineTime.NEVER && node.link.canSend(1)) {
-      node.pauseUntil(EngineTime.NEVER);
-      master.send(node, new LinkRequest.PauseWrites(0, false));
+    if (node.pause.until != EngineTime.NEVER && node.link.canSend(1)) {
+      node.pause.until = EngineTime.NEVER;
+      node.send(new LinkRequest.PauseWrites(0, false));
     }
   }
 }

@@ -77,9 +77,7 @@ public record SelectionContext(
   long longestWithoutLink() {
     // From the last reply: a supervisor in tilt marks the master as down long after it failed.
     long down =
-        master.isDown()
-            ? now - Math.min(master.health().downSince(), master.link().lastValidReply())
-            : 0;
+        master.isDown() ? now - Math.min(master.downSince(), master.link().lastValidReply()) : 0;
     return Math.max(down, masterState.excusedMillis)
         + DOWN_AFTER_PERIODS * settings.downAfterMillis();
   }

@@ -82,9 +82,9 @@ public final class SwitchoverRecovery {
 
   private static void reelectMaster(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
-    if (!node.hasInfoSince(ctx.now, Timings.DECISION_POLL)) {
+    if (!node.hasInfoSince(Timings.DECISION_POLL)) {
       node.scheduleInfo(); // The leader may have got further than it announced.
-    } else if (node.role().reported() == Role.PRIMARY && ctx.mayLead()) {
+    } else if (node.role.reported == Role.PRIMARY && ctx.mayLead()) {
       MasterReelection.start(ctx, master);
     }
   }
@@ -104,7 +104,7 @@ public final class SwitchoverRecovery {
       Stream.of(former, master.node())
           .filter(n -> n.info().receivedAt() < due)
           .forEach(DataNode::scheduleInfo);
-    } else if (master.node().role().reported() == Role.PRIMARY && former.link.canSend(1)) {
+    } else if (master.node().role.reported == Role.PRIMARY && former.link.canSend(1)) {
       master.endSwitchoverVote();
       if (RoleCommands.replicaOf(ctx, master, former, master.node())) {
         master.events.publish(EventName.CONVERT_TO_SLAVE, former);
@@ -113,6 +113,6 @@ public final class SwitchoverRecovery {
   }
 
   private static boolean isDemoted(MonitoredMaster master, DataNode former) {
-    return former.info().receivedAt() > master.movedAt && former.role().reported() == Role.REPLICA;
+    return former.info().receivedAt() > master.movedAt && former.role.reported == Role.REPLICA;
   }
 }

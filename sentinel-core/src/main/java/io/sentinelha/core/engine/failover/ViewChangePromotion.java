@@ -37,13 +37,13 @@ final class ViewChangePromotion implements PromotionStrategy {
         ctx,
         master,
         stage,
-        Optional.of(master.node()).filter(node -> node.role().reported() == Role.PRIMARY));
+        Optional.of(master.node()).filter(node -> node.role.reported == Role.PRIMARY));
   }
 
   private static void askForPromises(
       EngineContext ctx, MonitoredMaster master, Selecting selecting, Optional<DataNode> wanted) {
     long nonce = 1 + (ctx.random.nextLong() >>> 33);
-    master.nodes().forEach(node -> node.asked(EngineTime.NEVER));
+    master.nodes().forEach(node -> node.task.requestedAt = EngineTime.NEVER);
     master.advance(selecting.toPromising(nonce, ServerViews.members(master), wanted, ctx.now));
   }
 }

@@ -57,7 +57,7 @@ public final class VoteHandler {
 
   /** A peer sees the master as down though it answers here; its INFO may show why. */
   private void refreshInfo(MonitoredMaster master) {
-    if (!master.node().hasInfoSince(ctx.now, Timings.WATCH_POLL)) {
+    if (!master.node().hasInfoSince(Timings.WATCH_POLL)) {
       master.node().scheduleInfo();
       master.scheduleEvaluation();
     }

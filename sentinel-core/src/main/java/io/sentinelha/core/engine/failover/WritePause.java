@@ -34,7 +34,7 @@ public final class WritePause {
     DataNode node = master.node();
     node.drainedAt = ctx.now;
     if (node.link.canSend(1)) {
-      master.send(node, new LinkRequest.PauseWrites(millis(master), false, mustFollow));
+      node.send(new LinkRequest.PauseWrites(millis(master), false, mustFollow));
     }
   }
 
@@ -58,7 +58,7 @@ public final class WritePause {
 
   private static void lift(MonitoredMaster master, DataNode node) {
     if (node.isDrained() && node.link.canSend(1)) {
-      master.send(node, new LinkRequest.PauseWrites(0, false));
+      node.send(new LinkRequest.PauseWrites(0, false));
     }
     node.drainedAt = EngineTime.NEVER;
   }

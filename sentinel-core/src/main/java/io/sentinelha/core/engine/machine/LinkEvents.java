@@ -34,6 +34,8 @@ final class LinkEvents {
   /** How long the first hello waits for the subscription, on which the peers' hellos arrive. */
   private static final long SUBSCRIBING_MILLIS = 500;
 
+  private static final long REFUSED_HELLO_MILLIS = 500;
+
   private final EngineContext ctx;
   private final MasterRegistry registry;
   private final HelloHandler hellos;
@@ -129,7 +131,7 @@ final class LinkEvents {
 
   private void onOpened(Event.ChannelOpened e) {
     for (DataNode node : node(e.link(), e.kind(), e.attempt())) {
-      node.link.opened(ctx, e.kind(), e.localHost());
+      node.link.opened(e.kind(), e.localHost());
       if (e.kind() == ChannelKind.COMMAND) {
         node.connectionRenewed();
         node.hello.scheduleAt(ctx.now + SUBSCRIBING_MILLIS);
@@ -139,7 +141,7 @@ final class LinkEvents {
       registry.masterOf(node).scheduleEvaluation();
     }
     for (PeerSupervisor peer : peer(e.link(), e.kind(), e.attempt())) {
-      peer.link.opened(ctx, e.kind(), e.localHost());
+      peer.link.opened(e.kind(), e.localHost());
       peer.connectionRenewed();
       registry
           .mastersOf(peer)
@@ -150,11 +152,11 @@ final class LinkEvents {
 
   private void onClosed(Event.ChannelClosed e) {
     for (DataNode node : node(e.link(), e.kind(), e.attempt())) {
-      node.link.closed(ctx, e.kind(), e.cause());
+      node.link.closed(e.kind(), e.cause());
       registry.masterOf(node).scheduleEvaluation();
     }
     for (PeerSupervisor peer : peer(e.link(), e.kind(), e.attempt())) {
-      peer.link.closed(ctx, e.kind(), e.cause());
+      peer.link.closed(e.kind(), e.cause());
       touch(peer);
     }
   }
@@ -180,15 +182,15 @@ final class LinkEvents {
   private void onPing(MonitoredMaster master, DataNode node, Event.PingReply reply) {
     node.link.pingAnswered(ctx.now, reply);
     if (reply == Event.PingReply.PONG) {
-      node.restartedAt(EngineTime.NEVER);
+      node.health.restartedAt = EngineTime.NEVER;
     }
     // A node that is down because a script blocks it is sent SCRIPT KILL once.
     if (reply == Event.PingReply.BUSY
         && node.isDown()
-        && !node.health().scriptKillSent()
+        && !node.health.scriptKillSent
         && node.link.canSend(1)) {
-      node.scriptKillSent();
-      master.send(node, new LinkRequest.KillScript());
+      node.health.scriptKillSent = true;
+      node.send(new LinkRequest.KillScript());
     }
     onValidReply(master, node.isDown(), node.link);
   }
@@ -228,9 +230,13 @@ final class LinkEvents {
         e.link(),
         e.attempt(),
         (master, node) -> {
-          node.link.pingSubstituteAnswered(ctx, e.accepted());
+          node.link.pingSubstituteAnswered(e.accepted());
           long period = PollIntervals.hello(ctx, registry.nodes().count());
-          long next = node.helloAnswered(ctx, e.accepted(), period);
+          // A node that refuses is retried soon: it may be loading, or its ACL may be fixed any
+          // moment.
+          long next =
+              node.hello.answered(
+                  ctx, e.accepted() ? period : Math.min(period, REFUSED_HELLO_MILLIS));
           onValidReply(master, node.isDown(), node.link);
           master.wakeBy(next);
         });
@@ -247,13 +253,13 @@ final class LinkEvents {
   }
 
   private void onGuardRead(MonitoredMaster master, DataNode node, Event.GuardRead e) {
-    node.guardAnswered();
+    node.guardPoll.inFlight = false;
     e.guard().ifPresent(guard -> GuardEnforcer.read(ctx, master, node, guard));
     master.scheduleEvaluation();
   }
 
   private void onWritesPaused(MonitoredMaster master, DataNode node, Event.WritesPaused e) {
-    node.writesPaused(e.error(), ctx.now);
+    node.pause.answered(e.error(), ctx.now);
     MasterDrain.answered(ctx, master, node, e.error());
   }
 

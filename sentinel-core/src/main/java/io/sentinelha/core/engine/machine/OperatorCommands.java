@@ -126,7 +126,7 @@ final class OperatorCommands {
         // Credentials and command names are fixed when a connection opens.
         if (applied.changesAuth()
             || !before.renamedCommands().equals(master.settings().renamedCommands())) {
-          master.nodes().forEach(node -> node.link.closeAll(ctx));
+          master.nodes().forEach(node -> node.link.closeAll());
         }
         master.events.publish(EventName.SET, " " + applied.shown());
         master.observer.noteDuringOutage(Account.What.SETTING_CHANGED, "", applied.shown());
@@ -145,7 +145,7 @@ final class OperatorCommands {
         .ifPresent(
             master -> {
               master.nodes().stream()
-                  .filter(node -> !node.hasInfoSince(ctx.now, request.oldestMillis()))
+                  .filter(node -> !node.hasInfoSince(request.oldestMillis()))
                   .forEach(DataNode::scheduleInfo);
               master.scheduleEvaluation();
             });
@@ -249,7 +249,7 @@ final class OperatorCommands {
     registry.masters().forEach(MonitoredMaster::viewChanged);
     if (newAuth) {
       for (PeerSupervisor peer : registry.peers()) {
-        peer.link.closeAll(ctx);
+        peer.link.closeAll();
         ctx.timers.set(peer, ctx.now);
       }
     }

@@ -118,23 +118,23 @@ final class SupervisorViewBuilder {
 
   private NodeView of(MonitoredMaster master, DataNode node) {
     Optional<String> stage =
-        node.task().reconfiguration() == Reconfiguration.NONE
+        node.task.reconfiguration == Reconfiguration.NONE
             ? Optional.empty()
-            : Optional.of(stageName(node.task().reconfiguration()));
+            : Optional.of(stageName(node.task.reconfiguration));
     return new NodeView(
         ctx.announced(node.address),
         node == master.node(),
         node.info().runId(),
         node.link.view(),
-        node.health().downSince(),
-        node.task().beingPromoted(),
-        node.health().scriptKillSent(),
-        node.health().restartedAt() != EngineTime.NEVER,
+        node.health.downSince,
+        node.task.beingPromoted,
+        node.health.scriptKillSent,
+        node.health.restartedAt != EngineTime.NEVER,
         stage,
         node.info().receivedAt(),
         node.infoText(),
-        node.role().reported(),
-        node.role().since(),
+        node.role.reported,
+        node.role.since,
         node.info().linkDownMillis(),
         node.info().replicationUp(),
         node.info().replicatesFrom().map(ctx::announced),
@@ -147,7 +147,7 @@ final class SupervisorViewBuilder {
         node.info().isLoading(),
         node.info().isInCluster(),
         node.info().keys(),
-        node.role().hasReplicated());
+        node.role.hasReplicated);
   }
 
   private static String stageName(Reconfiguration stage) {

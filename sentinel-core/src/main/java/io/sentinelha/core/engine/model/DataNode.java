@@ -4,40 +4,31 @@ import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LeftAlone;
-import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A master or a replica as this supervisor knows it. The state is held in immutable records, which
- * only this package replaces.
- */
+/** A master or a replica as this supervisor knows it. */
 public final class DataNode {
-
-  /** When the node's min-replicas settings were last read and last corrected. */
-  public record GuardPoll(long readAt, long fixedAt, boolean inFlight) {}
-
-  /** INFO requests: when the last one was sent, and how many are unanswered. */
-  private record InfoPoll(long sentAt, int pending) {}
-
-  /** The CLIENT PAUSE of a stale master: when it expires, and since when it is confirmed. */
-  private record WritePause(long until, long confirmedAt) {}
-
-  private static final long REFUSED_HELLO_MILLIS = 500;
 
   /** A replica's INFO is used for three periods, and compared with a sample before it. */
   private static final long LOGGED_INFO_PERIODS = 4;
 
+  private final EngineContext ctx;
   final GroupHandle group;
   public final Endpoint address;
   public final MonitorLink link;
+  public final ObservedRole role;
+  public final NodeHealth health = new NodeHealth();
+  public final NodeTask task = new NodeTask();
+  public final GuardPoll guardPoll = new GuardPoll();
+  public final StaleMasterPause pause = new StaleMasterPause();
   public final HelloSchedule hello = new HelloSchedule();
 
   /** The offset that a restarted replica must reach. */
@@ -75,19 +66,16 @@ public final class DataNode {
   public long drainedAt = EngineTime.NEVER;
 
   private Optional<LeftAlone> leftAlone = Optional.empty();
-  private NodeHealth health = NodeHealth.UNKNOWN;
-  private ObservedRole role;
-  private NodeTask task = NodeTask.NONE;
-  private InfoPoll infoPoll = new InfoPoll(EngineTime.NEVER, 0);
-  private GuardPoll guardPoll = new GuardPoll(EngineTime.NEVER, EngineTime.NEVER, false);
-  private WritePause writePause = new WritePause(EngineTime.NEVER, EngineTime.NEVER);
+  private long infoSentAt = EngineTime.NEVER;
+  private int pendingInfos;
 
-  DataNode(GroupHandle group, Endpoint address, Role assumed, LinkId link, long now) {
+  DataNode(EngineContext ctx, GroupHandle group, Endpoint address, Role assumed) {
+    this.ctx = ctx;
     this.group = group;
     this.address = address;
-    this.link = new MonitorLink(link, Audience.DATA_NODE, now);
+    this.link = new MonitorLink(ctx, Audience.DATA_NODE);
     this.hasBeenMaster = assumed == Role.PRIMARY;
-    this.role = new ObservedRole(assumed, now, false, now, false, false);
+    this.role = new ObservedRole(assumed, ctx.now);
   }
 
   public LastInfo info() {
@@ -157,8 +145,10 @@ public final class DataNode {
   }
 
   /** Logs the offset in the master's last INFO, dated by the request: the reply may be late. */
-  public void logOffset(long infoPeriod, PrimarySettings settings) {
-    long keptMillis = settings.priorityMaxLagMillis() + LOGGED_INFO_PERIODS * infoPeriod;
+  public void logOffset() {
+    long keptMillis =
+        group.settings.priorityMaxLagMillis()
+            + LOGGED_INFO_PERIODS * ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     if (infoRequestedAt() != EngineTime.NEVER) {
       info.history().ifPresent(own -> offsets = offsets.with(own, infoRequestedAt(), keptMillis));
     }
@@ -168,24 +158,8 @@ public final class DataNode {
     return writes;
   }
 
-  public NodeHealth health() {
-    return health;
-  }
-
-  public ObservedRole role() {
-    return role;
-  }
-
-  public NodeTask task() {
-    return task;
-  }
-
-  public GuardPoll guardPoll() {
-    return guardPoll;
-  }
-
   public boolean isDown() {
-    return health.downSince() != EngineTime.NEVER;
+    return health.downSince != EngineTime.NEVER;
   }
 
   public boolean isReachable() {
@@ -204,87 +178,55 @@ public final class DataNode {
     return link.isOpen() ? info.runId() : "";
   }
 
-  public void wentDown(long now) {
-    health = health.down(now);
-  }
-
-  public void cameUp(long now) {
-    health = health.up(now);
-  }
-
-  /** Starts the timer of master-reboot-down-after-period; {@link EngineTime#NEVER} stops it. */
-  public void restartedAt(long moment) {
-    health = health.withRestartedAt(moment);
-  }
-
-  public void scriptKillSent() {
-    health = health.withScriptKillSent();
-  }
-
   /** Whether the node was not down at any time in the last {@code period}. */
-  public boolean noDownFor(long now, long period) {
-    return EngineTime.passed(now, health.lastDownAt(), period);
+  public boolean noDownFor(long period) {
+    return EngineTime.passed(ctx.now, health.lastDownAt, period);
   }
 
   /** Whether the last INFO arrived at most {@code age} ago. */
-  public boolean hasInfoSince(long now, long age) {
-    return info.receivedAt() != EngineTime.NEVER && now - info.receivedAt() <= age;
+  public boolean hasInfoSince(long age) {
+    return info.receivedAt() != EngineTime.NEVER && ctx.now - info.receivedAt() <= age;
+  }
+
+  /** Sends a request, under the group's names for the commands. */
+  public void send(LinkRequest request) {
+    link.send(request, group.settings.renamedCommands());
   }
 
   /** Asks for INFO when the last request is older than the period. */
-  public void pollInfo(EngineContext ctx, long period, PrimarySettings settings) {
+  public void pollInfo(long period) {
     if (isInfoPending() || !link.canSend(1)) {
       return;
     }
-    if (infoPoll.sentAt == EngineTime.NEVER || ctx.isDue(infoPoll.sentAt + period)) {
-      requestInfo(ctx, settings);
+    if (infoSentAt == EngineTime.NEVER || ctx.isDue(infoSentAt + period)) {
+      requestInfo();
     }
   }
 
   /** Sends INFO now, even if an earlier request is unanswered. */
-  public void requestInfo(EngineContext ctx, PrimarySettings settings) {
-    infoPoll = new InfoPoll(ctx.now, infoPoll.pending + 1);
-    link.send(ctx, new LinkRequest.Info(), settings.renamedCommands());
+  public void requestInfo() {
+    infoSentAt = ctx.now;
+    pendingInfos++;
+    send(new LinkRequest.Info());
   }
 
   /** When the last INFO was requested; {@link EngineTime#NEVER} if a newer one is wanted. */
   public long infoRequestedAt() {
-    return isInfoPending() ? EngineTime.NEVER : infoPoll.sentAt;
+    return isInfoPending() ? EngineTime.NEVER : infoSentAt;
   }
 
   /** Makes the next INFO request due at once. */
   public void scheduleInfo() {
-    infoPoll = new InfoPoll(EngineTime.NEVER, infoPoll.pending);
+    infoSentAt = EngineTime.NEVER;
   }
 
   public void infoAnswered() {
-    infoPoll = new InfoPoll(infoPoll.sentAt, Math.max(0, infoPoll.pending - 1));
+    pendingInfos = Math.max(0, pendingInfos - 1);
   }
 
   /** Whether the last INFO may be older than the last command sent to the node. */
   public boolean isInfoPending() {
-    return infoPoll.pending > 0;
-  }
-
-  public void guardRequested(long now) {
-    guardPoll = new GuardPoll(now, guardPoll.fixedAt, true);
-  }
-
-  public void guardAnswered() {
-    guardPoll = new GuardPoll(guardPoll.readAt, guardPoll.fixedAt, false);
-  }
-
-  /** The settings were corrected, so they are read again at once. */
-  public void guardFixed(long now) {
-    guardPoll = new GuardPoll(EngineTime.NEVER, now, guardPoll.inFlight);
-  }
-
-  /**
-   * Until when writes are paused because the node is a stale master; may be {@link
-   * EngineTime#NEVER}.
-   */
-  public long pausedUntil() {
-    return writePause.until;
+    return pendingInfos > 0;
   }
 
   /** Whether it was sent the pause of a planned failover. */
@@ -292,30 +234,11 @@ public final class DataNode {
     return drainedAt != EngineTime.NEVER;
   }
 
-  public void pauseUntil(long moment) {
-    writePause = new WritePause(moment, writePause.confirmedAt);
-  }
-
-  /** The node replied to CLIENT PAUSE. */
-  public void writesPaused(Optional<String> error, long now) {
-    if (error.isPresent() || writePause.until <= now) {
-      writePause = new WritePause(writePause.until, EngineTime.NEVER);
-    } else if (writePause.confirmedAt == EngineTime.NEVER) {
-      writePause = new WritePause(writePause.until, now);
-    }
-  }
-
   /** Whether the node was paused as a stale master when it produced its last INFO. */
   public boolean wasPausedAtLastInfo() {
-    return writePause.confirmedAt != EngineTime.NEVER
-        && writePause.until > info.receivedAt()
-        && infoRequestedAt() >= writePause.confirmedAt;
-  }
-
-  /** Returns when the next hello is due. */
-  public long helloAnswered(EngineContext ctx, boolean accepted, long period) {
-    // A node that refuses is retried soon: it may be loading, or its ACL may be fixed any moment.
-    return hello.answered(ctx, accepted ? period : Math.min(period, REFUSED_HELLO_MILLIS));
+    return pause.confirmedAt != EngineTime.NEVER
+        && pause.until > info.receivedAt()
+        && infoRequestedAt() >= pause.confirmedAt;
   }
 
   void apply(LastInfo updated, NodeInfo reply) {
@@ -324,16 +247,13 @@ public final class DataNode {
     infoText = reply.text();
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
-      task = task.withPromotion(task.beingPromoted(), false);
+      task.refusedPromotion = false;
       affiliation = before.runId().isEmpty() ? affiliation : affiliation.afterRestart();
     }
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
-      followsSince(info.receivedAt());
+      role.followsSince = info.receivedAt();
     }
-    if (followsMaster()) {
-      role =
-          role.withHistory(role.wasMaster(), role.hasReplicated() || reply.linkUp().orElse(false));
-    }
+    role.hasReplicated |= followsMaster() && reply.linkUp().orElse(false);
     if (followsMaster() && reply.role().equals(Optional.of(Role.REPLICA))) {
       awaitsRepointing = false;
     }
@@ -343,10 +263,10 @@ public final class DataNode {
   boolean hasLeftMaster() {
     return !isMaster()
         && !awaitsRepointing
-        && !task.beingPromoted()
-        && task.reconfiguration() == NodeTask.Reconfiguration.NONE
+        && !task.beingPromoted
+        && task.reconfiguration == NodeTask.Reconfiguration.NONE
         && info.receivedAt() != EngineTime.NEVER
-        && (role.reported() == Role.PRIMARY || !followsMaster());
+        && (role.reported == Role.PRIMARY || !followsMaster());
   }
 
   public boolean awaitsRepointing() {
@@ -367,7 +287,7 @@ public final class DataNode {
 
   /** Whether the node reports the replica role and names the group's master. */
   public boolean isReplicaOfMaster() {
-    return role.reported() == Role.REPLICA && followsMaster();
+    return role.reported == Role.REPLICA && followsMaster();
   }
 
   public boolean followsMaster() {
@@ -381,63 +301,40 @@ public final class DataNode {
 
   /** The node reports a different role; {@code returned} if in its first reply after an outage. */
   public void changedRole(Role reported, boolean returned, long now) {
-    role = role.changed(reported, returned, now);
+    role.reported = reported;
+    role.since = now;
+    role.returnedInRole = returned;
     if (!isMaster()) {
-      followsSince(now);
+      role.followsSince = now;
     }
-  }
-
-  /** The group's master has reported the master role. */
-  public void confirmedAsMaster() {
-    role = role.withHistory(true, role.hasReplicated());
   }
 
   /** Assumes a role until the node reports one. */
   void assume(Role assumed, long now) {
-    role = role.assumed(assumed, now);
+    role.assume(assumed, now);
     hasBeenMaster |= assumed == Role.PRIMARY;
   }
 
-  void followsSince(long now) {
-    role = role.withFollowsSince(now);
-  }
-
-  public void reconfigure(NodeTask.Reconfiguration stage, long now) {
-    task = task.withReconfiguration(stage, now);
-  }
-
   public void beingPromoted(boolean isChosen) {
-    task = task.withPromotion(isChosen, task.refusedPromotion());
+    task.beingPromoted = isChosen;
     hasBeenMaster |= isChosen;
-  }
-
-  /** A request of the lossless protocol was sent. */
-  public void asked(long now) {
-    task = task.withAskedAt(now);
-  }
-
-  public void refusedPromotion() {
-    task = task.withPromotion(task.beingPromoted(), true);
-  }
-
-  public void pointedAt(Optional<Endpoint> master) {
-    task = task.withPointedAt(master);
   }
 
   /** Requests on the previous connection will not be answered. */
   public void connectionRenewed() {
-    infoPoll = new InfoPoll(EngineTime.NEVER, 0);
-    guardPoll = new GuardPoll(EngineTime.NEVER, guardPoll.fixedAt, false);
-    pointedAt(Optional.empty());
+    scheduleInfo();
+    pendingInfos = 0;
+    guardPoll.readAt = EngineTime.NEVER;
+    guardPoll.inFlight = false;
+    task.replicaOfTarget = Optional.empty();
     hello.connectionRenewed();
   }
 
   /** Drops the state that referred to the previous master. */
   void clearTasks(long now) {
     info = info.afterSwitch();
-    health = health.afterSwitch(now);
-
-    task = NodeTask.NONE.withPointedAt(task.replicaOfTarget());
+    health.masterMoved(now);
+    task.masterMoved();
     leftAlone = Optional.empty();
     roleRetry.reset();
     restartTracker.reset();

@@ -114,7 +114,7 @@ public final class MasterRegistry {
     if (peer.references() == 0) {
       peers.remove(peer.runId, peer);
       peerByLink.remove(peer.link.id);
-      peer.link.closeAll(ctx);
+      peer.link.closeAll();
       ctx.timers.cancel(peer);
     }
   }

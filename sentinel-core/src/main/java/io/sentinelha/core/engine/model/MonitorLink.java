@@ -39,6 +39,7 @@ public final class MonitorLink {
    */
   private static final long LOGIN_RETRY_MILLIS = 1_000;
 
+  private final EngineContext ctx;
   final LinkId id;
   final Audience audience;
   private final ConnectionState command = new ConnectionState(ChannelKind.COMMAND);
@@ -74,17 +75,18 @@ public final class MonitorLink {
   private long refusedSince = EngineTime.NEVER;
   private long lastRefusal = EngineTime.NEVER;
 
-  MonitorLink(LinkId id, Audience audience, long now) {
-    this.id = id;
+  MonitorLink(EngineContext ctx, Audience audience) {
+    this.ctx = ctx;
+    this.id = ctx.newLink();
     this.audience = audience;
     this.pubsub =
         audience == Audience.DATA_NODE
             ? Optional.of(new ConnectionState(ChannelKind.PUBSUB))
             : Optional.empty();
-    this.lostAt = now;
-    this.unansweredSince = now;
-    this.lastValidReply = now;
-    this.lastReply = now;
+    this.lostAt = ctx.now;
+    this.unansweredSince = ctx.now;
+    this.lastValidReply = ctx.now;
+    this.lastReply = ctx.now;
   }
 
   /** The remote end's address, credentials and timings, including its expected hello interval. */
@@ -98,35 +100,30 @@ public final class MonitorLink {
       long helloMillis) {}
 
   /** Opens closed connections and replaces stuck ones. */
-  public void maintain(EngineContext ctx, Target target) {
+  public void maintain(Target target) {
     if (!target.address.isReachable()) {
       return;
     }
-    closeIfStuck(ctx, target);
-    closeIfAuthRejected(ctx);
+    closeIfStuck(target);
+    closeIfAuthRejected();
     if (isRefused() && refusedMillis() < target.refusedDownAfterMillis) {
       command.retryBy(refusedSince + target.refusedDownAfterMillis); // That attempt decides.
     }
-    open(ctx, command, target);
+    open(command, target);
     pubsub.ifPresent(
         channel -> {
           long silence = HELLOS_MISSED * target.helloMillis;
-          if (channel.isStale(ctx, minimumAge(ctx), silence)) {
-            close(ctx, channel);
+          if (channel.isStale(ctx, minimumAge(), silence)) {
+            close(channel);
           }
           // If the command connection fails, this one would fail too.
           if (command.isOpen()) {
-            open(ctx, channel, target);
+            open(channel, target);
           }
         });
   }
 
-  private static void closeNow(EngineContext ctx, LinkId id, ConnectionState channel) {
-    ctx.emit(new Effect.Close(id, channel.kind, channel.attempt()));
-    channel.closed(ctx.now);
-  }
-
-  private void open(EngineContext ctx, ConnectionState channel, Target target) {
+  private void open(ConnectionState channel, Target target) {
     if (!channel.shouldConnect(ctx)) {
       return;
     }
@@ -152,39 +149,40 @@ public final class MonitorLink {
   }
 
   /** If a ping is unanswered for half of down-after, the connection itself may be broken. */
-  private void closeIfStuck(EngineContext ctx, Target target) {
+  private void closeIfStuck(Target target) {
     if (!command.isOpen() || unansweredSince == EngineTime.NEVER) {
       return;
     }
     long half = target.downAfterMillis / 2;
     long lag = ctx.loopLag.lag(ctx.now);
     boolean stuck =
-        ctx.isDue(command.openedAt() + minimumAge(ctx))
+        ctx.isDue(command.openedAt() + minimumAge())
             && ctx.isDue(unansweredSince + half + lag)
             && ctx.isDue(lastReply + half + lag);
     if (stuck && renewAt == EngineTime.NEVER) {
       renewAt = ctx.throttle.nextRenewal(ctx.now);
     }
     if (stuck && ctx.isDue(renewAt)) {
-      close(ctx, command);
+      close(command);
       lostAt = ctx.now;
     }
   }
 
-  private void closeIfAuthRejected(EngineContext ctx) {
+  private void closeIfAuthRejected() {
     boolean lockedOut = command.isOpen() && authRejectedOn == command.attempt();
     if (lockedOut && ctx.isDue(command.openedAt() + LOGIN_RETRY_MILLIS)) {
-      close(ctx, command);
-      pubsub.ifPresent(channel -> close(ctx, channel)); // It is not authenticated either.
+      close(command);
+      pubsub.ifPresent(this::close); // It is not authenticated either.
     }
   }
 
-  private static long minimumAge(EngineContext ctx) {
+  private long minimumAge() {
     return ctx.tuning.of(TunablePeriod.MIN_LINK_RECONNECT_PERIOD);
   }
 
-  private void close(EngineContext ctx, ConnectionState channel) {
-    closeNow(ctx, id, channel);
+  private void close(ConnectionState channel) {
+    ctx.emit(new Effect.Close(id, channel.kind, channel.attempt()));
+    channel.closed(ctx.now);
     if (channel == command) {
       pending = 0;
     }
@@ -194,11 +192,10 @@ public final class MonitorLink {
    * Closes both connections, because the node is removed or its credentials or commands changed. A
    * rejected login is remembered until the next valid reply: it shows that the node is running.
    */
-  public void closeAll(EngineContext ctx) {
+  public void closeAll() {
     lostAt = ctx.now + RENEWAL_MILLIS;
-    closeNow(ctx, id, command);
-    pubsub.ifPresent(channel -> closeNow(ctx, id, channel));
-    pending = 0;
+    close(command);
+    pubsub.ifPresent(this::close);
   }
 
   /** Whether an event with this attempt number concerns the current connection. */
@@ -210,7 +207,7 @@ public final class MonitorLink {
     return kind == ChannelKind.COMMAND ? Optional.of(command) : pubsub;
   }
 
-  public void opened(EngineContext ctx, ChannelKind kind, String host) {
+  public void opened(ChannelKind kind, String host) {
     channel(kind).ifPresent(c -> c.opened(ctx.now));
     if (kind == ChannelKind.COMMAND) {
       renewAt = EngineTime.NEVER;
@@ -222,7 +219,7 @@ public final class MonitorLink {
     }
   }
 
-  public void closed(EngineContext ctx, ChannelKind kind, Event.Cause cause) {
+  public void closed(ChannelKind kind, Event.Cause cause) {
     if (kind == ChannelKind.COMMAND) {
       if (cause != Event.Cause.UNRESOLVED) {
         tried(ctx.now);
@@ -268,13 +265,13 @@ public final class MonitorLink {
     return pending > MAX_PENDING / 2;
   }
 
-  public void send(EngineContext ctx, LinkRequest request, Map<String, String> renamedCommands) {
+  public void send(LinkRequest request, Map<String, String> renamedCommands) {
     pending++;
     ctx.emit(new Effect.Send(id, command.attempt(), request, renamedCommands));
   }
 
   /** Sends a ping if one is due, even if the last one is unanswered. */
-  public void ping(EngineContext ctx, long period, int references) {
+  public void ping(long period, int references) {
     if (!canSend(references)) {
       return;
     }
@@ -284,19 +281,19 @@ public final class MonitorLink {
       if (unansweredSince == EngineTime.NEVER) {
         unansweredSince = ctx.now;
       }
-      send(ctx, new LinkRequest.Ping(), Map.of());
+      send(new LinkRequest.Ping(), Map.of());
       ctx.wakeAt(PollIntervals.nextPing(ctx, ctx.now, period));
     }
   }
 
   /** Whether a ping is due, not counting the first one of a connection. */
-  public boolean isNextPingDue(EngineContext ctx, long period) {
+  public boolean isNextPingDue(long period) {
     return lastPingSent != EngineTime.NEVER
         && ctx.now >= PollIntervals.nextPing(ctx, lastPingSent, period);
   }
 
   /** Counts the request that is about to be sent as a ping. */
-  public void countAsPing(EngineContext ctx) {
+  public void countAsPing() {
     if (lastPingSent != EngineTime.NEVER) {
       lastPingSent = ctx.now;
       unansweredSince = unansweredSince == EngineTime.NEVER ? ctx.now : unansweredSince;
@@ -308,7 +305,7 @@ public final class MonitorLink {
    * learn the cause. The same holds while the server rejects pings, since it may still accept
    * hellos.
    */
-  public void pingSubstituteAnswered(EngineContext ctx, boolean accepted) {
+  public void pingSubstituteAnswered(boolean accepted) {
     if (accepted && lastReply <= lastValidReply) {
       pingAnswered(ctx.now, Event.PingReply.PONG);
     } else {

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.IgnoredHello;
-import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
@@ -159,11 +158,6 @@ public final class MonitoredMaster extends Schedulable {
    */
   public boolean isDetached(DataNode replica) {
     return pause.isActive(ctx.now) && replica.hasLeftMaster();
-  }
-
-  /** Sends a request to a data node, under the group's names for the commands. */
-  public void send(DataNode node, LinkRequest request) {
-    node.link.send(ctx, request, group.settings.renamedCommands());
   }
 
   /** The state of a peer for this master; empty if its id now belongs to another address. */
@@ -386,7 +380,7 @@ public final class MonitoredMaster extends Schedulable {
   public void moveTo(Endpoint to, PeerSupervisor by) {
     moveTo(to);
     lastLeader = Optional.of(by.runId);
-    replicas().forEach(r -> r.followsSince(ctx.now));
+    replicas().forEach(r -> r.role.followsSince = ctx.now);
   }
 
   /** Whether even a forced failover needs a majority. */

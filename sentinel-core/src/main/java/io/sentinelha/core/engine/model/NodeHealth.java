@@ -5,38 +5,37 @@ import io.sentinelha.core.engine.context.EngineTime;
 /**
  * This supervisor's failure detection state for one node. Each time may be {@link
  * EngineTime#NEVER}.
- *
- * @param downSince since when the node is subjectively down
- * @param restartedAt when a restart was detected, until the node replies to a PING
  */
-public record NodeHealth(
-    long downSince, long lastDownAt, long upSince, long restartedAt, boolean scriptKillSent) {
+public final class NodeHealth {
+  /** Since when the node is subjectively down. */
+  public long downSince = EngineTime.NEVER;
 
-  static final NodeHealth UNKNOWN =
-      new NodeHealth(EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER, false);
+  public long lastDownAt = EngineTime.NEVER;
+  public long upSince = EngineTime.NEVER;
+  public boolean scriptKillSent;
 
-  NodeHealth down(long now) {
-    return new NodeHealth(now, now, upSince, restartedAt, scriptKillSent);
+  /** Starts the timer of master-reboot-down-after-period, until the node replies to a PING. */
+  public long restartedAt = EngineTime.NEVER;
+
+  public void wentDown(long now) {
+    downSince = now;
+    lastDownAt = now;
   }
 
-  NodeHealth up(long now) {
-    return new NodeHealth(EngineTime.NEVER, lastDownAt, now, restartedAt, false);
-  }
-
-  NodeHealth withRestartedAt(long at) {
-    return new NodeHealth(downSince, lastDownAt, upSince, at, scriptKillSent);
-  }
-
-  NodeHealth withScriptKillSent() {
-    return new NodeHealth(downSince, lastDownAt, upSince, restartedAt, true);
+  public void cameUp(long now) {
+    downSince = EngineTime.NEVER;
+    upSince = now;
+    scriptKillSent = false;
   }
 
   /**
    * Restarts failure detection, but remembers an ongoing outage. Some failures count only for a
    * master, so the switch ends them, and the node must then be fenced like any that returns.
    */
-  NodeHealth afterSwitch(long now) {
-    long outage = downSince == EngineTime.NEVER ? EngineTime.NEVER : now;
-    return new NodeHealth(EngineTime.NEVER, outage, upSince, EngineTime.NEVER, false);
+  void masterMoved(long now) {
+    lastDownAt = downSince == EngineTime.NEVER ? EngineTime.NEVER : now;
+    downSince = EngineTime.NEVER;
+    restartedAt = EngineTime.NEVER;
+    scriptKillSent = false;
   }
 }

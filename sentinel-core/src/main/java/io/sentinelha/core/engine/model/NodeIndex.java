@@ -30,7 +30,7 @@ public final class NodeIndex {
    */
   boolean belongsToOtherGroup(DataNode node) {
     Optional<Endpoint> leader =
-        node.role().reported() == Role.PRIMARY
+        node.role.reported == Role.PRIMARY
             ? Optional.of(node.address)
             : node.info().replicatesFrom();
     return byLink.values().stream()

@@ -4,27 +4,8 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
 
-/**
- * The role change that this supervisor is making on a node.
- *
- * @param since when {@code reconfiguration} last changed
- * @param refusedPromotion the node rejected a promotion since its start and the last switch
- * @param replicaOfTarget the target of the last REPLICAOF, while it may be retried without a
- *     transaction
- * @param requestedAt when the last request of the lossless protocol was sent
- */
-public record NodeTask(
-    Reconfiguration reconfiguration,
-    long since,
-    boolean beingPromoted,
-    boolean refusedPromotion,
-    Optional<Endpoint> replicaOfTarget,
-    long requestedAt) {
-
-  static final NodeTask NONE =
-      new NodeTask(
-          Reconfiguration.NONE, EngineTime.NEVER, false, false, Optional.empty(), EngineTime.NEVER);
-
+/** The role change that this supervisor is making on a node. */
+public final class NodeTask {
   /** A replica's progress toward a new master. */
   public enum Reconfiguration {
     NONE,
@@ -40,21 +21,23 @@ public record NodeTask(
     }
   }
 
-  NodeTask withReconfiguration(Reconfiguration stage, long now) {
-    return new NodeTask(stage, now, beingPromoted, refusedPromotion, replicaOfTarget, requestedAt);
-  }
+  public Reconfiguration reconfiguration = Reconfiguration.NONE;
+  public long reconfigurationSentAt = EngineTime.NEVER;
+  public boolean beingPromoted;
 
-  NodeTask withPromotion(boolean isChosen, boolean refused) {
-    return new NodeTask(reconfiguration, since, isChosen, refused, replicaOfTarget, requestedAt);
-  }
+  /** The node rejected a promotion since its start and the last switch. */
+  public boolean refusedPromotion;
 
-  NodeTask withPointedAt(Optional<Endpoint> master) {
-    return new NodeTask(
-        reconfiguration, since, beingPromoted, refusedPromotion, master, requestedAt);
-  }
+  /** The target of the last REPLICAOF, while it may be retried without a transaction. */
+  public Optional<Endpoint> replicaOfTarget = Optional.empty();
 
-  NodeTask withAskedAt(long now) {
-    return new NodeTask(
-        reconfiguration, since, beingPromoted, refusedPromotion, replicaOfTarget, now);
+  /** When the last request of the lossless protocol was sent. */
+  public long requestedAt = EngineTime.NEVER;
+
+  void masterMoved() {
+    reconfiguration = Reconfiguration.NONE;
+    beingPromoted = false;
+    refusedPromotion = false;
+    requestedAt = EngineTime.NEVER;
   }
 }

@@ -2,36 +2,33 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Role;
 
-/**
- * The role that a node reports, or is assumed to have until it reports one.
- *
- * @param returnedInRole the node had this role in its first reply after being down
- * @param followsSince when the node's role or its master last changed
- * @param wasMaster the node has reported the master role since it became the group's master
- * @param hasReplicated the node was ever seen connected to the group's master, even before a
- *     restart
- */
-public record ObservedRole(
-    Role reported,
-    long since,
-    boolean returnedInRole,
-    long followsSince,
-    boolean wasMaster,
-    boolean hasReplicated) {
+/** The role that a node reports, or is assumed to have until it reports one. */
+public final class ObservedRole {
+  public Role reported;
+  public long since;
 
-  ObservedRole assumed(Role role, long now) {
-    return new ObservedRole(role, now, false, now, false, hasReplicated);
+  /** When the node's role or its master last changed. */
+  public long followsSince;
+
+  /** The node had this role in its first reply after being down. */
+  public boolean returnedInRole;
+
+  /** The node has reported the master role since it became the group's master. */
+  public boolean wasMaster;
+
+  /** The node was ever seen connected to the group's master, even before a restart. */
+  public boolean hasReplicated;
+
+  ObservedRole(Role assumed, long now) {
+    reported = assumed;
+    assume(assumed, now);
   }
 
-  ObservedRole changed(Role role, boolean returned, long now) {
-    return new ObservedRole(role, now, returned, followsSince, wasMaster, hasReplicated);
-  }
-
-  ObservedRole withFollowsSince(long now) {
-    return new ObservedRole(reported, since, returnedInRole, now, wasMaster, hasReplicated);
-  }
-
-  ObservedRole withHistory(boolean led, boolean followed) {
-    return new ObservedRole(reported, since, returnedInRole, followsSince, led, followed);
+  void assume(Role assumed, long now) {
+    reported = assumed;
+    since = now;
+    followsSince = now;
+    returnedInRole = false;
+    wasMaster = false;
   }
 }

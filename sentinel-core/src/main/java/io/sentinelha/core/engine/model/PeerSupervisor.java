@@ -44,7 +44,7 @@ public final class PeerSupervisor extends Schedulable {
     this.ctx = ctx;
     this.runId = runId;
     this.address = address;
-    this.link = new MonitorLink(ctx.newLink(), Audience.PEER, ctx.now);
+    this.link = new MonitorLink(ctx, Audience.PEER);
   }
 
   /** How many masters share the link. */
@@ -63,7 +63,7 @@ public final class PeerSupervisor extends Schedulable {
     if ((!infoRequested || isRefreshDue) && link.canSend(references())) {
       infoRequested = true;
       infoRequestedAt = ctx.now;
-      link.send(ctx, new LinkRequest.Info(), Map.of());
+      link.send(new LinkRequest.Info(), Map.of());
     }
   }
 }

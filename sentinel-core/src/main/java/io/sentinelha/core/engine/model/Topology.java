@@ -30,13 +30,13 @@ public final class Topology {
   }
 
   private DataNode create(Endpoint address, Role assumed) {
-    DataNode node = new DataNode(group, address, assumed, ctx.newLink(), ctx.now);
+    DataNode node = new DataNode(ctx, group, address, assumed);
     index.add(node);
     return node;
   }
 
   private void drop(DataNode gone) {
-    gone.link.closeAll(ctx);
+    gone.link.closeAll();
     index.remove(gone);
   }
 
@@ -145,7 +145,7 @@ public final class Topology {
     }
     // A master that is down must not count as up just because its INFO is newer than the replica's.
     long infoAt = master.info().receivedAt();
-    long since = master.isDown() ? Math.min(infoAt, master.health().downSince()) : infoAt;
+    long since = master.isDown() ? Math.min(infoAt, master.health.downSince) : infoAt;
     for (DataNode r : replicas.values()) {
       if (provesLoss(r)
           && r.isReachable()

@@ -46,7 +46,7 @@ public final class DownDetection {
     Optional<Cause> cause = whyDown(ctx, master, node);
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
-      node.wentDown(ctx.now);
+      node.health.wentDown(ctx.now);
       if (cause.get() == Cause.ISOLATED) { // Explains +sdown for a master that answers pings.
         master.events.publish(EventName.MASTER_ISOLATED);
       }
@@ -57,7 +57,7 @@ public final class DownDetection {
         onMasterDown(master);
       }
     } else if (!down && node.isDown()) {
-      node.cameUp(ctx.now);
+      node.health.cameUp(ctx.now);
       if (node == master.node()) {
         master.candidacy.masterIsUp();
         master.heldBackSince = EngineTime.NEVER;
@@ -137,15 +137,15 @@ public final class DownDetection {
    */
   private static boolean actsAsReplica(EngineContext ctx, MonitoredMaster master, long downAfter) {
     DataNode node = master.node();
-    if (node.role().reported() != Role.REPLICA) {
+    if (node.role.reported != Role.REPLICA) {
       return false;
     }
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     long wait =
-        node.role().wasMaster() && master.topology.importer().isEmpty()
+        node.role.wasMaster && master.topology.importer().isEmpty()
             ? Timings.WATCH_POLL
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
-    return ctx.isDue(node.role().since() + wait) && node.info().receivedAt() > node.role().since();
+    return ctx.isDue(node.role.since + wait) && node.info().receivedAt() > node.role.since;
   }
 
   /**
@@ -177,8 +177,8 @@ public final class DownDetection {
   private static boolean restartTakesTooLong(
       EngineContext ctx, DataNode node, PrimarySettings settings) {
     return settings.rebootDownAfterMillis() > 0
-        && node.health().restartedAt() != EngineTime.NEVER
-        && ctx.isDue(node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
+        && node.health.restartedAt != EngineTime.NEVER
+        && ctx.isDue(node.health.restartedAt + settings.rebootDownAfterMillis() + 1);
   }
 
   private static void check(EngineContext ctx, MonitoredMaster master, PeerState peerState) {

@@ -22,15 +22,16 @@ public final class GuardEnforcer {
 
   public static void run(EngineContext ctx, MonitoredMaster master) {
     for (DataNode node : master.settings().isLossless() ? master.nodes() : List.of(master.node())) {
-      long readAt = node.guardPoll().readAt();
+      long readAt = node.guardPoll.readAt;
       long period =
           node == master.node() ? Timings.WATCH_POLL : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
       if (applies(master, node)
-          && !node.guardPoll().inFlight()
+          && !node.guardPoll.inFlight
           && node.link.canSend(1)
           && (readAt == EngineTime.NEVER || ctx.isDue(readAt + period))) {
-        node.guardRequested(ctx.now);
-        master.send(node, new LinkRequest.ReadGuard());
+        node.guardPoll.readAt = ctx.now;
+        node.guardPoll.inFlight = true;
+        node.send(new LinkRequest.ReadGuard());
       }
     }
   }
@@ -40,7 +41,7 @@ public final class GuardEnforcer {
     return master.settings().enforcedGuard().isOn()
         && master.isIdle()
         && (node == master.node()
-            ? node.role().reported() == Role.PRIMARY
+            ? node.role.reported == Role.PRIMARY
             : master.settings().isLossless()
                 && node.info().report().isPresent()
                 && !master.topology.isAddressReassigned(node));
@@ -52,12 +53,13 @@ public final class GuardEnforcer {
     if (!applies(master, node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
       return;
     }
-    if (node.guardPoll().fixedAt() != EngineTime.NEVER
-        && ctx.now < node.guardPoll().fixedAt() + Timings.WATCH_POLL) {
+    if (node.guardPoll.fixedAt != EngineTime.NEVER
+        && ctx.now < node.guardPoll.fixedAt + Timings.WATCH_POLL) {
       return; // The last correction had no effect; retry at most once per period.
     }
-    master.send(node, new LinkRequest.SetGuard(wanted));
-    node.guardFixed(ctx.now);
+    node.send(new LinkRequest.SetGuard(wanted));
+    node.guardPoll.fixedAt = ctx.now;
+    node.guardPoll.readAt = EngineTime.NEVER; // Read them again at once.
     String change =
         " min-replicas-to-write "
             + found.minReplicas()

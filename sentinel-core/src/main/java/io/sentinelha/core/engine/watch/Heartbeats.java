@@ -38,7 +38,6 @@ public final class Heartbeats {
             .min()
             .orElse(Long.MAX_VALUE);
     peer.link.maintain(
-        ctx,
         new MonitorLink.Target(
             peer.address,
             ctx.identity.peerAuth(),
@@ -47,7 +46,7 @@ public final class Heartbeats {
             PollIntervals.reconnect(ctx, downAfter, 0),
             0,
             0)); // Peers have no subscription.
-    peer.link.ping(ctx, PollIntervals.ping(ctx, downAfter, nodes.count()), peer.references());
+    peer.link.ping(PollIntervals.ping(ctx, downAfter, nodes.count()), peer.references());
     peer.pollInfo();
   }
 
@@ -68,7 +67,6 @@ public final class Heartbeats {
       long pingPeriod = PollIntervals.ping(ctx, downAfter, count);
       long refused = node == master.node() ? settings.refusedDownAfterMillis() : 0;
       node.link.maintain(
-          ctx,
           new MonitorLink.Target(
               node.address,
               settings.auth(),
@@ -79,13 +77,12 @@ public final class Heartbeats {
               refused,
               PollIntervals.hello(ctx, nodes.count())));
       // INFO goes before PING, because a decision may be waiting for it.
-      node.pollInfo(ctx, infoPeriod(master, node), settings);
-      boolean blocksHellos =
-          node.isDrained() || node.pausedUntil() > ctx.now || node.blocksHellos();
+      node.pollInfo(infoPeriod(master, node));
+      boolean blocksHellos = node.isDrained() || node.pause.until > ctx.now || node.blocksHellos();
       if (!isQuiet && !blocksHellos) {
         hello.ifPresent(h -> sendHello(master, node, h, pingPeriod));
       }
-      node.link.ping(ctx, pingPeriod, 1);
+      node.link.ping(pingPeriod, 1);
     }
   }
 
@@ -96,14 +93,14 @@ public final class Heartbeats {
       return;
     }
     boolean instead =
-        node.hello.dueAt() <= ctx.now + pingPeriod && node.link.isNextPingDue(ctx, pingPeriod);
+        node.hello.dueAt() <= ctx.now + pingPeriod && node.link.isNextPingDue(pingPeriod);
     if (instead || ctx.isDue(node.hello.dueAt())) {
       if (PollIntervals.hello(ctx, nodes.count())
           > pingPeriod) { // Otherwise no ping would ever be sent.
-        node.link.countAsPing(ctx);
+        node.link.countAsPing();
       }
       node.hello.sent();
-      master.send(node, hello.to(node.link));
+      node.send(hello.to(node.link));
     }
   }
 
@@ -112,7 +109,7 @@ public final class Heartbeats {
     boolean possible = peerState.hello.isIdle() && peer.link.canSend(peer.references());
     if (possible && ctx.isDue(peerState.hello.dueAt())) {
       peerState.hello.sent();
-      peer.link.send(ctx, hello.to(peer.link), master.settings().renamedCommands());
+      peer.link.send(hello.to(peer.link), master.settings().renamedCommands());
     }
   }
 
@@ -134,11 +131,11 @@ public final class Heartbeats {
       }
       boolean urgent =
           master.settings().enforcedGuard().isOn()
-              || node.role().reported() == Role.REPLICA
+              || node.role.reported == Role.REPLICA
               || node.info().isLoading();
       return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
     }
-    if (node.task().reconfiguration().isUnderWay() || node.pausedUntil() > ctx.now) {
+    if (node.task.reconfiguration.isUnderWay() || node.pause.until > ctx.now) {
       return Timings.DECISION_POLL;
     }
     if (master.failover() instanceof Failover.Selecting) {
@@ -151,7 +148,7 @@ public final class Heartbeats {
             || !node.recovery.isComplete()
             || LosslessMaintenance.isAwaited(master, node)
             || (node.info().receivedAt() != EngineTime.NEVER && !node.info().replicationUp())
-            || node.role().reported() == Role.PRIMARY;
+            || node.role.reported == Role.PRIMARY;
     return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
   }
 }

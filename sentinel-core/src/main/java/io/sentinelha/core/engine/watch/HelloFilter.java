@@ -98,7 +98,7 @@ final class HelloFilter {
   }
 
   private static boolean replicatesFrom(EngineContext ctx, DataNode node, Endpoint master) {
-    return node.role().reported() == Role.REPLICA
+    return node.role.reported == Role.REPLICA
         && node.info()
             .replicatesFrom()
             .map(ctx.names::resolve)

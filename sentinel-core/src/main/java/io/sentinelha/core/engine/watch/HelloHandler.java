@@ -98,7 +98,7 @@ public final class HelloHandler {
           hello.runId(), new IgnoredHello(hello, reasonToIgnore.get(), since, ctx.now, isLogged));
       // The nodes may replicate from that server by now.
       master.nodes().stream()
-          .filter(node -> earlier.isEmpty() || !node.hasInfoSince(ctx.now, Timings.WATCH_POLL))
+          .filter(node -> earlier.isEmpty() || !node.hasInfoSince(Timings.WATCH_POLL))
           .forEach(DataNode::scheduleInfo);
       master.scheduleEvaluation();
     }

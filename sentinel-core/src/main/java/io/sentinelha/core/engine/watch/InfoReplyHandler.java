@@ -42,7 +42,7 @@ public final class InfoReplyHandler {
     info.role().ifPresent(role -> updateRole(ctx, master, node, role));
     master.observer.infoReceived(node);
     if (node == master.node()) {
-      node.logOffset(ctx.tuning.of(TunablePeriod.INFO_PERIOD), master.settings());
+      node.logOffset();
       GuardEnforcer.infoReceived(ctx, master);
     }
     if (Fencing.isManaged(master)
@@ -53,7 +53,7 @@ public final class InfoReplyHandler {
       ReplicaPromotion.infoReceived(ctx, master, node);
     }
     if (node.blocksHellos() && !node.hello.isIdle()) {
-      node.link.closeAll(ctx); // The hello blocks all later commands, even FAILOVER ABORT.
+      node.link.closeAll(); // The hello blocks all later commands, even FAILOVER ABORT.
     }
     DuplicateNodes.removeByRunId(ctx, master, node);
   }
@@ -77,7 +77,8 @@ public final class InfoReplyHandler {
       return;
     }
     master.events.publish(EventName.REBOOT, node);
-    node.restartedAt(master.settings().rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER);
+    node.health.restartedAt =
+        master.settings().rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER;
     if (node != master.node()) {
       node.recovery.begin(ctx.now);
       master.node().scheduleInfo();
@@ -92,7 +93,7 @@ public final class InfoReplyHandler {
     long hellosEach = 1 + ran / ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
     return new LastReport(
         // An INFO from its time as a replica says nothing: it may have been promoted since.
-        node.role().wasMaster() ? node.data() : NodeData.UNKNOWN,
+        node.role.wasMaster ? node.data() : NodeData.UNKNOWN,
         at,
         at != EngineTime.NEVER && node.writes().changes() == 0,
         hellosEach * (1 + master.peerStates().size()) * RestartTracker.HELLO_BYTES);
@@ -145,16 +146,16 @@ public final class InfoReplyHandler {
   private static void updateRole(
       EngineContext ctx, MonitoredMaster master, DataNode node, Role role) {
     if (node == master.node() && role == Role.PRIMARY) {
-      node.confirmedAsMaster();
+      node.role.wasMaster = true;
     }
-    if (role == node.role().reported()) {
+    if (role == node.role.reported) {
       return;
     }
     // An INFO this soon after an outage shows the role in which the node came back.
     boolean returned =
         node.isDown()
-            || !node.noDownFor(ctx.now, Timings.ROLE_SEEN)
-            || !EngineTime.passed(ctx.now, node.health().upSince(), Timings.ROLE_SEEN);
+            || !node.noDownFor(Timings.ROLE_SEEN)
+            || !EngineTime.passed(ctx.now, node.health.upSince, Timings.ROLE_SEEN);
     node.changedRole(role, returned, ctx.now);
     Role assumed = node == master.node() ? Role.PRIMARY : Role.REPLICA;
     EventName event = role == assumed ? EventName.ROLE_CHANGE : EventName.UNEXPECTED_ROLE_CHANGE;

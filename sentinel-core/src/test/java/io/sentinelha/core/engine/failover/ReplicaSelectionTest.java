@@ -57,8 +57,9 @@ final class ReplicaSelectionTest {
   private MonitoredMaster master() {
     ctx.now = NOW;
 
-    MonitoredMaster added = directory.add(EngineFixture.state(1_000).primaries().get(0), FailoverRecorder::new);
-    added.node().wentDown(NOW - 2_000);
+    MonitoredMaster added =
+        directory.add(EngineFixture.state(1_000).primaries().get(0), FailoverRecorder::new);
+    added.node().health.wentDown(NOW - 2_000);
     return added;
   }
 
@@ -70,7 +71,7 @@ final class ReplicaSelectionTest {
     Endpoint address = new Endpoint("10.0.0." + (2 + master.replicas().size()), 6379);
     master.addReplica(address);
     DataNode node = master.replica(address).orElseThrow();
-    node.link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
+    node.link.opened(ChannelKind.COMMAND, "10.0.0.9");
     Replica replica = new Replica(node, "run-" + replicas.size());
     change.accept(replica);
     replica.report();
@@ -107,7 +108,7 @@ final class ReplicaSelectionTest {
       master.topology.applyInfo(node, info(), master.node(), infoAt);
       node.changedRole(reportedRole, false, NOW);
       if (downSince != EngineTime.NEVER) {
-        node.wentDown(downSince);
+        node.health.wentDown(downSince);
       }
     }
 
@@ -181,7 +182,7 @@ final class ReplicaSelectionTest {
     List<String> told = new ArrayList<>();
     assertThat(reason(r -> r.downSince = NOW - 1_500))
         .isEqualTo(text(told, "subjectively down") + ", for 1500 ms");
-    assertThat(reason(r -> r.node.link.closed(ctx, ChannelKind.COMMAND, Event.Cause.OTHER)))
+    assertThat(reason(r -> r.node.link.closed(ChannelKind.COMMAND, Event.Cause.OTHER)))
         .isEqualTo(text(told, "no connection to it") + ", last valid reply 0 ms ago");
     assertThat(reason(r -> r.node.link.pingAnswered(NOW - 5_001, Event.PingReply.PONG)))
         .isEqualTo(text(told, "no recent valid reply") + ": 5001 ms, 5000 allowed");
@@ -199,13 +200,14 @@ final class ReplicaSelectionTest {
     assertThat(
             reason(
                 r -> {
-                  r.node.wentDown(NOW - 10);
-                  r.node.cameUp(NOW);
+                  r.node.health.wentDown(NOW - 10);
+                  r.node.health.cameUp(NOW);
                 }))
         .isEqualTo(text(told, "no INFO since it was down"));
     directory.add(
         new DurableState.Primary(
-            "other", OTHER_MASTER, Epoch.ZERO, Epoch.ZERO, master.settings(), List.of(), List.of()), FailoverRecorder::new);
+            "other", OTHER_MASTER, Epoch.ZERO, Epoch.ZERO, master.settings(), List.of(), List.of()),
+        FailoverRecorder::new);
     assertThat(reason(r -> r.follows = Optional.of(OTHER_MASTER)))
         .isEqualTo(text(told, "its address now belongs to another server"));
     occasion = Occasion.PLANNED;
@@ -214,7 +216,7 @@ final class ReplicaSelectionTest {
     occasion = Occasion.OUTAGE;
     members = Set.of("another");
     assertThat(reason(r -> {})).isEqualTo(text(told, "not yet in the replica set"));
-    master.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
+    master.node().link.opened(ChannelKind.COMMAND, "10.0.0.9");
     assertThat(
             reason(
                 r ->
@@ -223,10 +225,13 @@ final class ReplicaSelectionTest {
         .isEqualTo(text(told, "its address leads to the master itself"));
     members = Set.of();
     Endpoint inZone = new Endpoint("10.0.0." + (3 + master.replicas().size()), 6379);
-    master.configure(master.settings().withZones(
-            ZoneSettings.DEFAULT
-                .with("zone-policy", "require")
-                .with("node-zones", EngineFixture.MASTER + "=a," + inZone + "=a")));
+    master.configure(
+        master
+            .settings()
+            .withZones(
+                ZoneSettings.DEFAULT
+                    .with("zone-policy", "require")
+                    .with("node-zones", EngineFixture.MASTER + "=a," + inZone + "=a")));
     assertThat(reason(r -> r.runId = "outside"))
         .isEqualTo(
             text(told, "zone-policy is require")

@@ -1,0 +1,10 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.context.EngineTime;
+
+/** When a node's min-replicas settings were last read and last corrected. */
+public final class GuardPoll {
+  public long readAt = EngineTime.NEVER;
+  public long fixedAt = EngineTime.NEVER;
+  public boolean inFlight;
+}
