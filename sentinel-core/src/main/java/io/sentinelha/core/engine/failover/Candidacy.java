@@ -16,30 +16,28 @@ import java.util.List;
 import java.util.Optional;
 
 /** Starts an election: chooses its epoch and votes for this supervisor, which is saved first. */
-final class Candidacy {
+record Candidacy(EngineContext ctx, MonitoredMaster master) {
 
-  private Candidacy() {}
-
-  static boolean isDue(EngineContext ctx, MonitoredMaster master, long delay) {
+  boolean isDue(long delay) {
     return master.candidacy.isDue(
         ctx,
-        leaderTimeout(master),
-        isLeaderDown(master),
-        delay + ElectionStagger.delayMillis(ctx, master));
+        leaderTimeout(),
+        isLeaderDown(),
+        delay + new ElectionStagger(ctx, master).delayMillis());
   }
 
   /** How long a leader may take for one stage. */
-  static long leaderTimeout(MonitoredMaster master) {
+  long leaderTimeout() {
     long timeout = master.settings().failoverTimeoutMillis();
     return Fencing.changesViews(master) ? master.candidacy.viewChangeMillis(timeout) : timeout;
   }
 
-  private static boolean isLeaderDown(MonitoredMaster master) {
+  private boolean isLeaderDown() {
     Optional<String> leader = master.candidacy.votedFor();
     return leader.flatMap(master::peerState).map(PeerState::isDown).orElse(false);
   }
 
-  static void start(EngineContext ctx, MonitoredMaster master, FailoverReason reason) {
+  void start(FailoverReason reason) {
     if (!(master.failover() instanceof Failover.Idle idle)) {
       throw new AssertionError("cannot start an election in " + master.failover());
     }
@@ -47,11 +45,11 @@ final class Candidacy {
     boolean isOrdered =
         reason instanceof FailoverReason.Forced || reason instanceof FailoverReason.Coordinated;
     boolean alone = isOrdered && !master.needsVotesWhenForced();
-    Epoch epoch = chooseEpoch(ctx, master, alone, effects);
+    Epoch epoch = chooseEpoch(alone, effects);
     effects.add(new Effect.Announce(master.events.notice(EventName.TRY_FAILOVER, "")));
     master.candidacy.started();
     master.replicas().forEach(DataNode::scheduleInfo);
-    Ballot ballot = voteForSelf(ctx, master, epoch, effects);
+    Ballot ballot = voteForSelf(epoch, effects);
     Electing stage =
         master.advance(
             idle.toElecting(
@@ -65,8 +63,7 @@ final class Candidacy {
    * hundreds of simultaneous elections would invalidate each other. A forced failover without votes
    * always takes a new epoch, since nothing else would keep a peer from using the same one.
    */
-  static Epoch chooseEpoch(
-      EngineContext ctx, MonitoredMaster master, boolean forced, List<Effect> effects) {
+  Epoch chooseEpoch(boolean forced, List<Effect> effects) {
     boolean unusedHere =
         ctx.currentEpoch.isAfter(master.votes.epoch())
             && ctx.currentEpoch.isAfter(master.configEpoch);
@@ -79,8 +76,7 @@ final class Candidacy {
     return ctx.currentEpoch;
   }
 
-  static Ballot voteForSelf(
-      EngineContext ctx, MonitoredMaster master, Epoch epoch, List<Effect> effects) {
+  Ballot voteForSelf(Epoch epoch, List<Effect> effects) {
     long version = master.vote(master.votes.request(ctx.myId, epoch, ctx.currentEpoch));
     effects.add(new Effect.Announce(master.events.vote(ctx.myId, epoch)));
     ctx.durability.whenSaved(version, effects);

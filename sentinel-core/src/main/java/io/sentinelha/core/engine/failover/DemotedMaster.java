@@ -9,11 +9,9 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** Checks whether a master that is running but reports the replica role may get its role back. */
-public final class DemotedMaster {
+public record DemotedMaster(EngineContext ctx, MonitoredMaster master) {
 
-  private DemotedMaster() {}
-
-  public static boolean runsAsReplica(EngineContext ctx, MonitoredMaster master) {
+  public boolean runsAsReplica() {
     DataNode node = master.node();
     return node.role.reported == Role.REPLICA
         && master.answers()
@@ -22,10 +20,10 @@ public final class DemotedMaster {
   }
 
   /** Whether promoting it again would neither end an import nor erase a replica's better data. */
-  static boolean canBeRestored(EngineContext ctx, MonitoredMaster master) {
+  boolean canBeRestored() {
     NodeData own = master.node().data();
-    return runsAsReplica(ctx, master)
-        && !replicatesFromOutside(master)
+    return runsAsReplica()
+        && !replicatesFromOutside()
         && master.replicas().stream()
             .noneMatch(
                 r ->
@@ -35,7 +33,7 @@ public final class DemotedMaster {
   }
 
   /** Whether it is connected to a server outside the group, as in an import. */
-  static boolean replicatesFromOutside(MonitoredMaster master) {
+  boolean replicatesFromOutside() {
     return master.topology.importer().filter(node -> node.info().replicationUp()).isPresent();
   }
 
@@ -43,7 +41,7 @@ public final class DemotedMaster {
    * Whether a node was made a replica of a node that is down, and so still has its data. Redis
    * Sentinel does that to a promoted replica if it has not yet learned of the promotion.
    */
-  static boolean replicatesFromDownNode(MonitoredMaster master, DataNode node) {
+  boolean replicatesFromDownNode(DataNode node) {
     return !node.info().replicationUp()
         && master.topology.upstream(node).filter(DataNode::isDown).isPresent();
   }

@@ -13,19 +13,17 @@ import io.sentinelha.core.engine.model.PeerState;
 import java.util.Optional;
 
 /** Sends SENTINEL IS-MASTER-DOWN-BY-ADDR to the peers, to collect down reports and votes. */
-public final class DownQueries {
+public record DownQueries(EngineContext ctx, MonitoredMaster master) {
 
-  private DownQueries() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     boolean isCandidate =
         master.failover() instanceof Electing electing && electing.asking() != EngineTime.NEVER;
     if (!master.isDown() && !isCandidate) {
       return;
     }
-    long period = period(ctx, master);
+    long period = period();
     for (PeerState peerState : master.peerStates()) {
-      LinkRequest.IsDown query = query(ctx, master, peerState);
+      LinkRequest.IsDown query = query(peerState);
       if (peerState.beginQuery(ctx, period, query)) {
         if (query.candidate().isPresent()) {
           master.observer.voteRequested(peerState.peer, query.epoch());
@@ -35,22 +33,21 @@ public final class DownQueries {
     }
   }
 
-  private static long period(EngineContext ctx, MonitoredMaster master) {
+  private long period() {
     long usual = ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     boolean undecided = !master.isObjectivelyDown() || master.failover() instanceof Electing;
     long since = master.isDown() ? master.node().health.downSince : master.failover().since();
-    return undecided && isUrgent(ctx, since)
+    return undecided && isUrgent(since)
         ? Math.min(usual, ctx.throttle.stretch(Timings.DECISION_POLL))
         : usual;
   }
 
   /** After an election's time without agreement, peers are asked at the usual period again. */
-  private static boolean isUrgent(EngineContext ctx, long since) {
+  private boolean isUrgent(long since) {
     return ctx.now - since < ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT);
   }
 
-  private static LinkRequest.IsDown query(
-      EngineContext ctx, MonitoredMaster master, PeerState peerState) {
+  private LinkRequest.IsDown query(PeerState peerState) {
     Endpoint address = ctx.announced(master.node().address);
     if (master.failover() instanceof Electing e
         && e.asking() != EngineTime.NEVER
@@ -61,7 +58,7 @@ public final class DownQueries {
           e.epoch().value(),
           Optional.of(ctx.myId),
           peerState.peer.hasNoMemberList ? 0 : Electorate.versionOf(ctx.electorate),
-          e.forced() && peerState.peer.isSentinelHa && mayBeBlocked(master, peerState));
+          e.forced() && peerState.peer.isSentinelHa && mayBeBlocked(peerState));
     }
     // Only a saved epoch may be sent.
     long epoch = ctx.durability.saved().currentEpoch().value();
@@ -71,7 +68,7 @@ public final class DownQueries {
   /**
    * Whether the voter may be blocking automatic failovers, and so must know that this is forced.
    */
-  private static boolean mayBeBlocked(MonitoredMaster master, PeerState voter) {
+  private boolean mayBeBlocked(PeerState voter) {
     boolean mayPostpone =
         voter.reportedDown()
             && (!master.settings().isLossless() || master.heldBackSince != EngineTime.NEVER);
@@ -83,11 +80,9 @@ public final class DownQueries {
   /**
    * A peer that asks has marked the master as down, so query again now if the quorum is missing.
    */
-  static void queryBack(EngineContext ctx, MonitoredMaster master) {
+  void queryBack() {
     boolean useful =
-        master.isDown()
-            && !master.isObjectivelyDown()
-            && isUrgent(ctx, master.node().health.downSince);
+        master.isDown() && !master.isObjectivelyDown() && isUrgent(master.node().health.downSince);
     if (useful) {
       master.peerStates().stream().filter(o -> !o.reportedDown()).forEach(PeerState::scheduleQuery);
       master.scheduleEvaluation();

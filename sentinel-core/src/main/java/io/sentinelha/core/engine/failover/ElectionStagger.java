@@ -13,24 +13,22 @@ import java.util.Optional;
  * name, and each waits one turn for every peer before it. A turn is long enough for that peer to
  * save its own vote and request the others, so that the first election is rarely split.
  */
-final class ElectionStagger {
+record ElectionStagger(EngineContext ctx, MonitoredMaster master) {
 
   private static final long SAVES_IN_TURN = 3;
   private static final long BATCHES_IN_TURN = 6;
 
-  private ElectionStagger() {}
-
   /** How long this supervisor leaves the election to the peers before it. */
-  static long delayMillis(EngineContext ctx, MonitoredMaster master) {
+  long delayMillis() {
     Comparator<String> order = order(master.name);
     long underLoad = Math.max(ctx.throttle.voteMillis(), BATCHES_IN_TURN * master.batchMillis());
     long shortTurn = Math.max(Timings.FASTEST_POLL, underLoad);
-    long turn = Math.max(turnMillis(ctx, master), underLoad);
+    long turn = Math.max(turnMillis(), underLoad);
     long turns =
         master.peerStates().stream()
             .filter(peer -> peer.peer.isSentinelHa && mayBeCandidate(peer))
             .filter(peer -> order.compare(peer.peer.runId, ctx.myId) < 0)
-            .mapToLong(peer -> isLikelyCandidate(ctx, master, peer) ? turn : shortTurn)
+            .mapToLong(peer -> isLikelyCandidate(peer) ? turn : shortTurn)
             .sum();
     return Math.min(Timings.LONGEST_STAGGER, turns);
   }
@@ -44,8 +42,7 @@ final class ElectionStagger {
   }
 
   /** A peer that has voted for this supervisor waits for it, even if that attempt has failed. */
-  private static boolean isLikelyCandidate(
-      EngineContext ctx, MonitoredMaster master, PeerState peer) {
+  private boolean isLikelyCandidate(PeerState peer) {
     boolean awaitsUs =
         peer.votedFor().equals(Optional.of(ctx.myId)) && peer.votedIn().isAfter(master.configEpoch);
     boolean seesNeed = peer.reportedDown() || !master.isDown();
@@ -53,7 +50,7 @@ final class ElectionStagger {
   }
 
   /** Doubles from the second split vote on. */
-  private static long turnMillis(EngineContext ctx, MonitoredMaster master) {
+  private long turnMillis() {
     long saves = SAVES_IN_TURN * ctx.durability.saveMillis();
     long turn = Math.max(Timings.TURN, Math.max(saves, ctx.throttle.voteMillis()));
     return turn << Math.min(Math.max(0, master.candidacy.splits() - 1), 3);

@@ -20,7 +20,7 @@ import java.util.Optional;
  * been healthy without interruption for failback-after, and each attempt doubles that time for the
  * next one. All supervisors count the attempts, because they see each other's elections.
  */
-public final class Failback {
+public record Failback(EngineContext ctx, MonitoredMaster master) {
 
   /** The most preferred first. */
   private enum Place {
@@ -34,33 +34,31 @@ public final class Failback {
   /** Earlier attempts are forgotten when there was none for this many waiting times. */
   private static final int QUIET_WAITS = 10;
 
-  private Failback() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (!master.settings().zones().hasFailback()) {
       master.failback = FailbackState.NONE;
       return;
     }
-    master.failback = observe(ctx, master);
+    master.failback = observe();
     if (master.failback.healthy().isEmpty() || !ctx.mayLead()) {
       return;
     }
-    long wait = waitMillis(master) + ElectionStagger.delayMillis(ctx, master);
+    long wait = waitMillis() + new ElectionStagger(ctx, master).delayMillis();
     master.failback.healthy().stream()
         .filter(healthy -> ctx.isDue(healthy.since() + wait))
         .flatMap(healthy -> master.replica(healthy.address()).stream())
         .min(
-            Comparator.comparing((DataNode node) -> place(master, node))
+            Comparator.comparing((DataNode node) -> place(node))
                 .thenComparing(
                     node -> NodeSnapshot.of(master, node),
-                    ReplicaSelection.order(SelectionContextFactory.of(ctx, master))))
-        .ifPresent(target -> Switchover.failBack(ctx, master, target));
+                    ReplicaSelection.order(new SelectionContextFactory(ctx, master).current())))
+        .ifPresent(target -> new Switchover(ctx, master).failBack(target));
   }
 
-  private static FailbackState observe(EngineContext ctx, MonitoredMaster master) {
+  private FailbackState observe() {
     FailbackState before = master.failback;
     int attempts =
-        ctx.now - before.lastAttemptAt() > QUIET_WAITS * waitMillis(master) ? 0 : before.attempts();
+        ctx.now - before.lastAttemptAt() > QUIET_WAITS * waitMillis() ? 0 : before.attempts();
     Epoch epoch = master.votes.epoch().max(master.configEpoch);
     if (!epoch.equals(before.epoch())) {
       // An election while a healthy replica was waiting is a switchover: the master was up.
@@ -70,8 +68,8 @@ public final class Failback {
     }
     List<Healthy> healthy =
         master.replicas().stream()
-            .filter(replica -> place(master, replica).compareTo(place(master, master.node())) < 0)
-            .filter(replica -> isSteady(ctx, master) && isHealthy(ctx, master, replica))
+            .filter(replica -> place(replica).compareTo(place(master.node())) < 0)
+            .filter(replica -> isSteady() && isHealthy(replica))
             .map(
                 replica ->
                     continued(before, replica)
@@ -87,11 +85,11 @@ public final class Failback {
         .findFirst();
   }
 
-  private static long waitMillis(MonitoredMaster master) {
+  private long waitMillis() {
     return master.settings().zones().failbackAfterMillis() << master.failback.attempts();
   }
 
-  private static Place place(MonitoredMaster master, DataNode node) {
+  private Place place(DataNode node) {
     ZoneSettings settings = master.settings().zones();
     if (settings
         .failbackNode()
@@ -106,21 +104,21 @@ public final class Failback {
   }
 
   /** Whether the master is up, and failovers are neither blocked nor in progress. */
-  private static boolean isSteady(EngineContext ctx, MonitoredMaster master) {
+  private boolean isSteady() {
     boolean awaitsLeader =
         master.candidacy.votedFor().isPresent()
             && ctx.now < master.votedAt + master.settings().failoverTimeoutMillis();
     return master.isIdle()
         && !awaitsLeader
-        && FailoverInhibitors.of(ctx, master).isEmpty()
+        && new FailoverInhibitors(ctx, master).restraint().isEmpty()
         && !master.isDown()
         && master.node().role.reported == Role.PRIMARY;
   }
 
-  private static boolean isHealthy(EngineContext ctx, MonitoredMaster master, DataNode replica) {
+  private boolean isHealthy(DataNode replica) {
     return replica.role.reported == Role.REPLICA
         && replica.followsMaster()
         && replica.info().replicationUp()
-        && Switchover.refusal(ctx, master, Optional.of(replica.address)).isEmpty();
+        && new Switchover(ctx, master).refusal(Optional.of(replica.address)).isEmpty();
   }
 }

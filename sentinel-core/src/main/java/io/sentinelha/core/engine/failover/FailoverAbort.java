@@ -11,39 +11,35 @@ import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** Ends an attempt that has failed, resumes writes, and tells the client that waits for it. */
-public final class FailoverAbort {
+public record FailoverAbort(EngineContext ctx, MonitoredMaster master) {
 
-  private FailoverAbort() {}
-
-  static void abort(EngineContext ctx, MonitoredMaster master, EventName event, String why) {
+  void abort(EventName event, String why) {
     master.events.publish(event);
 
     FailoverReason reason = master.abortFailover();
     master.observer.aborted(why);
     master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
-    report(ctx, master, reason, why);
+    report(reason, why);
   }
 
-  static void abortAsUnsafe(EngineContext ctx, MonitoredMaster master, String why) {
-    abort(ctx, master, EventName.ABORT_UNSAFE, why);
+  void abortAsUnsafe(String why) {
+    abort(EventName.ABORT_UNSAFE, why);
     master.candidacy.lackedReplica(ctx.now);
   }
 
   /** Aborts a failover whose pause has expired, and undoes the promotion. */
-  static void undo(EngineContext ctx, MonitoredMaster master) {
+  void undo() {
     if (master.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
-      RoleCommands.replicaOf(ctx, master, a.chosen(), master.node());
+      new RoleCommands(ctx, master).replicaOf(a.chosen(), master.node());
     }
     abort(
-        ctx,
-        master,
         EventName.ABORT_MASTER_TIMEOUT,
         "the pause of writes expired before the promotion was confirmed");
   }
 
   /** Resumes writes after an attempt has failed, and tells the client that waits for it. */
-  static void report(EngineContext ctx, MonitoredMaster master, FailoverReason reason, String why) {
-    WritePause.lift(master);
+  void report(FailoverReason reason, String why) {
+    new WritePause(ctx, master).lift();
     if (reason.mustCatchUp()) {
       master.candidacy.reset(); // No backoff if the master fails now.
     }
@@ -51,16 +47,16 @@ public final class FailoverAbort {
       ctx.answer(
           reason.requestId(),
           reason instanceof SwitchoverRequest
-              ? new EngineReply.Refused("ABORTED " + why + "; " + outlook(master))
+              ? new EngineReply.Refused("ABORTED " + why + "; " + outlook())
               : cannotPause(why));
     }
     if (reason instanceof SwitchoverRequest) {
-      announceSwitchoverAbort(master, why);
+      announceSwitchoverAbort(why);
     }
   }
 
-  private static String outlook(MonitoredMaster master) {
-    if (isUnreachable(master)) {
+  private String outlook() {
+    if (isUnreachable()) {
       return "the master does not answer";
     }
     return ServerViews.awaitsTerm(master)
@@ -74,27 +70,26 @@ public final class FailoverAbort {
   }
 
   /** Reports an attempt that a newer configuration or a reset has ended, before anything starts. */
-  public static void reportInterruption(EngineContext ctx, MonitoredMaster master) {
+  public void reportInterruption() {
     if (master.failover() instanceof Failover.Idle idle && idle.interrupted().isPresent()) {
       master.advance(idle.reported());
-      report(ctx, master, idle.interrupted().get(), "another failover or a reset interrupted it");
+      report(idle.interrupted().get(), "another failover or a reset interrupted it");
     }
   }
 
   /** The master is being removed. */
-  public static void cancel(EngineContext ctx, MonitoredMaster master) {
-    reportInterruption(ctx, master);
+  public void cancel() {
+    reportInterruption();
     master
         .activeFailover()
-        .ifPresent(
-            stage -> report(ctx, master, stage.reason(), "the master is no longer monitored"));
+        .ifPresent(stage -> report(stage.reason(), "the master is no longer monitored"));
   }
 
-  static void announceSwitchoverAbort(MonitoredMaster master, String why) {
+  void announceSwitchoverAbort(String why) {
     master.events.publish(EventName.SWITCHOVER_ABORT, " reason=" + TextValidator.quoted(why));
   }
 
-  static boolean isUnreachable(MonitoredMaster master) {
+  boolean isUnreachable() {
     return master.isDown() || !master.node().link.canSend(1);
   }
 }

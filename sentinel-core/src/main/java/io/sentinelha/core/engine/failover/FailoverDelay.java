@@ -14,43 +14,39 @@ import java.util.Optional;
  * The waits that protect data, and their common deadline. A failover waits only while that can
  * help, and for max-failover-delay in all, counted from when the first wait held it back.
  */
-final class FailoverDelay {
-
-  private FailoverDelay() {}
+record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
 
   /** The wait that holds back the failover now; empty if there is none, or its time is up. */
-  static Optional<Restraint> of(EngineContext ctx, MonitoredMaster master) {
+  Optional<Restraint> restraint() {
     if (master.heldBackSince == EngineTime.NEVER) {
       return Optional.empty();
     }
     long until = master.heldBackSince + master.settings().maxFailoverDelayMillis();
-    return ctx.now < until
-        ? reason(ctx, master).map(why -> new Restraint(until, why))
-        : Optional.empty();
+    return ctx.now < until ? reason().map(why -> new Restraint(until, why)) : Optional.empty();
   }
 
   /**
    * A failover is due, by this supervisor's count or a candidate's: starts the clock for a wait.
    * Without an eligible replica there is nothing to hold back, so no time is used up.
    */
-  static void failoverIsDue(EngineContext ctx, MonitoredMaster master) {
+  void failoverIsDue() {
     if (master.heldBackSince == EngineTime.NEVER
-        && reason(ctx, master).isPresent()
-        && SelectionContextFactory.bestReplica(ctx, master).isPresent()) {
+        && reason().isPresent()
+        && new SelectionContextFactory(ctx, master).bestReplica().isPresent()) {
       master.heldBackSince = ctx.now;
     }
   }
 
   /** Why a failover would lose more than the master's last writes, whatever the time. */
-  static Optional<String> reason(EngineContext ctx, MonitoredMaster master) {
+  Optional<String> reason() {
     if (!master.isDown()) {
       return Optional.empty();
     }
 
-    if (servesOthers(ctx, master)) {
+    if (servesOthers()) {
       return Optional.of(Restraint.LOGIN_REFUSED);
     }
-    if (ReplicatedWrites.areArriving(ctx, master)) {
+    if (new ReplicatedWrites(ctx, master).areArriving()) {
       return Optional.of(Restraint.REPLICAS_RECEIVE_WRITES);
     }
     DataNode node = master.node();
@@ -65,7 +61,7 @@ final class FailoverDelay {
       return Optional
           .empty(); // It is not absent, and serves its replicas no more than its clients.
     }
-    SelectionContext c = SelectionContextFactory.atFailover(ctx, master);
+    SelectionContext c = new SelectionContextFactory(ctx, master).atFailover();
     List<NodeSnapshot> eligible =
         c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
     return ReplicaSelection.best(eligible, c)
@@ -96,7 +92,7 @@ final class FailoverDelay {
    * so a failover would cause a split brain. An unrelated server at the same address would have no
    * connected replica; one that rejects the login too is judged by its last INFO.
    */
-  private static boolean servesOthers(EngineContext ctx, MonitoredMaster master) {
+  private boolean servesOthers() {
     MonitorLink link = master.node().link;
     return link.isAuthRejected()
         && !link.isRefused()

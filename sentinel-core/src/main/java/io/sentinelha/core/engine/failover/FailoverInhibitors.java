@@ -13,12 +13,10 @@ import java.util.Optional;
  * Decides whether automatic failover of a master is blocked, for example by a pause or the
  * cooldown. Elections, votes, status and what-if all use this one rule.
  */
-public final class FailoverInhibitors {
-
-  private FailoverInhibitors() {}
+public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
 
   /** The reason why automatic failover is blocked; empty if it is not. */
-  public static Optional<Restraint> of(EngineContext ctx, MonitoredMaster master) {
+  public Optional<Restraint> restraint() {
     long cooldownEnd = master.movedAt + master.settings().failoverCooldownMillis();
     boolean isCooling = master.movedAt != EngineTime.NEVER && ctx.now < cooldownEnd;
     if (master.pause.isActive(ctx.now)) {
@@ -31,13 +29,13 @@ public final class FailoverInhibitors {
     return isCooling
         ? Optional.of(
             new Restraint(cooldownEnd, "failover-cooldown has not passed since the last failover"))
-        : afterResume(ctx, master).or(() -> FailoverDelay.of(ctx, master));
+        : afterResume().or(() -> new FailoverDelay(ctx, master).restraint());
   }
 
   /** Whether a failover that is due is blocked; publishes that once per outage. */
-  static boolean blocksNow(EngineContext ctx, MonitoredMaster master) {
-    FailoverDelay.failoverIsDue(ctx, master);
-    Optional<Restraint> restraint = of(ctx, master);
+  boolean blocksNow() {
+    new FailoverDelay(ctx, master).failoverIsDue();
+    Optional<Restraint> restraint = restraint();
     if (restraint.isPresent()) {
       ctx.wakeAt(restraint.get().until());
       master.candidacy.blocked(); // The backoff of earlier attempts must not outlast the restraint.
@@ -45,7 +43,7 @@ public final class FailoverInhibitors {
         master.isBlockAnnounced = true;
         master.observer.blocked(restraint.get().reason());
         String details =
-            details(ctx, restraint.get())
+            details(restraint.get())
                 + " command="
                 + TextValidator.quoted(
                     "sentinel " + restraint.get().subcommand() + " " + master.name);
@@ -56,7 +54,7 @@ public final class FailoverInhibitors {
   }
 
   /** The remaining time and the reason, for an event payload. */
-  static String details(EngineContext ctx, Restraint restraint) {
+  String details(Restraint restraint) {
     return " for "
         + (restraint.until() - ctx.now)
         + " ms reason="
@@ -67,19 +65,18 @@ public final class FailoverInhibitors {
    * An operator may resume right after starting the master, before this supervisor has reconnected
    * to it. So the failover waits for one more attempt to connect.
    */
-  private static Optional<Restraint> afterResume(EngineContext ctx, MonitoredMaster master) {
-    return master.isDown() && mayNotHaveReconnected(ctx, master)
+  private Optional<Restraint> afterResume() {
+    return master.isDown() && mayNotHaveReconnected()
         ? Optional.of(
-            new Restraint(
-                reconnectedBy(ctx, master), "the pause has just ended, and the master may be back"))
+            new Restraint(reconnectedBy(), "the pause has just ended, and the master may be back"))
         : Optional.empty();
   }
 
-  static boolean mayNotHaveReconnected(EngineContext ctx, MonitoredMaster master) {
-    return master.resumedAt != EngineTime.NEVER && ctx.now < reconnectedBy(ctx, master);
+  boolean mayNotHaveReconnected() {
+    return master.resumedAt != EngineTime.NEVER && ctx.now < reconnectedBy();
   }
 
-  private static long reconnectedBy(EngineContext ctx, MonitoredMaster master) {
+  private long reconnectedBy() {
     return master.resumedAt
         + 2 * PollIntervals.reconnect(ctx, master.settings().downAfterMillis(), 0);
   }

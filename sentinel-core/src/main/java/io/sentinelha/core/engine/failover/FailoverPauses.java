@@ -15,7 +15,7 @@ import java.util.Optional;
  * Pauses and resumes automatic failover of a master. Each supervisor forwards the latest command to
  * its Sentinel HA peers once per connection, so that those that were down learn of it.
  */
-public final class FailoverPauses {
+public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
 
   /** The limit also holds if the wall clock is wrong. */
   public static final long MAX_PAUSE_MILLIS = 86_400_000;
@@ -23,11 +23,8 @@ public final class FailoverPauses {
   /** How long the reply waits for the peers' confirmations. */
   private static final long ANSWER_MILLIS = 2_000;
 
-  private FailoverPauses() {}
-
   /** Applies a pause or resume from an operator, a peer or the saved state. */
-  public static void apply(
-      EngineContext ctx, MonitoredMaster master, Event.PauseFailovers command) {
+  public void apply(Event.PauseFailovers command) {
     FailoverPause before = master.pause;
     boolean isNew = command.stamp() == 0;
     long stamp = isNew ? Math.max(before.stamp() + 1, command.wall()) : command.stamp();
@@ -42,17 +39,15 @@ public final class FailoverPauses {
         new FailoverPause(
             stamp, ctx.now + millis, command.wall() + millis, lifted, command.reason());
     if (!lifted) {
-      String message =
-          FailoverInhibitors.of(ctx, master)
-              .map(r -> FailoverInhibitors.details(ctx, r))
-              .orElse("");
+      FailoverInhibitors inhibitors = new FailoverInhibitors(ctx, master);
+      String message = inhibitors.restraint().map(inhibitors::details).orElse("");
       master.events.publish(EventName.FAILOVER_PAUSED, message);
     } else if (wasActive) {
       master.resumedAt = ctx.now;
-      announceEnd(master, "resumed by an operator");
+      announceEnd("resumed by an operator");
     }
     long version = master.scheduleSave();
-    answer(ctx, master); // Replies to a previous command that is still waiting.
+    answer(); // Replies to a previous command that is still waiting.
     if (isNew) {
       master.pauseRequest =
           Optional.of(new PauseRequest(command.requestId(), version, ctx.now + ANSWER_MILLIS));
@@ -62,14 +57,13 @@ public final class FailoverPauses {
     master.scheduleEvaluation();
   }
 
-  private static void announceEnd(MonitoredMaster master, String why) {
+  private void announceEnd(String why) {
     master.node().scheduleInfo(); // A restart after this INFO is not the operator's.
     String message = " reason=\"" + why + "\"";
     master.events.publish(EventName.FAILOVER_RESUMED, message);
   }
 
-  public static void answered(
-      MonitoredMaster master, PeerState peerState, Event.FailoversPaused answer) {
+  public void answered(PeerState peerState, Event.FailoversPaused answer) {
     if (answer.accepted()) {
       peerState.pause.confirmed(answer.stamp());
       master.scheduleEvaluation();
@@ -77,36 +71,38 @@ public final class FailoverPauses {
   }
 
   /** Ends an expired pause, forwards the latest command and replies to the operator. */
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (!master.pause.lifted() && ctx.isDue(master.pause.until())) {
       master.pause = master.pause.ended();
       master.scheduleSave();
-      announceEnd(master, "the pause has expired");
+      announceEnd("the pause has expired");
     }
     // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
     if (master.pause.isActive(ctx.now) && !Fencing.changesViews(master)) {
       master.node().restartTracker.expectRestart(true);
     } else if (master.node().link.isRefused()
-        && !FailoverInhibitors.mayNotHaveReconnected(ctx, master)) {
+        && !new FailoverInhibitors(ctx, master).mayNotHaveReconnected()) {
       master.node().restartTracker.expectRestart(false);
     }
-    FailoverInhibitors.of(ctx, master).ifPresent(restraint -> ctx.wakeAt(restraint.until()));
+    new FailoverInhibitors(ctx, master)
+        .restraint()
+        .ifPresent(restraint -> ctx.wakeAt(restraint.until()));
     if (ctx.now < master.pause.until()) {
-      master.peerStates().forEach(peerState -> forward(ctx, master, peerState));
+      master.peerStates().forEach(peerState -> forward(peerState));
     }
     if (master.pauseRequest.isPresent()) {
       PauseRequest command = master.pauseRequest.get();
-      boolean isKnown = master.peerStates().stream().noneMatch(o -> isAwaited(master, o));
+      boolean isKnown = master.peerStates().stream().noneMatch(o -> isAwaited(o));
       boolean isSafe = ctx.durability.isSaved(command.version());
       // The deadline is for the peers. A slow save is not a failed one.
       boolean isSettled = isSafe || ctx.durability.isFailing();
       if ((isSafe && isKnown) || (ctx.isDue(command.answerBy()) && isSettled)) {
-        answer(ctx, master);
+        answer();
       }
     }
   }
 
-  private static void forward(EngineContext ctx, MonitoredMaster master, PeerState peerState) {
+  private void forward(PeerState peerState) {
     FailoverPause pause = master.pause;
     boolean wants = peerState.peer.isSentinelHa && !peerState.pause.hasConfirmed(pause.stamp());
     if (wants
@@ -122,7 +118,7 @@ public final class FailoverPauses {
     }
   }
 
-  private static boolean isAwaited(MonitoredMaster master, PeerState peerState) {
+  private boolean isAwaited(PeerState peerState) {
     return peerState.peer.isSentinelHa
         && peerState.peer.link.isOpen()
         && !peerState.isDown()
@@ -130,7 +126,7 @@ public final class FailoverPauses {
   }
 
   /** Replies to the waiting operator, if any, with the number of confirmations. */
-  public static void answer(EngineContext ctx, MonitoredMaster master) {
+  public void answer() {
     if (master.pauseRequest.isEmpty()) {
       return;
     }
@@ -139,11 +135,11 @@ public final class FailoverPauses {
     ctx.answer(
         command.requestId(),
         ctx.durability.isSaved(command.version())
-            ? new EngineReply.OkWithMessage(message(master))
+            ? new EngineReply.OkWithMessage(message())
             : new EngineReply.Refused(EngineContext.NOT_SAVED));
   }
 
-  private static String message(MonitoredMaster master) {
+  private String message() {
     long stamp = master.pause.stamp();
     long sentinelHa = 1 + master.peerStates().stream().filter(o -> o.peer.isSentinelHa).count();
     long confirmed =

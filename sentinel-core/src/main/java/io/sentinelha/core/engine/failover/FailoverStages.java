@@ -14,33 +14,31 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
  * Runs the stages of this supervisor's failover until one has to wait. A stage hands over by a
  * transition of {@link Failover}, so none needs to know the others.
  */
-public final class FailoverStages {
+public record FailoverStages(EngineContext ctx, MonitoredMaster master) {
 
-  private FailoverStages() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     Failover before;
     do {
       before = master.failover();
-      step(ctx, master);
+      step();
     } while (master.failover() != before);
   }
 
-  private static void step(EngineContext ctx, MonitoredMaster master) {
-    if (WritePause.hasExpired(ctx, master)) {
-      FailoverAbort.undo(ctx, master);
+  private void step() {
+    if (new WritePause(ctx, master).hasExpired()) {
+      new FailoverAbort(ctx, master).undo();
     } else if (master.failover() instanceof Draining draining) {
-      MasterDrain.run(ctx, master, draining);
+      new MasterDrain(ctx, master).run(draining);
     } else if (master.failover() instanceof Selecting selecting) {
-      SelectionStage.run(ctx, master, selecting);
+      new SelectionStage(ctx, master).run(selecting);
     } else if (master.failover() instanceof Promising promising) {
       PromiseRound.run(ctx, master, promising);
     } else if (master.failover() instanceof SendingPromotion sending) {
-      ReplicaPromotion.sendWhenConnected(ctx, master, sending);
+      new ReplicaPromotion(ctx, master).sendWhenConnected(sending);
     } else if (master.failover() instanceof AwaitingPromotion awaiting) {
-      ReplicaPromotion.await(ctx, master, awaiting);
+      new ReplicaPromotion(ctx, master).await(awaiting);
     } else if (master.failover() instanceof Reconfiguring reconfiguring) {
-      ReplicaReconfiguration.run(ctx, master, reconfiguring);
+      new ReplicaReconfiguration(ctx, master).run(reconfiguring);
     }
   }
 }

@@ -12,35 +12,40 @@ import java.util.Optional;
  */
 final class FencedRedisPromotion extends RedisPromotion {
 
+  FencedRedisPromotion(EngineContext ctx, MonitoredMaster master) {
+    super(ctx, master);
+  }
+
   @Override
-  boolean isSafe(MonitoredMaster master, DataNode best) {
+  boolean isSafe(DataNode best) {
     return RedisQuorum.risk(master, best, any -> true).isEmpty();
   }
 
   @Override
-  boolean prepare(EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode best) {
+  boolean prepare(Selecting stage, DataNode best) {
     Optional<String> risk = RedisQuorum.risk(master, best, any -> true);
     if (stage.forced()) {
       if (risk.isPresent()) {
-        ReplicaPromotion.warnUnsafe(
-            ctx, master, best, RedisQuorum.answering(master).size(), RedisQuorum.needed(master));
+        new ReplicaPromotion(ctx, master)
+            .warnUnsafe(best, RedisQuorum.answering(master).size(), RedisQuorum.needed(master));
       }
       return true;
     }
     if (risk.isEmpty()) {
-      if (RedisFences.await(ctx, master, stage)) {
+      if (new RedisFences(ctx, master).await(stage)) {
         return false;
       }
       risk =
-          RedisQuorum.risk(master, best, replica -> RedisFences.hasStopped(master, replica, stage));
+          RedisQuorum.risk(
+              master, best, replica -> new RedisFences(ctx, master).hasStopped(replica, stage));
     }
-    risk.ifPresent(why -> FailoverAbort.abortAsUnsafe(ctx, master, why));
+    risk.ifPresent(why -> new FailoverAbort(ctx, master).abortAsUnsafe(why));
     return risk.isEmpty();
   }
 
   @Override
-  public void keep(EngineContext ctx, MonitoredMaster master, Selecting stage) {
-    super.keep(ctx, master, stage);
-    RedisFences.lift(ctx, master);
+  public void keep(Selecting stage) {
+    super.keep(stage);
+    new RedisFences(ctx, master).lift();
   }
 }

@@ -17,20 +17,18 @@ import java.util.List;
  * <p>Only replicas that have replicated from this master count. If the replicas cannot reach the
  * new master either, none of them counts for it, so the role does not move back and forth.
  */
-public final class IsolatedMaster {
-
-  private IsolatedMaster() {}
+public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
 
   /** Polls the replicas of a master that refuses writes, and notes since when it is isolated. */
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     WriteRefusal refusal = master.writeRefusal;
     boolean isIsolated = false;
-    if (refusesWrites(master)) {
+    if (refusesWrites()) {
       master.replicas().forEach(r -> r.pollInfo(Timings.WATCH_POLL));
       isIsolated =
-          isResponsive(ctx, master.node())
-              && master.replicas().stream().noneMatch(r -> isSynchronizing(ctx, master, r))
-              && !healthyReplicas(ctx, master).isEmpty();
+          isResponsive(master.node())
+              && master.replicas().stream().noneMatch(r -> isSynchronizing(r))
+              && !healthyReplicas().isEmpty();
     }
     if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {
       master.writeRefusal = refusal.withIsolatedSince(isIsolated ? ctx.now : EngineTime.NEVER);
@@ -38,34 +36,36 @@ public final class IsolatedMaster {
   }
 
   /** Whether the master is to be marked as down. While it is not, clients can still read there. */
-  public static boolean needsFailover(EngineContext ctx, MonitoredMaster master) {
+  public boolean needsFailover() {
     if (!master.isIsolated()) {
       return false;
     }
     if (master.isDown() && !master.isIdle()) {
       return true; // The promotion takes a replica out of the count.
     }
-    List<DataNode> healthy = healthyReplicas(ctx, master);
+    List<DataNode> healthy = healthyReplicas();
     // One is promoted, and the others must satisfy its guard.
     return healthy.size() > master.settings().enforcedGuard().minReplicas()
         && EngineTime.passed(ctx.now, master.movedAt, master.settings().failoverTimeoutMillis())
-        && (master.isDown() || canBegin(ctx, master, healthy));
+        && (master.isDown() || canBegin(healthy));
   }
 
   /**
    * Not checked once the master is down: the result depends on that, so the two could oscillate.
    */
-  private static boolean canBegin(
-      EngineContext ctx, MonitoredMaster master, List<DataNode> healthy) {
-    return FailoverInhibitors.of(ctx, master).isEmpty()
-        && SelectionContextFactory.bestReplica(ctx, master).filter(healthy::contains).isPresent();
+  private boolean canBegin(List<DataNode> healthy) {
+    return new FailoverInhibitors(ctx, master).restraint().isEmpty()
+        && new SelectionContextFactory(ctx, master)
+            .bestReplica()
+            .filter(healthy::contains)
+            .isPresent();
   }
 
   /**
    * A lossless master that leads no term refuses writes for that reason; see {@link
    * LosslessMaintenance}.
    */
-  private static boolean refusesWrites(MonitoredMaster master) {
+  private boolean refusesWrites() {
     return master.writeRefusal.isActive()
         && master.settings().enforcedGuard().isOn()
         && master.node().role.reported == Role.PRIMARY
@@ -73,26 +73,25 @@ public final class IsolatedMaster {
             || master.node().info().report().filter(Report::leading).isPresent());
   }
 
-  private static boolean isResponsive(EngineContext ctx, DataNode node) {
+  private boolean isResponsive(DataNode node) {
     return node.link.isOpen() && node.hasInfoSince(Timings.WATCHED_INFO_VALID);
   }
 
   /** The master lists a replica during its full sync, after which writes resume. */
-  private static boolean isSynchronizing(
-      EngineContext ctx, MonitoredMaster master, DataNode replica) {
-    return isResponsive(ctx, replica)
+  private boolean isSynchronizing(DataNode replica) {
+    return isResponsive(replica)
         && !replica.info().replicationUp()
         && (replica.info().isLoading()
             || master.node().info().attached().contains(replica.address));
   }
 
-  private static List<DataNode> healthyReplicas(EngineContext ctx, MonitoredMaster master) {
+  private List<DataNode> healthyReplicas() {
 
     return master.replicas().stream()
         .filter(
             r ->
                 !r.isDown()
-                    && isResponsive(ctx, r)
+                    && isResponsive(r)
                     && NodeSnapshot.of(master, r).wasLinkedTo(master.node().address))
         .filter(r -> r.data().hasIdOf(master.node().data()))
         .toList();

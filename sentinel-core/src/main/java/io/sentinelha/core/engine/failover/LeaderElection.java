@@ -22,102 +22,99 @@ import java.util.Optional;
  * The candidate's side of a leader election: decides when one is due, and counts the votes. The
  * candidate's own vote is saved before any peer is asked.
  */
-public final class LeaderElection {
+public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
 
   private static final int MAX_DOUBLINGS = 4;
 
-  private LeaderElection() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     master.isBlockAnnounced &= master.isObjectivelyDown();
     if (master.isIdle()
         && master.isObjectivelyDown()
-        && !FailoverInhibitors.blocksNow(ctx, master)) {
+        && !new FailoverInhibitors(ctx, master).blocksNow()) {
       long timeout = master.settings().failoverTimeoutMillis();
       boolean hopeless =
           master.candidacy.lacksReplica(ctx, timeout)
-              && !SelectionStage.strategy(master).isPossible(ctx, master);
+              && !new SelectionStage(ctx, master).strategy().isPossible();
       if (hopeless && Fencing.changesViews(master)) {
         master.candidacy.blocked();
-      } else if (!hopeless && ctx.mayLead() && Candidacy.isDue(ctx, master, 0)) {
-        Candidacy.start(ctx, master, new FailoverReason.Outage());
+      } else if (!hopeless && ctx.mayLead() && new Candidacy(ctx, master).isDue(0)) {
+        new Candidacy(ctx, master).start(new FailoverReason.Outage());
       }
     }
     if (master.failover() instanceof Electing electing) {
-      advance(ctx, master, electing);
+      advance(electing);
       if (master.isIdle()) {
         ctx.wakeAt(ctx.now); // Evaluate again, to schedule the next election.
       }
     }
   }
 
-  private static void advance(EngineContext ctx, MonitoredMaster master, Electing electing) {
+  private void advance(Electing electing) {
     if (!ctx.durability.isSaved(electing.ownVote())) {
-      giveUpAtDeadline(ctx, master, electing);
+      giveUpAtDeadline(electing);
       return; // Evaluated again after the save.
     }
     if (electing.forced() && !master.needsVotesWhenForced()) {
       // No vote request tells the peers that this epoch is taken, so a hello must.
       master.peerStates().forEach(peerState -> peerState.hello.sendNow());
-      win(ctx, master, electing);
+      win(electing);
       return;
     }
     if (!electing.forced() && !master.isObjectivelyDown()) {
-      notElected(ctx, master, "the quorum no longer agrees that the master is down");
+      notElected("the quorum no longer agrees that the master is down");
       return;
     }
-    FailoverDelay.failoverIsDue(ctx, master);
-    Optional<Restraint> restraint = FailoverInhibitors.of(ctx, master);
+    new FailoverDelay(ctx, master).failoverIsDue();
+    Optional<Restraint> restraint = new FailoverInhibitors(ctx, master).restraint();
     if (!electing.forced() && restraint.isPresent()) {
-      notElected(ctx, master, "automatic failover became blocked: " + restraint.get().reason());
+      notElected("automatic failover became blocked: " + restraint.get().reason());
       return;
     }
-    if (ctx.currentEpoch.isAfter(electing.epoch()) && hasRedisSentinelPeer(master)) {
-      continueInNewEpoch(ctx, master, electing);
+    if (ctx.currentEpoch.isAfter(electing.epoch()) && hasRedisSentinelPeer()) {
+      continueInNewEpoch(electing);
       return;
     }
     Electing asking =
         electing.asking() == EngineTime.NEVER
             ? master.advance(electing.askingSince(ctx.now))
             : electing;
-    countVotes(ctx, master, asking);
+    countVotes(asking);
   }
 
   /** Redis Sentinel votes only in the newest epoch that it knows. */
-  private static boolean hasRedisSentinelPeer(MonitoredMaster master) {
+  private boolean hasRedisSentinelPeer() {
     return master.peerStates().stream().anyMatch(o -> !o.peer.isSentinelHa);
   }
 
   /** Continues the candidacy in a new epoch, because redis-sentinels reject the outdated one. */
-  private static void continueInNewEpoch(
-      EngineContext ctx, MonitoredMaster master, Electing electing) {
+  private void continueInNewEpoch(Electing electing) {
     List<Effect> effects = new ArrayList<>();
-    Epoch epoch = Candidacy.chooseEpoch(ctx, master, false, effects);
-    Ballot ballot = Candidacy.voteForSelf(ctx, master, epoch, effects);
+    Epoch epoch = new Candidacy(ctx, master).chooseEpoch(false, effects);
+    Ballot ballot = new Candidacy(ctx, master).voteForSelf(epoch, effects);
     master.advance(electing.inEpoch(epoch, ballot, master.votedVersion));
     master.observer.electionMoved(epoch);
   }
 
-  private static void countVotes(EngineContext ctx, MonitoredMaster master, Electing electing) {
+  private void countVotes(Electing electing) {
     Ballot ballot = electing.ballot().among(master.voters());
-    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, master, electing))) {
-      case WON -> win(ctx, master, electing);
+    switch (ballot.outcomeFor(ctx.myId, expectedVotes(electing))) {
+      case WON -> win(electing);
       case LOST -> {
         String winner = ballot.winner().orElseThrow();
-        FailoverReason reason = giveUp(master);
+        FailoverReason reason = giveUp();
         master.observer.lostTo(winner);
-        FailoverAbort.report(ctx, master, reason, "another supervisor leads a failover");
+        new FailoverAbort(ctx, master).report(reason, "another supervisor leads a failover");
         master.candidacy.deferTo(winner, ctx.now);
       }
       case SPLIT -> {
-        notElected(ctx, master, "the votes were split: " + count(ballot));
+        notElected("the votes were split: " + count(ballot));
         master.candidacy.split(ctx.now);
       }
       case TOO_FEW -> {
-        notElected(ctx, master, "too few votes arrived: " + count(ballot));
+        notElected("too few votes arrived: " + count(ballot));
         master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
       }
-      case OPEN -> giveUpAtDeadline(ctx, master, electing);
+      case OPEN -> giveUpAtDeadline(electing);
     }
   }
 
@@ -127,7 +124,7 @@ public final class LeaderElection {
   }
 
   /** The number of votes that may still arrive from connected peers. */
-  private static int expectedVotes(EngineContext ctx, MonitoredMaster master, Electing electing) {
+  private int expectedVotes(Electing electing) {
     int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
     long voteTimeout = ctx.throttle.stretchTimeout(Timings.VOTE_TIMEOUT << doublings);
     boolean isOverdue = ctx.isDue(electing.asking() + voteTimeout);
@@ -147,8 +144,7 @@ public final class LeaderElection {
     return expected;
   }
 
-  private static void giveUpAtDeadline(
-      EngineContext ctx, MonitoredMaster master, Electing electing) {
+  private void giveUpAtDeadline(Electing electing) {
     long timeout =
         Math.min(
             ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT),
@@ -156,8 +152,6 @@ public final class LeaderElection {
     if (ctx.isDue(electing.since() + timeout)) {
       boolean unsaved = !ctx.durability.isSaved(electing.ownVote());
       notElected(
-          ctx,
-          master,
           unsaved
               ? "this supervisor could not save its own vote within " + timeout + " ms"
               : "the election was not decided within "
@@ -169,25 +163,25 @@ public final class LeaderElection {
   }
 
   /** Aborts a running election, whose votes belong to the previous member list. */
-  public static void votersChanged(EngineContext ctx, MonitoredMaster master) {
+  public void votersChanged() {
     if (master.failover() instanceof Electing) {
-      notElected(ctx, master, "the cluster's member list changed during the election");
+      notElected("the cluster's member list changed during the election");
     }
     master.scheduleEvaluation();
   }
 
-  private static void notElected(EngineContext ctx, MonitoredMaster master, String why) {
-    FailoverReason reason = giveUp(master);
+  private void notElected(String why) {
+    FailoverReason reason = giveUp();
     master.observer.aborted(why);
-    FailoverAbort.report(ctx, master, reason, why);
+    new FailoverAbort(ctx, master).report(reason, why);
   }
 
-  private static FailoverReason giveUp(MonitoredMaster master) {
+  private FailoverReason giveUp() {
     master.events.publish(EventName.ABORT_NOT_ELECTED);
     return master.abortFailover();
   }
 
-  private static void win(EngineContext ctx, MonitoredMaster master, Electing electing) {
+  private void win(Electing electing) {
     master.events.publish(EventName.ELECTED_LEADER);
     master.observer.elected();
     if (ctx.crashAfterElection) {
@@ -203,7 +197,7 @@ public final class LeaderElection {
   }
 
   /** Counts a peer's vote. */
-  static void voteReceived(MonitoredMaster master, String voter, String candidate, Epoch epoch) {
+  void voteReceived(String voter, String candidate, Epoch epoch) {
     if (master.failover() instanceof Electing electing && electing.epoch().equals(epoch)) {
       // A voter that joined during the election raises the majority before its vote counts.
       Ballot ballot = electing.ballot().among(master.voters());
@@ -216,8 +210,7 @@ public final class LeaderElection {
    * promotion command was already sent. That cannot be undone, and finishing is safer than leaving
    * two partial configurations.
    */
-  static void supersededBy(
-      EngineContext ctx, MonitoredMaster master, String candidate, Epoch later) {
+  void supersededBy(String candidate, Epoch later) {
     // In a lossless group, the next view change repairs an unfinished one.
     boolean reversible =
         master.failover() instanceof Failover.AwaitingPromotion awaiting
@@ -226,7 +219,7 @@ public final class LeaderElection {
     if (reversible) {
       // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
       master.node().drainedAt = EngineTime.NEVER;
-      notElected(ctx, master, "this supervisor voted for another candidate in epoch " + later);
+      notElected("this supervisor voted for another candidate in epoch " + later);
     }
     master.candidacy.deferTo(candidate, ctx.now);
   }

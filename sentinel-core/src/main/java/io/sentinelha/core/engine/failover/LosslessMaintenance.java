@@ -21,7 +21,7 @@ import java.util.Optional;
  * commands, so the delays here only avoid duplicate work. The grace period must outlast the time
  * from a leader's promises to its LEAD, or a second election interrupts that leader.
  */
-public final class LosslessMaintenance {
+public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
 
   /** How long a wrong state is left alone, since a leader may be about to correct it. */
   private static final long GRACE_MILLIS = 200;
@@ -29,19 +29,17 @@ public final class LosslessMaintenance {
   private static final long FRESH_MILLIS = 100;
   private static final long REPEAT_MILLIS = 500;
 
-  private LosslessMaintenance() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (!Fencing.changesViews(master) || !master.isIdle()) {
       return;
     }
-    if (master.nodes().stream().allMatch(node -> isInPlace(master, node)) && !master.isDown()) {
+    if (master.nodes().stream().allMatch(node -> isInPlace(node)) && !master.isDown()) {
       master.candidacy.cancel();
       master.replicas().forEach(replica -> replica.roleRetry.reset());
       return;
     }
     List<DataNode> reachable = ServerViews.reachable(master);
-    learnEpoch(ctx, master, reachable);
+    learnEpoch(reachable);
     if (master.isDown()) {
       return;
     }
@@ -51,26 +49,25 @@ public final class LosslessMaintenance {
         reachable.stream().anyMatch(node -> node.info().fencedIn() > epoch)
             || (Fencing.isManaged(master)
                 ? led.isEmpty()
-                : Fencing.of(master) == Fencing.PROMISES && isReadyForFirstView(master, reachable));
+                : Fencing.of(master) == Fencing.PROMISES && isReadyForFirstView(reachable));
     if (needsViewChange) {
-      reelect(ctx, master, reachable);
+      reelect(reachable);
       return;
     }
     master.candidacy.cancel();
     for (DataNode node : reachable) {
-      if (node.info().fencedIn() != 0 && node.followsMaster() && isDue(ctx, node)) {
-        send(ctx, master, node, new LinkRequest.FenceReplica(epoch, false));
+      if (node.info().fencedIn() != 0 && node.followsMaster() && isDue(node)) {
+        send(node, new LinkRequest.FenceReplica(epoch, false));
       }
       if (led.isPresent()) {
-        reattach(ctx, master, node);
-        admit(ctx, master, node, led.get());
+        reattach(node);
+        admit(node, led.get());
       }
     }
   }
 
   /** Supervisors that lost their state must not start below the epochs that servers have seen. */
-  private static void learnEpoch(
-      EngineContext ctx, MonitoredMaster master, List<DataNode> reachable) {
+  private void learnEpoch(List<DataNode> reachable) {
     for (DataNode node : reachable) {
       long ranked = Math.max(ServerViews.rank(node).term().epoch(), node.info().fencedIn());
       long epoch = Math.max(ServerViews.promised(node).epoch(), ranked);
@@ -81,7 +78,7 @@ public final class LosslessMaintenance {
   }
 
   /** The master confirms writes without a view, and all servers that answer are in its term. */
-  private static boolean isReadyForFirstView(MonitoredMaster master, List<DataNode> reachable) {
+  private boolean isReadyForFirstView(List<DataNode> reachable) {
     Rank start = ServerViews.rank(master.node()).at(0);
     return !start.equals(Rank.NONE)
         && master.node().role.reported == Role.PRIMARY
@@ -89,7 +86,7 @@ public final class LosslessMaintenance {
         && reachable.stream().allMatch(node -> ServerViews.rank(node).at(0).equals(start));
   }
 
-  private static void reelect(EngineContext ctx, MonitoredMaster master, List<DataNode> reachable) {
+  private void reelect(List<DataNode> reachable) {
     DataNode current = master.node();
     long voters =
         1 + master.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
@@ -98,11 +95,11 @@ public final class LosslessMaintenance {
             .anyMatch(n -> ServerViews.rank(n).compareTo(ServerViews.rank(current)) > 0);
     if (voters < Math.max(Ballot.majority(master.voters()), master.settings().quorum())
         || !ServerViews.hasQuorum(master)
-        || (mayBeReplaced && FailoverInhibitors.of(ctx, master).isPresent())) {
+        || (mayBeReplaced && new FailoverInhibitors(ctx, master).restraint().isPresent())) {
       master.candidacy.blocked();
-    } else if (ctx.mayLead() && Candidacy.isDue(ctx, master, GRACE_MILLIS)) {
+    } else if (ctx.mayLead() && new Candidacy(ctx, master).isDue(GRACE_MILLIS)) {
       if (current.hasInfoSince(FRESH_MILLIS)) {
-        MasterReelection.start(ctx, master);
+        new MasterReelection(ctx, master).start();
       } else {
         current.scheduleInfo(); // A leader may have finished since the last INFO.
       }
@@ -110,7 +107,7 @@ public final class LosslessMaintenance {
   }
 
   /** Makes a server a replica of the master, which is known to lead the latest term. */
-  private static void reattach(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private void reattach(DataNode node) {
     boolean isReplica = node.role.reported == Role.REPLICA;
     boolean mayStayDetached =
         master.isDetached(node)
@@ -128,7 +125,7 @@ public final class LosslessMaintenance {
     if (node.info().receivedAt() < from) {
       node.scheduleInfo();
     } else if (node.link.canSend(1)) {
-      RoleCommands.replicaOf(ctx, master, node, master.node());
+      new RoleCommands(ctx, master).replicaOf(node, master.node());
       node.roleRetry.sent(ctx.now);
       EventName event = isReplica ? EventName.FIX_SLAVE_CONFIG : EventName.CONVERT_TO_SLAVE;
       master.events.publish(event, node);
@@ -136,7 +133,7 @@ public final class LosslessMaintenance {
   }
 
   /** Asks the master to add a server that has caught up, or to update its address. */
-  private static void admit(EngineContext ctx, MonitoredMaster master, DataNode node, View led) {
+  private void admit(DataNode node, View led) {
 
     List<Member> members = led.newestSet().members();
     boolean hasCaughtUp =
@@ -146,28 +143,27 @@ public final class LosslessMaintenance {
                 .filter(v -> v.term().equals(led.term()))
                 .isPresent()
             && (node == master.node() || node.info().replicationUp());
-    if (!hasCaughtUp || !isDue(ctx, master.node()) || isInPlace(master, node)) {
+    if (!hasCaughtUp || !isDue(master.node()) || isInPlace(node)) {
       return;
     }
     Member member = ServerViews.asMember(master, node, members);
     if (!members.contains(member)) {
-      send(ctx, master, master.node(), new LinkRequest.AddMember(member));
+      send(master.node(), new LinkRequest.AddMember(member));
     }
   }
 
-  private static boolean isDue(EngineContext ctx, DataNode node) {
+  private boolean isDue(DataNode node) {
     return node.link.canSend(2) && ctx.now >= node.task.requestedAt + REPEAT_MILLIS;
   }
 
-  private static void send(
-      EngineContext ctx, MonitoredMaster master, DataNode node, LinkRequest request) {
+  private void send(DataNode node, LinkRequest request) {
     node.task.requestedAt = ctx.now;
     node.send(request);
     node.requestInfo();
   }
 
   /** Whether a server is a member in the term that the master leads, and is attached to it. */
-  private static boolean isInPlace(MonitoredMaster master, DataNode node) {
+  private boolean isInPlace(DataNode node) {
 
     Report leader = master.node().info().report().filter(Report::leading).orElse(null);
     Report own = node.info().report().orElse(null);
@@ -188,9 +184,9 @@ public final class LosslessMaintenance {
   }
 
   /** Whether a replica's INFO is needed often, because it does not confirm writes yet. */
-  public static boolean isAwaited(MonitoredMaster master, DataNode replica) {
+  public boolean isAwaited(DataNode replica) {
     return master.settings().isLossless()
         && replica.info().report().isPresent()
-        && !isInPlace(master, replica);
+        && !isInPlace(replica);
   }
 }

@@ -14,62 +14,59 @@ import java.util.Optional;
  * The leader's stage between the election and the choice, if the master may still take writes: the
  * proxies hold their clients, the master is paused, and a replica catches up.
  */
-public final class MasterDrain {
+public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
 
-  private MasterDrain() {}
-
-  static void run(EngineContext ctx, MonitoredMaster master, Draining stage) {
+  void run(Draining stage) {
     switch (stage.step()) {
-      case PROXIES -> awaitProxies(ctx, master, stage);
-      case PAUSE -> awaitPause(ctx, master, stage);
-      case REPLICA -> awaitReplica(ctx, master, stage);
+      case PROXIES -> awaitProxies(stage);
+      case PAUSE -> awaitPause(stage);
+      case REPLICA -> awaitReplica(stage);
     }
   }
 
-  private static void awaitProxies(EngineContext ctx, MonitoredMaster master, Draining stage) {
+  private void awaitProxies(Draining stage) {
     if (stage.isReelection()) {
       // It needs no pause, but its promise interrupts the writes of a master that is serving.
       boolean isServing = !master.isDown() && ServerViews.ledBy(master, master.node()).isPresent();
-      if (!isServing || ProxyCoordinator.areDrained(ctx, master)) {
+      if (!isServing || new ProxyCoordinator(ctx, master).areDrained()) {
         master.advance(stage.toSelecting(ctx.now));
       }
-    } else if (!stage.reason().mustCatchUp() && !isWorthPausing(ctx, master)) {
+    } else if (!stage.reason().mustCatchUp() && !isWorthPausing()) {
       master.advance(stage.toSelecting(ctx.now));
     } else if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())
-        && ProxyCoordinator.areDrained(ctx, master)) {
+        && new ProxyCoordinator(ctx, master).areDrained()) {
       master.advance(stage.pausing(ctx.now));
-      WritePause.send(ctx, master, stage.reason().mustCatchUp());
+      new WritePause(ctx, master).send(stage.reason().mustCatchUp());
     }
   }
 
-  private static boolean isWorthPausing(EngineContext ctx, MonitoredMaster master) {
+  private boolean isWorthPausing() {
     DataNode node = master.node();
     // A ping that is merely in flight is no reason to skip the pause.
     return !master.settings().failsOverAtOnce()
-        && node.link.silence(ctx.now) <= stepMillis(master)
+        && node.link.silence(ctx.now) <= stepMillis()
         && !node.info().isReplica()
         && node.link.canSend(1);
   }
 
   /** Half of the pause, so that the rest suffices to renew it. A fork takes less. */
-  private static long stepMillis(MonitoredMaster master) {
-    return WritePause.millis(master) / 2;
+  private long stepMillis() {
+    return new WritePause(ctx, master).millis() / 2;
   }
 
-  private static void awaitPause(EngineContext ctx, MonitoredMaster master, Draining stage) {
-    if (ctx.isDue(stage.since() + stepMillis(master)) || !master.node().link.isOpen()) {
-      cannotPause(ctx, master, stage, "it does not answer");
+  private void awaitPause(Draining stage) {
+    if (ctx.isDue(stage.since() + stepMillis()) || !master.node().link.isOpen()) {
+      cannotPause(stage, "it does not answer");
     }
   }
 
   /** A node replied to a request to pause or resume writes. */
-  public static void answered(
-      EngineContext ctx, MonitoredMaster master, DataNode node, Optional<String> error) {
+  public void answered(DataNode node, Optional<String> error) {
     if (master.failover() instanceof Draining stage
         && stage.step() == Draining.Step.PAUSE
         && node == master.node()) {
       if (error.isPresent()) {
-        cannotPause(ctx, master, stage, error.get());
+        cannotPause(stage, error.get());
       } else {
         if (stage.reason() instanceof FailoverReason.Coordinated client) {
           ctx.answer(client.requestId(), EngineReply.OK);
@@ -82,7 +79,7 @@ public final class MasterDrain {
   }
 
   /** The master's INFO was requested after the pause, so its offset is final. */
-  public static void infoReceived(MonitoredMaster master, DataNode node) {
+  public void infoReceived(DataNode node) {
     if (master.failover() instanceof Draining stage
         && stage.step() == Draining.Step.REPLICA
         && stage.finalOffset() == Draining.UNKNOWN
@@ -91,39 +88,39 @@ public final class MasterDrain {
     }
   }
 
-  private static void awaitReplica(EngineContext ctx, MonitoredMaster master, Draining stage) {
-    boolean isLate = ctx.isDue(stage.since() + stepMillis(master));
+  private void awaitReplica(Draining stage) {
+    boolean isLate = ctx.isDue(stage.since() + stepMillis());
     boolean isPaused =
-        master.node().link.isOpen() && ctx.now < stage.since() + WritePause.millis(master);
+        master.node().link.isOpen()
+            && ctx.now < stage.since() + new WritePause(ctx, master).millis();
     boolean mayGoOn = isLate && !stage.reason().mustCatchUp();
-    if (isPaused && (mayGoOn || hasCaughtUp(ctx, master, stage))) {
+    if (isPaused && (mayGoOn || hasCaughtUp(stage))) {
       master.advance(stage.toSelecting(ctx.now));
-      WritePause.send(ctx, master, false);
+      new WritePause(ctx, master).send(false);
     } else if (isLate || !isPaused) {
-      giveUp(ctx, master, stage, "the replica did not catch up in time");
+      giveUp(stage, "the replica did not catch up in time");
     }
   }
 
-  private static boolean hasCaughtUp(EngineContext ctx, MonitoredMaster master, Draining stage) {
+  private boolean hasCaughtUp(Draining stage) {
     Optional<String> stream = master.node().info().history().map(History::id);
-    return SelectionContextFactory.switchoverTarget(ctx, master)
+    return new SelectionContextFactory(ctx, master)
+        .switchoverTarget()
         .map(DataNode::info)
         .filter(info -> info.history().map(History::id).equals(stream))
         .filter(info -> info.offset() >= stage.finalOffset())
         .isPresent();
   }
 
-  private static void cannotPause(
-      EngineContext ctx, MonitoredMaster master, Draining stage, String why) {
+  private void cannotPause(Draining stage, String why) {
     boolean isSwitchover = stage.switchover().isPresent();
-    giveUp(ctx, master, stage, isSwitchover ? "the master cannot pause writes: " + why : why);
+    giveUp(stage, isSwitchover ? "the master cannot pause writes: " + why : why);
   }
 
-  private static void giveUp(
-      EngineContext ctx, MonitoredMaster master, Draining stage, String why) {
-    WritePause.lift(master); // It may have taken effect despite an error or a timeout.
+  private void giveUp(Draining stage, String why) {
+    new WritePause(ctx, master).lift(); // It may have taken effect despite an error or a timeout.
     if (stage.reason().mustCatchUp()) {
-      FailoverAbort.abort(ctx, master, EventName.ABORT_MASTER_TIMEOUT, why);
+      new FailoverAbort(ctx, master).abort(EventName.ABORT_MASTER_TIMEOUT, why);
     } else {
       master.advance(stage.toSelecting(ctx.now));
     }

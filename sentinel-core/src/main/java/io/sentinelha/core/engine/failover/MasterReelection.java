@@ -8,28 +8,25 @@ import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** Re-elects the current master: an election that confirms the same address in a newer epoch. */
-final class MasterReelection {
+record MasterReelection(EngineContext ctx, MonitoredMaster master) {
 
-  private MasterReelection() {}
-
-  static void start(EngineContext ctx, MonitoredMaster master) {
+  void start() {
     master.events.publish(EventName.AFFIRM_MASTER);
-    Candidacy.start(
-        ctx,
-        master,
-        new FailoverReason.Reelection(
-            ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH));
+    new Candidacy(ctx, master)
+        .start(
+            new FailoverReason.Reelection(
+                ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH));
   }
 
   /** The attempt ends with a new configuration that names the same master. */
-  static void won(EngineContext ctx, MonitoredMaster master, Failover.Abortable stage) {
+  void won(Failover.Abortable stage) {
     master.configEpoch = stage.epoch();
     master.scheduleSave();
     master.scheduleHellos();
     master.events.publish(EventName.MASTER_AFFIRMED);
     master.advance(stage.abort());
     master.observer.kept();
-    FailoverAbort.report(ctx, master, stage.reason(), "the replica could not take over");
+    new FailoverAbort(ctx, master).report(stage.reason(), "the replica could not take over");
     master.candidacy.reset();
   }
 }

@@ -90,12 +90,11 @@ public final class PromiseRound {
         || ServerViews.hasQuorumSince(master, began)) {
       return true;
     }
-    if (ctx.isDue(stage.since() + Candidacy.leaderTimeout(master))) {
-      FailoverAbort.abort(
-          ctx,
-          master,
-          EventName.ABORT_UNSAFE,
-          "too few servers answer to prove that no write would be lost");
+    if (ctx.isDue(stage.since() + new Candidacy(ctx, master).leaderTimeout())) {
+      new FailoverAbort(ctx, master)
+          .abort(
+              EventName.ABORT_UNSAFE,
+              "too few servers answer to prove that no write would be lost");
     }
     return false;
   }
@@ -114,7 +113,7 @@ public final class PromiseRound {
       return;
     }
     servers.stream().filter(node -> !hasPromised(node)).forEach(this::askForPromise);
-    boolean late = ctx.isDue(stage.since() + Candidacy.leaderTimeout(master));
+    boolean late = ctx.isDue(stage.since() + new Candidacy(ctx, master).leaderTimeout());
     Optional<ReplicaSet> lacking = change.setWithoutQuorum();
     if (!late
         && servers.stream().anyMatch(lacking.isPresent() ? this::mayYetPromise : this::isAwaited)) {
@@ -211,8 +210,9 @@ public final class PromiseRound {
 
   /** The servers that may become master, the preferred one first. */
   private List<DataNode> candidates() {
-    SelectionContext context = SelectionContextFactory.of(ctx, master);
-    boolean onlyMaster = keepsMaster() && FailoverInhibitors.of(ctx, master).isPresent();
+    SelectionContext context = new SelectionContextFactory(ctx, master).current();
+    boolean onlyMaster =
+        keepsMaster() && new FailoverInhibitors(ctx, master).restraint().isPresent();
     boolean isPlanned = stage.wanted().filter(node -> node != master.node()).isPresent();
     master.observer.replicasRanked(verdicts(context));
     return servers.stream()
@@ -287,8 +287,8 @@ public final class PromiseRound {
     } else if (fetcher.isPresent()) {
       fetch(fetcher.get());
     } else if (candidates.isEmpty()) {
-      FailoverAbort.abort(
-          ctx, master, EventName.ABORT_NO_GOOD_SLAVE, "no server is eligible for promotion");
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_NO_GOOD_SLAVE, "no server is eligible for promotion");
       master.candidacy.lackedReplica(ctx.now);
     } else if (mayLoseWrites()) {
       lead(candidates.get(0), lacking);
@@ -301,7 +301,7 @@ public final class PromiseRound {
   private boolean isAwaitedInZone(DataNode server) {
     return server != master.node()
         && ZoneRules.mayCatchUp(
-            NodeSnapshot.of(master, server), SelectionContextFactory.of(ctx, master))
+            NodeSnapshot.of(master, server), new SelectionContextFactory(ctx, master).current())
         && !change.isUpToDate(promise(server))
         && !ctx.isDue(stage.since() + ZONE_CATCH_UP_MILLIS);
   }
@@ -322,7 +322,7 @@ public final class PromiseRound {
       master.advance(stage.fetchingBy(node));
       node.task.requestedAt = EngineTime.NEVER;
       if (node.role.reported == Role.PRIMARY) {
-        RoleCommands.replicaOf(ctx, master, node, from);
+        new RoleCommands(ctx, master).replicaOf(node, from);
       }
     }
     String history = fencing == Fencing.FENCE_COMMAND ? "" : source.position().history();
@@ -334,13 +334,13 @@ public final class PromiseRound {
 
   private void lead(DataNode chosen, Optional<Witnesses> lacking) {
     master.observer.replicasRanked(
-        verdicts(SelectionContextFactory.of(ctx, master)).stream()
+        verdicts(new SelectionContextFactory(ctx, master).current()).stream()
             .map(verdict -> finalVerdict(verdict, chosen))
             .toList());
     View view = change.nextView();
     Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
-      ReplicaPromotion.warnUnsafe(ctx, master, chosen, witnesses.found, witnesses.needed);
+      new ReplicaPromotion(ctx, master).warnUnsafe(chosen, witnesses.found, witnesses.needed);
     } else if (fencing != Fencing.PROMISES || stage.known().isEmpty()) {
       master.observer.assessed(
           "no lost write is known, but the servers had stored no replica set that could prove it");
@@ -351,8 +351,8 @@ public final class PromiseRound {
     } else {
       master.observer.assessed("acknowledged writes may be lost: too many servers had lost data");
     }
-    ReplicaPromotion.promote(
-        ctx, master, stage, chosen, Optional.of(view).filter(v -> fencing == Fencing.PROMISES));
+    new ReplicaPromotion(ctx, master)
+        .promote(stage, chosen, Optional.of(view).filter(v -> fencing == Fencing.PROMISES));
   }
 
   private Witnesses witnesses(ReplicaSet set) {
@@ -361,7 +361,7 @@ public final class PromiseRound {
   }
 
   private void abort(String why) {
-    FailoverAbort.abortAsUnsafe(ctx, master, why);
+    new FailoverAbort(ctx, master).abortAsUnsafe(why);
   }
 
   /** A server refused a promise or a fetch, so the round goes on without waiting for it. */
@@ -374,7 +374,7 @@ public final class PromiseRound {
     if (master.failover() instanceof Promising stage) {
       master.advance(stage.refusedBy(node));
     } else {
-      ReplicaPromotion.leadRefused(ctx, master, node, answer.error().get());
+      new ReplicaPromotion(ctx, master).leadRefused(node, answer.error().get());
     }
     master.scheduleEvaluation();
   }

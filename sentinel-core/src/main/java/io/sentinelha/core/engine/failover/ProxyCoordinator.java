@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * a PUBLISH or a script may succeed on the demoted master without reaching the new one. The leader
  * therefore waits for every proxy that still reports, and goes on without those that are silent.
  */
-public final class ProxyCoordinator {
+public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   /** The longest drain, well below the time for which a proxy holds its clients by default. */
   private static final long DRAIN_MILLIS = 5_000;
 
@@ -37,9 +37,7 @@ public final class ProxyCoordinator {
 
   private static final int MAX_PROXIES = 4_096;
 
-  private ProxyCoordinator() {}
-
-  public static void reported(EngineContext ctx, MonitoredMaster master, Event.ProxyReported e) {
+  public void reported(Event.ProxyReported e) {
     Status status = e.status();
     boolean isNew = !master.proxies.containsKey(status.id());
     if (isNew && master.proxies.size() >= MAX_PROXIES) {
@@ -47,7 +45,7 @@ public final class ProxyCoordinator {
     }
     master.proxies.put(status.id(), new Registration(status, ctx.now));
     if (isNew) {
-      announce(master, EventName.PROXY, status);
+      announce(EventName.PROXY, status);
     }
     master.proxyHold =
         master.proxyHold.map(
@@ -63,16 +61,16 @@ public final class ProxyCoordinator {
     }
   }
 
-  public static void left(EngineContext ctx, MonitoredMaster master, String id) {
+  public void left(String id) {
     Registration gone = master.proxies.remove(id);
     if (gone != null) {
-      announce(master, EventName.PROXY_LEFT, gone.status());
+      announce(EventName.PROXY_LEFT, gone.status());
       master.scheduleEvaluation();
     }
   }
 
   /** Whether the master may be paused. The first call asks the proxies to hold. */
-  static boolean areDrained(EngineContext ctx, MonitoredMaster master) {
+  boolean areDrained() {
     if (master.proxies.isEmpty() && master.proxyHold.isEmpty()) {
       return true;
     }
@@ -88,46 +86,43 @@ public final class ProxyCoordinator {
   }
 
   /** Expires registrations and ends the drain. It runs before the rules that wait for that. */
-  public static void beforeFailover(EngineContext ctx, MonitoredMaster master) {
+  public void beforeFailover() {
     if (master.proxies.isEmpty() && master.proxyHold.isEmpty()) {
       return;
     }
     for (Registration proxy : List.copyOf(master.proxies.values())) {
       if (ctx.isDue(proxy.reportedAt() + EXPIRY_MILLIS)) {
-        if (awaited(master).contains(proxy)) {
-          announce(master, EventName.PROXY_TIMEOUT, proxy.status());
+        if (awaited().contains(proxy)) {
+          announce(EventName.PROXY_TIMEOUT, proxy.status());
         }
-        left(ctx, master, proxy.status().id());
+        left(proxy.status().id());
       }
     }
-    master
-        .proxyHold
-        .filter(hold -> hold.stage() == Stage.DRAINING)
-        .ifPresent(hold -> drain(ctx, master, hold));
+    master.proxyHold.filter(hold -> hold.stage() == Stage.DRAINING).ifPresent(hold -> drain(hold));
   }
 
-  private static void drain(EngineContext ctx, MonitoredMaster master, ProxyHold hold) {
+  private void drain(ProxyHold hold) {
     // A switchover with a short timeout keeps half of it for the switch itself.
     long millis = master.failover().planned().map(s -> s.millis() / 2).orElse(DRAIN_MILLIS);
     long until = hold.since() + Math.min(DRAIN_MILLIS, millis);
-    List<Registration> pending = awaited(master);
+    List<Registration> pending = awaited();
     if (!pending.isEmpty() && !master.isDown() && !ctx.isDue(until)) {
       return;
     }
     long silentBefore = Math.max(hold.since(), ctx.now - SILENCE_MILLIS);
     Optional<Registration> live =
         pending.stream().filter(proxy -> proxy.reportedAt() > silentBefore).findFirst();
-    if (live.isPresent() && isOptional(master)) {
+    if (live.isPresent() && isOptional()) {
       String why = "the proxy " + live.get().status().address() + " did not drain in time";
-      FailoverAbort.abort(ctx, master, EventName.ABORT_MASTER_TIMEOUT, why);
+      new FailoverAbort(ctx, master).abort(EventName.ABORT_MASTER_TIMEOUT, why);
     } else {
-      passOver(master, pending);
+      passOver(pending);
       master.proxyHold = Optional.of(hold.to(Stage.SWITCHING, ctx.now));
     }
   }
 
   /** Whether the switch can be tried again: an operator's or a failback, but not a handover. */
-  private static boolean isOptional(MonitoredMaster master) {
+  private boolean isOptional() {
     return master.failover() instanceof Failover.Draining draining
         && draining
             .switchover()
@@ -136,7 +131,7 @@ public final class ProxyCoordinator {
   }
 
   /** The proxies for which the hold's current stage waits. */
-  private static List<Registration> awaited(MonitoredMaster master) {
+  private List<Registration> awaited() {
     long epoch = master.configEpoch.value();
     return master.proxyHold.stream()
         .flatMap(
@@ -154,19 +149,19 @@ public final class ProxyCoordinator {
   }
 
   /** Moves or releases the proxies, once the switch has succeeded or failed. */
-  public static void afterFailover(EngineContext ctx, MonitoredMaster master) {
+  public void afterFailover() {
     ProxyHold hold = master.proxyHold.orElse(null);
     if (hold == null || !master.isAddressSaved()) {
       return;
     }
     if (master.configEpoch.value() != hold.fromEpoch()) {
-      move(ctx, master, hold);
+      move(hold);
     } else if (master.isIdle()) {
-      release(ctx, master, hold);
+      release(hold);
     }
   }
 
-  private static void move(EngineContext ctx, MonitoredMaster master, ProxyHold before) {
+  private void move(ProxyHold before) {
     ProxyHold hold = before.stage() == Stage.MOVING ? before : before.to(Stage.MOVING, ctx.now);
     long epoch = master.configEpoch.value();
     if (before.stage() != Stage.MOVING) {
@@ -174,32 +169,32 @@ public final class ProxyCoordinator {
       master.viewChanged();
       master.events.publish(EventName.PROXY_MOVE, " epoch " + epoch);
     }
-    List<Registration> pending = awaited(master);
+    List<Registration> pending = awaited();
     if (pending.isEmpty() || ctx.isDue(hold.since() + MOVE_MILLIS)) {
-      passOver(master, pending);
-      release(ctx, master, hold);
+      passOver(pending);
+      release(hold);
     }
   }
 
-  private static void passOver(MonitoredMaster master, List<Registration> proxies) {
-    proxies.forEach(proxy -> announce(master, EventName.PROXY_TIMEOUT, proxy.status()));
+  private void passOver(List<Registration> proxies) {
+    proxies.forEach(proxy -> announce(EventName.PROXY_TIMEOUT, proxy.status()));
   }
 
-  private static void release(EngineContext ctx, MonitoredMaster master, ProxyHold hold) {
+  private void release(ProxyHold hold) {
     master.proxyHold = Optional.empty();
     master.viewChanged();
     String duration = " ms " + (ctx.now + 1 - hold.id());
     master.events.publish(EventName.PROXY_RELEASE, duration);
   }
 
-  public static ProxyState stateOf(MonitoredMaster master) {
+  public ProxyState stateOf() {
     return new ProxyState(
         List.copyOf(master.proxies.values()),
         master.isAddressSaved() ? master.configEpoch.value() : 0,
         master.proxyHold.map(ProxyHold::id).orElse(0L));
   }
 
-  private static void announce(MonitoredMaster master, EventName event, Status proxy) {
+  private void announce(EventName event, Status proxy) {
     String details = " proxy " + proxy.id() + " " + proxy.address();
     master.events.publish(event, details);
   }

@@ -19,48 +19,44 @@ import java.util.Optional;
  * <p>These servers have no command for that, so a replica is given a master that cannot exist. It
  * keeps its data, replication ID and offset, and every supervisor can see the fence in its INFO.
  */
-public final class RedisFences {
+public record RedisFences(EngineContext ctx, MonitoredMaster master) {
 
   /** A working leader has reconfigured a fenced replica by then. */
   private static final long LEFT_BEHIND_MILLIS = 1_000;
 
-  private RedisFences() {}
-
   /** Whether the node is fenced, so that only an elected leader may give it a master. */
-  public static boolean holds(MonitoredMaster master, DataNode node) {
+  public boolean holds(DataNode node) {
     return Fencing.of(master) == Fencing.REDIS && NodeSnapshot.of(master, node).isFenced();
   }
 
   /** Whether the replica has reported, since the election, that it acknowledges nothing. */
-  static boolean hasStopped(MonitoredMaster master, DataNode replica, Selecting selecting) {
-    return replica.info().receivedAt() >= selecting.since() && !mayAcknowledge(master, replica);
+  boolean hasStopped(DataNode replica, Selecting selecting) {
+    return replica.info().receivedAt() >= selecting.since() && !mayAcknowledge(replica);
   }
 
-  private static boolean mayAcknowledge(MonitoredMaster master, DataNode replica) {
+  private boolean mayAcknowledge(DataNode replica) {
     // REPLICAOF would end a bundled replica's refusal, which protects its data.
     boolean refusesMaster =
         replica.info().masterLostWrites() || replica.info().refusesEmptyMaster();
-    return replica.role.reported == Role.REPLICA && !holds(master, replica) && !refusesMaster;
+    return replica.role.reported == Role.REPLICA && !holds(replica) && !refusesMaster;
   }
 
   /** Fences the replicas that answer, and returns whether one of them is still awaited. */
-  static boolean await(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
+  boolean await(Selecting selecting) {
     List<DataNode> awaited =
-        RedisQuorum.answering(master).stream()
-            .filter(r -> !hasStopped(master, r, selecting))
-            .toList();
+        RedisQuorum.answering(master).stream().filter(r -> !hasStopped(r, selecting)).toList();
     for (DataNode replica : awaited) {
-      if (mayAcknowledge(master, replica)
+      if (mayAcknowledge(replica)
           && replica.task.requestedAt < selecting.since()
           && replica.link.canSend(1)) {
-        fence(ctx, master, replica);
+        fence(replica);
       }
     }
     return !awaited.isEmpty()
-        && !ctx.isDue(selecting.since() + Candidacy.leaderTimeout(master) / 2);
+        && !ctx.isDue(selecting.since() + new Candidacy(ctx, master).leaderTimeout() / 2);
   }
 
-  private static void fence(EngineContext ctx, MonitoredMaster master, DataNode replica) {
+  private void fence(DataNode replica) {
     replica.task.requestedAt = ctx.now;
     replica.task.replicaOfTarget =
         Optional.empty(); // A refusal must not repeat an earlier REPLICAOF.
@@ -73,30 +69,30 @@ public final class RedisFences {
    * Re-elects a running master whose replica was left fenced. The leader that fenced it may have
    * saved a promotion, which must be superseded before this master confirms writes again.
    */
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (Fencing.of(master) != Fencing.REDIS || !master.isIdle() || master.isDown()) {
       return;
     }
-    if (RedisQuorum.answering(master).stream().noneMatch(r -> isLeftBehind(master, r))) {
+    if (RedisQuorum.answering(master).stream().noneMatch(r -> isLeftBehind(r))) {
       master.candidacy.cancel();
     } else if (master.node().role.reported == Role.PRIMARY
         && ctx.mayLead()
-        && Candidacy.isDue(ctx, master, 0)) {
-      MasterReelection.start(ctx, master);
+        && new Candidacy(ctx, master).isDue(0)) {
+      new MasterReelection(ctx, master).start();
     }
   }
 
-  private static boolean isLeftBehind(MonitoredMaster master, DataNode replica) {
+  private boolean isLeftBehind(DataNode replica) {
     long since = Math.max(replica.role.followsSince, Math.max(master.movedAt, master.votedAt));
-    return holds(master, replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
+    return holds(replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
   }
 
   /** Returns the fenced replicas to a master that has just been re-elected. */
-  static void lift(EngineContext ctx, MonitoredMaster master) {
+  void lift() {
     for (DataNode replica : master.replicas()) {
-      if (holds(master, replica)
+      if (holds(replica)
           && replica.link.canSend(1)
-          && RoleCommands.replicaOf(ctx, master, replica, master.node())) {
+          && new RoleCommands(ctx, master).replicaOf(replica, master.node())) {
         master.events.publish(EventName.FIX_SLAVE_CONFIG, replica);
       }
     }

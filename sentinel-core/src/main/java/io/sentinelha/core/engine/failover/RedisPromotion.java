@@ -13,72 +13,79 @@ import java.util.Optional;
 
 /** The strategy for asynchronous replication, as with Redis Sentinel. */
 class RedisPromotion implements PromotionStrategy {
+  final EngineContext ctx;
+  final MonitoredMaster master;
+
+  RedisPromotion(EngineContext ctx, MonitoredMaster master) {
+    this.ctx = ctx;
+    this.master = master;
+  }
 
   @Override
-  public boolean isPossible(EngineContext ctx, MonitoredMaster master) {
-    return DemotedMaster.canBeRestored(ctx, master)
-        || SelectionContextFactory.bestReplica(ctx, master)
-            .filter(best -> isSafe(master, best))
+  public boolean isPossible() {
+    return new DemotedMaster(ctx, master).canBeRestored()
+        || new SelectionContextFactory(ctx, master)
+            .bestReplica()
+            .filter(best -> isSafe(best))
             .isPresent();
   }
 
   /** Whether promoting this replica would keep the guarantee of the group's write-safety. */
-  boolean isSafe(MonitoredMaster master, DataNode best) {
+  boolean isSafe(DataNode best) {
     return true;
   }
 
   /** Whether to promote the best replica now. If not, the attempt waits or has been aborted. */
-  boolean prepare(EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode best) {
+  boolean prepare(Selecting stage, DataNode best) {
     return true;
   }
 
   @Override
-  public void switchTo(
-      EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode target) {
-    ReplicaPromotion.promote(ctx, master, stage, target);
+  public void switchTo(Selecting stage, DataNode target) {
+    new ReplicaPromotion(ctx, master).promote(stage, target);
   }
 
   @Override
-  public void keep(EngineContext ctx, MonitoredMaster master, Selecting stage) {
-    MasterReelection.won(ctx, master, stage);
+  public void keep(Selecting stage) {
+    new MasterReelection(ctx, master).won(stage);
   }
 
   /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
   @Override
-  public void replace(EngineContext ctx, MonitoredMaster master, Selecting selecting) {
-    SelectionContext selection = SelectionContextFactory.of(ctx, master);
+  public void replace(Selecting selecting) {
+    SelectionContext selection = new SelectionContextFactory(ctx, master).current();
     if (SelectionDelay.awaitsFreshInfo(ctx, selecting, selection)) {
       return;
     }
-    Optional<DataNode> best = SelectionContextFactory.bestReplica(ctx, master);
-    if (prefersMaster(ctx, master, selecting, selection)) {
-      ReplicaPromotion.restore(
-          ctx, master, "the demoted master still has its data and is promoted again");
+    Optional<DataNode> best = new SelectionContextFactory(ctx, master).bestReplica();
+    if (prefersMaster(selecting, selection)) {
+      new ReplicaPromotion(ctx, master)
+          .restore("the demoted master still has its data and is promoted again");
       return;
     }
     // A reason to wait can arise after the election, as when the first replica returns just now.
-    FailoverDelay.failoverIsDue(ctx, master);
-    Optional<Restraint> wait = FailoverDelay.of(ctx, master);
+    new FailoverDelay(ctx, master).failoverIsDue();
+    Optional<Restraint> wait = new FailoverDelay(ctx, master).restraint();
     if (!selecting.forced() && wait.isPresent()) {
-      FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, wait.get().reason());
+      new FailoverAbort(ctx, master).abort(EventName.ABORT_NO_GOOD_SLAVE, wait.get().reason());
       return;
     }
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
     if (best.isEmpty()) {
-      ReplicaPromotion.abortWithoutReplica(ctx, master, selecting.forced());
-    } else if (prepare(ctx, master, selecting, best.get())) {
-      announceRisk(ctx, master, selecting, best.get(), selection);
-      ReplicaPromotion.promote(ctx, master, selecting, best.get());
+      new ReplicaPromotion(ctx, master).abortWithoutReplica(selecting.forced());
+    } else if (prepare(selecting, best.get())) {
+      announceRisk(selecting, best.get(), selection);
+      new ReplicaPromotion(ctx, master).promote(selecting, best.get());
     }
   }
 
   /** Whether the master was demoted by mistake, and has better data than any replica. */
-  private static boolean prefersMaster(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, SelectionContext c) {
-    if (!master.candidacy.isFirstAttempt() || !DemotedMaster.canBeRestored(ctx, master)) {
+  private boolean prefersMaster(Selecting selecting, SelectionContext c) {
+    if (!master.candidacy.isFirstAttempt() || !new DemotedMaster(ctx, master).canBeRestored()) {
       return false;
     }
-    return (!selecting.forced() && DemotedMaster.replicatesFromDownNode(master, master.node()))
+    return (!selecting.forced()
+            && new DemotedMaster(ctx, master).replicatesFromDownNode(master.node()))
         || ReplicaSelection.best(c.replicas(), c)
             .filter(
                 best ->
@@ -90,18 +97,14 @@ class RedisPromotion implements PromotionStrategy {
   }
 
   /** Publishes and records what the deadline or an operator gives up. */
-  private static void announceRisk(
-      EngineContext ctx,
-      MonitoredMaster master,
-      Selecting selecting,
-      DataNode chosen,
-      SelectionContext c) {
+  private void announceRisk(Selecting selecting, DataNode chosen, SelectionContext c) {
     NodeSnapshot replica = NodeSnapshot.of(master, chosen);
     Optional<String> doubt =
         ReplicaSelection.eligibility(replica, c)
             .doubt()
             .filter(any -> !master.topology.hasLostData());
-    FailoverDelay.reason(ctx, master)
+    new FailoverDelay(ctx, master)
+        .reason()
         .or(
             () ->
                 ReplicaSelection.overridden(replica, c)

@@ -20,31 +20,28 @@ import java.util.List;
 import java.util.Optional;
 
 /** Executes SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, from the checks to the reply. */
-public final class RemovalHandler {
+public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
 
   /** How long the operator waits at most for the master, and then for the peers. */
   private static final long WAIT_MILLIS = 3_000;
 
   private static final long POLL_MILLIS = 100;
 
-  private RemovalHandler() {}
-
-  public static void execute(EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
+  public void execute(Event.RemoveNode command) {
     Optional<String> refusal;
     if (master.removalRequest.isPresent()) {
       refusal = Optional.of("INPROG Another removal is in progress: try again in a few seconds");
     } else if (command.kind() == Kind.REPLICA) {
-      refusal = removeReplica(ctx, master, command);
+      refusal = removeReplica(command);
     } else {
-      refusal = removeSupervisor(ctx, master, command);
+      refusal = removeSupervisor(command);
     }
     refusal.ifPresent(text -> ctx.answer(command.requestId(), new EngineReply.Refused(text)));
     master.scheduleEvaluation();
   }
 
   /** Returns the error if the command is rejected. */
-  private static Optional<String> removeReplica(
-      EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
+  private Optional<String> removeReplica(Event.RemoveNode command) {
     Endpoint address =
         Endpoint.parse(command.subject())
             .map(master.topology::canonicalAddress)
@@ -69,17 +66,17 @@ public final class RemovalHandler {
             .findFirst();
     if (!master.topology.has(address)
         && member.isEmpty()
-        && !RemovalTracker.excludes(ctx, master, address)) {
-      return unknown("replica", master, command);
+        && !new RemovalTracker(ctx, master).excludes(address)) {
+      return unknown("replica", command);
     }
     if (Fencing.isManaged(master) && (view.isEmpty() || !master.node().link.canSend(2))) {
       return Optional.of(
           "NOTLEADING Only a working master can change the replica set of a lossless group: see"
               + " 'sentinel status'");
     }
-    Removal removal = stamped(master, command, ctx.announced(address).toString());
+    Removal removal = stamped(command, ctx.announced(address).toString());
     if (member.isEmpty()) {
-      propagate(ctx, master, command.requestId(), removal);
+      propagate(command.requestId(), removal);
     } else {
       // First the replica set: as long as the server is a member, a view change may need it.
       String id = member.get().id();
@@ -91,8 +88,7 @@ public final class RemovalHandler {
     return Optional.empty();
   }
 
-  private static Optional<String> removeSupervisor(
-      EngineContext ctx, MonitoredMaster master, Event.RemoveNode command) {
+  private Optional<String> removeSupervisor(Event.RemoveNode command) {
     Optional<Endpoint> place = Endpoint.parse(command.subject()).map(ctx.names::resolve);
     Optional<PeerState> found =
         master.peerStates().stream()
@@ -102,7 +98,7 @@ public final class RemovalHandler {
                         || place.equals(Optional.of(ctx.names.resolve(p.peer.address))))
             .findFirst();
     if (found.isEmpty()) {
-      return unknown("other supervisor", master, command);
+      return unknown("other supervisor", command);
     }
     PeerState peerState = found.get();
     // It would keep voting with the old majority while the others use a smaller one.
@@ -118,48 +114,44 @@ public final class RemovalHandler {
               + remaining
               + "' first");
     }
-    propagate(ctx, master, command.requestId(), stamped(master, command, peerState.peer.runId));
+    propagate(command.requestId(), stamped(command, peerState.peer.runId));
     return Optional.empty();
   }
 
-  private static Optional<String> unknown(
-      String what, MonitoredMaster master, Event.RemoveNode command) {
+  private Optional<String> unknown(String what, Event.RemoveNode command) {
     return Optional.of(
         "ERR No %s '%s' is known: see 'sentinel status %s'"
             .formatted(what, TextValidator.truncate(command.subject()), master.name));
   }
 
-  private static Removal stamped(MonitoredMaster master, Event.RemoveNode command, String subject) {
+  private Removal stamped(Event.RemoveNode command, String subject) {
     long last = master.removals.all().stream().mapToLong(Removal::stamp).max().orElse(0);
     long stamp = Math.min(Removal.MAX_STAMP, Math.max(last + 1, command.wall()));
     return new Removal(command.kind(), subject, stamp, State.REMOVED);
   }
 
-  private static void propagate(
-      EngineContext ctx, MonitoredMaster master, long requestId, Removal removal) {
-    RemovalTracker.add(master, removal);
+  private void propagate(long requestId, Removal removal) {
+    new RemovalTracker(ctx, master).add(removal);
     master.node().scheduleInfo();
     master.removalRequest =
         Optional.of(new Propagating(requestId, master.scheduleSave(), ctx.now + WAIT_MILLIS));
   }
 
   /** The master has answered REPLICATION REMOVE. */
-  public static void answered(EngineContext ctx, MonitoredMaster master, Optional<String> error) {
+  public void answered(Optional<String> error) {
     if (error.isPresent() && master.removalRequest.orElse(null) instanceof LeavingReplicaSet) {
-      answer(ctx, master, new EngineReply.Refused(error.get()));
+      answer(new EngineReply.Refused(error.get()));
     }
   }
 
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (master.removalRequest.orElse(null) instanceof LeavingReplicaSet request) {
       if (ServerViews.ledBy(master, master.node())
           .filter(v -> !v.hasMember(request.memberId()))
           .isPresent()) {
-        propagate(ctx, master, request.requestId(), request.removal());
+        propagate(request.requestId(), request.removal());
       } else if (ctx.isDue(request.until())) {
         answer(
-            ctx,
-            master,
             new EngineReply.Refused(
                 "NOREPLICAS The master has not committed the smaller replica set: start the other"
                     + " replicas and repeat the command"));
@@ -170,15 +162,13 @@ public final class RemovalHandler {
     if (master.removalRequest.orElse(null) instanceof Propagating request) {
       boolean isSafe = ctx.durability.isSaved(request.version());
       boolean isKnown =
-          sentinelHaPeers(master).stream()
-              .allMatch(p -> hasConfirmed(master, p) || p.isDown() || !p.peer.link.isOpen());
+          sentinelHaPeers().stream()
+              .allMatch(p -> hasConfirmed(p) || p.isDown() || !p.peer.link.isOpen());
       boolean isSettled = isSafe || ctx.durability.isFailing();
       if ((isSafe && isKnown) || (ctx.isDue(request.until()) && isSettled)) {
         answer(
-            ctx,
-            master,
             isSafe
-                ? new EngineReply.OkWithMessage(outcome(master))
+                ? new EngineReply.OkWithMessage(outcome())
                 : new EngineReply.Refused(EngineContext.NOT_SAVED));
       } else {
         ctx.wakeAt(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
@@ -187,22 +177,21 @@ public final class RemovalHandler {
   }
 
   /** Replies to the waiting operator, if any. */
-  public static void answer(EngineContext ctx, MonitoredMaster master, EngineReply reply) {
+  public void answer(EngineReply reply) {
     master.removalRequest.map(RemovalRequest::requestId).ifPresent(id -> ctx.answer(id, reply));
     master.removalRequest = Optional.empty();
   }
 
-  private static List<PeerState> sentinelHaPeers(MonitoredMaster master) {
+  private List<PeerState> sentinelHaPeers() {
     return master.peerStates().stream().filter(p -> p.peer.isSentinelHa).toList();
   }
 
-  private static boolean hasConfirmed(MonitoredMaster master, PeerState peerState) {
+  private boolean hasConfirmed(PeerState peerState) {
     return peerState.removals.hasConfirmed(master.removals.revision());
   }
 
-  private static String outcome(MonitoredMaster master) {
-    long confirmed =
-        1 + sentinelHaPeers(master).stream().filter(p -> hasConfirmed(master, p)).count();
+  private String outcome() {
+    long confirmed = 1 + sentinelHaPeers().stream().filter(p -> hasConfirmed(p)).count();
     long all = 1L + master.peerStates().size();
     return "Removed at "
         + confirmed

@@ -18,15 +18,13 @@ import java.util.List;
  * Keeps removed replicas and supervisors out of a group until they return, and sends the removal
  * records to every peer once per connection.
  */
-public final class RemovalTracker {
-
-  private RemovalTracker() {}
+public record RemovalTracker(EngineContext ctx, MonitoredMaster master) {
 
   /** A peer has sent its records. */
-  public static void merge(EngineContext ctx, MonitoredMaster master, Event.RemovalsTold event) {
+  public void merge(Event.RemovalsTold event) {
     boolean changed = false;
     for (Removal removal : event.removals()) {
-      changed |= add(master, removal.isInEffect() ? removal.in(State.REMOVED) : removal);
+      changed |= add(removal.isInEffect() ? removal.in(State.REMOVED) : removal);
     }
     if (changed) {
       master.node().scheduleInfo();
@@ -34,7 +32,7 @@ public final class RemovalTracker {
     ctx.answerWhenSaved(event.requestId());
   }
 
-  static boolean add(MonitoredMaster master, Removal removal) {
+  boolean add(Removal removal) {
     boolean isNew = master.removals.merge(removal);
     if (isNew) {
       master.scheduleSave();
@@ -43,8 +41,7 @@ public final class RemovalTracker {
     return isNew;
   }
 
-  public static void answered(
-      MonitoredMaster master, PeerState peerState, Event.RemovalsAnswered answer) {
+  public void answered(PeerState peerState, Event.RemovalsAnswered answer) {
     if (answer.accepted()) {
       peerState.removals.confirmed(answer.revision());
       master.scheduleEvaluation();
@@ -52,12 +49,12 @@ public final class RemovalTracker {
   }
 
   /** Whether the replica at this address was removed and has not returned. */
-  public static boolean excludes(EngineContext ctx, MonitoredMaster master, Endpoint address) {
+  public boolean excludes(Endpoint address) {
     return master.removals.all().stream()
-        .anyMatch(removal -> removal.isInEffect() && isAt(ctx, removal, address));
+        .anyMatch(removal -> removal.isInEffect() && isAt(removal, address));
   }
 
-  static boolean isAt(EngineContext ctx, Removal removal, Endpoint address) {
+  boolean isAt(Removal removal, Endpoint address) {
     return removal.kind() == Kind.REPLICA
         && Endpoint.parse(removal.subject())
             .filter(removed -> ctx.names.resolve(removed).equals(ctx.names.resolve(address)))
@@ -65,12 +62,11 @@ public final class RemovalTracker {
   }
 
   /** The master lists its replicas. A removed one returns by attaching after it was detached. */
-  public static void masterLists(
-      EngineContext ctx, MonitoredMaster master, List<Endpoint> attached) {
+  public void masterLists(List<Endpoint> attached) {
     for (Removal removal : master.removals.all()) {
-      boolean isListed = attached.stream().anyMatch(address -> isAt(ctx, removal, address));
+      boolean isListed = attached.stream().anyMatch(address -> isAt(removal, address));
       if (removal.state() == State.DETACHED && isListed) {
-        add(master, removal.in(State.RETURNED));
+        add(removal.in(State.RETURNED));
       } else if (removal.state() == State.REMOVED && removal.kind() == Kind.REPLICA && !isListed) {
         master.removals.detached(removal);
         master.scheduleSave();
@@ -79,14 +75,14 @@ public final class RemovalTracker {
   }
 
   /** A supervisor that sends hellos also votes, so it must count toward the majority again. */
-  public static void helloReceived(MonitoredMaster master, String runId) {
+  public void helloReceived(String runId) {
     master
         .removals
         .find(Kind.SUPERVISOR, runId)
-        .ifPresent(removal -> add(master, removal.in(State.RETURNED)));
+        .ifPresent(removal -> add(removal.in(State.RETURNED)));
   }
 
-  public static void run(EngineContext ctx, MasterRegistry registry, MonitoredMaster master) {
+  public void run(MasterRegistry registry) {
     if (master.removals.all().isEmpty()) {
       return;
     }
@@ -96,13 +92,13 @@ public final class RemovalTracker {
         master.events.publish(EventName.SENTINEL_REMOVED, peerState.peer);
         registry.removePeer(master, peerState);
       } else {
-        forward(ctx, master, peerState);
+        forward(peerState);
       }
     }
     // A failover may be about to promote the replica, or to copy from it.
     if (master.isIdle()) {
       for (DataNode replica : List.copyOf(master.replicas())) {
-        if (excludes(ctx, master, replica.address)) {
+        if (excludes(replica.address)) {
           master.events.publish(EventName.SLAVE_REMOVED, replica);
           master.removeReplica(replica);
         }
@@ -110,7 +106,7 @@ public final class RemovalTracker {
     }
   }
 
-  private static void forward(EngineContext ctx, MonitoredMaster master, PeerState peerState) {
+  private void forward(PeerState peerState) {
     long revision = master.removals.revision();
     if (peerState.peer.isSentinelHa
         && !peerState.removals.hasConfirmed(revision)

@@ -21,44 +21,35 @@ import java.util.List;
 import java.util.Optional;
 
 /** The leader's stage after the choice: promotes the replica, and waits until it confirms that. */
-public final class ReplicaPromotion {
+public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
 
   private static final String LOADING = "LOADING";
   private static final String STALE = "STALEEPOCH";
 
-  private ReplicaPromotion() {}
-
-  static void warnUnsafe(
-      EngineContext ctx, MonitoredMaster master, DataNode chosen, int answered, int needed) {
+  void warnUnsafe(DataNode chosen, int answered, int needed) {
     master.observer.assessed(
         "acknowledged writes may be lost: forced by an operator (+failover-unsafe)");
     String figures = " cut-off " + answered + "/" + needed;
     master.events.publish(EventName.FAILOVER_UNSAFE, chosen, figures);
   }
 
-  static void promote(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, DataNode chosen) {
-    announceChoice(master, chosen);
+  void promote(Selecting selecting, DataNode chosen) {
+    announceChoice(chosen);
     master.advance(selecting.toSendingPromotion(chosen, ctx.now));
   }
 
   /** Makes the winner of a view change the master; it may be the master already. */
-  static void promote(
-      EngineContext ctx,
-      MonitoredMaster master,
-      Promising stage,
-      DataNode chosen,
-      Optional<View> view) {
+  void promote(Promising stage, DataNode chosen, Optional<View> view) {
     Optional<LinkRequest.Lead> lead = view.map(v -> new LinkRequest.Lead(v, chosen.info().runId()));
     if (chosen != master.node()) {
-      announceChoice(master, chosen);
+      announceChoice(chosen);
       master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
     }
     master.advance(stage.toAwaitingPromotion(chosen, lead, ctx.now));
-    RoleCommands.promote(ctx, master, chosen, false);
+    new RoleCommands(ctx, master).promote(chosen, false);
   }
 
-  private static void announceChoice(MonitoredMaster master, DataNode chosen) {
+  private void announceChoice(DataNode chosen) {
     chosen.beingPromoted(true);
     master.observer.selected(chosen);
     master.events.publish(EventName.SELECTED_SLAVE, chosen);
@@ -69,41 +60,39 @@ public final class ReplicaPromotion {
    * Aborts for lack of an eligible replica. A running master that was made a replica gets its role
    * back, since the group would otherwise have no master.
    */
-  static void abortWithoutReplica(EngineContext ctx, MonitoredMaster master, boolean isForced) {
+  void abortWithoutReplica(boolean isForced) {
     String why = "no replica is eligible for promotion";
-    boolean runsAsReplica = DemotedMaster.runsAsReplica(ctx, master);
-    if (DemotedMaster.canBeRestored(ctx, master) || (isForced && runsAsReplica)) {
-      restore(ctx, master, why + "; the demoted master is promoted again");
-    } else if (runsAsReplica && DemotedMaster.replicatesFromOutside(master)) {
+    boolean runsAsReplica = new DemotedMaster(ctx, master).runsAsReplica();
+    if (new DemotedMaster(ctx, master).canBeRestored() || (isForced && runsAsReplica)) {
+      restore(why + "; the demoted master is promoted again");
+    } else if (runsAsReplica && new DemotedMaster(ctx, master).replicatesFromOutside()) {
       Endpoint other = ctx.announced(master.node().info().replicatesFrom().orElseThrow());
-      FailoverAbort.abort(
-          ctx, master, EventName.ABORT_NO_GOOD_SLAVE, why + "; it is a replica of " + other);
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_NO_GOOD_SLAVE, why + "; it is a replica of " + other);
       master.events.publish(EventName.MONITORS_SLAVE, " of " + other.hostAndPort());
     } else {
-      FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, why);
+      new FailoverAbort(ctx, master).abort(EventName.ABORT_NO_GOOD_SLAVE, why);
     }
     master.candidacy.lackedReplica(ctx.now);
   }
 
-  static void restore(EngineContext ctx, MonitoredMaster master, String why) {
-    FailoverAbort.abort(ctx, master, EventName.ABORT_NO_GOOD_SLAVE, why);
+  void restore(String why) {
+    new FailoverAbort(ctx, master).abort(EventName.ABORT_NO_GOOD_SLAVE, why);
     master.events.publish(EventName.RESTORE_MASTER);
-    RoleCommands.promote(ctx, master, master.node(), false);
+    new RoleCommands(ctx, master).promote(master.node(), false);
   }
 
-  static void sendWhenConnected(
-      EngineContext ctx, MonitoredMaster master, SendingPromotion sending) {
+  void sendWhenConnected(SendingPromotion sending) {
     DataNode chosen = sending.chosen();
     if (chosen.link.canSend(1)) {
-      RoleCommands.promote(ctx, master, chosen, false);
+      new RoleCommands(ctx, master).promote(chosen, false);
       master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
       master.advance(sending.toAwaitingPromotion(ctx.now));
-    } else if (isLost(ctx, master, chosen, sending.since())) {
-      FailoverAbort.abort(
-          ctx,
-          master,
-          EventName.ABORT_SLAVE_TIMEOUT,
-          "the chosen replica could not be promoted: no connection to it");
+    } else if (isLost(chosen, sending.since())) {
+      new FailoverAbort(ctx, master)
+          .abort(
+              EventName.ABORT_SLAVE_TIMEOUT,
+              "the chosen replica could not be promoted: no connection to it");
     }
   }
 
@@ -111,77 +100,73 @@ public final class ReplicaPromotion {
    * Retries a rejected role change without the transaction, which one forbidden command may have
    * aborted. A node that is loading or has a later epoch would reject that too.
    */
-  public static void refused(
-      EngineContext ctx, MonitoredMaster master, DataNode node, String error) {
+  public void refused(DataNode node, String error) {
     boolean again = !error.startsWith(LOADING) && !error.startsWith(STALE);
     if (master.failover() instanceof AwaitingPromotion a && a.chosen() == node && !a.plain()) {
       master.observer.promotionRefused(node, error);
       if (!again) {
         return;
       }
-      RoleCommands.promote(ctx, master, node, true);
+      new RoleCommands(ctx, master).promote(node, true);
       master.advance(a.retriedPlain());
       return;
     }
     if (master.failover() instanceof AwaitingPromotion a
         && a.chosen() == node
         && (error.startsWith("ERR") || error.startsWith("NOPERM"))) {
-      tryAnother(ctx, master, node);
+      tryAnother(node);
       return;
     }
     if (again) {
-      RoleCommands.repeatPlain(ctx, master, node);
+      new RoleCommands(ctx, master).repeatPlain(node);
     }
     node.task.replicaOfTarget = Optional.empty();
   }
 
   /** A server refused to lead. If it is still a replica, the role change is being retried. */
-  static void leadRefused(EngineContext ctx, MonitoredMaster master, DataNode node, String error) {
+  void leadRefused(DataNode node, String error) {
     if (master.failover() instanceof AwaitingPromotion a
         && a.chosen() == node
         && a.lead().isPresent()
         && error.startsWith(STALE)) {
-      FailoverAbort.abort(
-          ctx,
-          master,
-          EventName.ABORT_SLAVE_TIMEOUT,
-          "the chosen server refused to lead: " + error);
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen server refused to lead: " + error);
     }
   }
 
   /** The replica rejected both forms of the command, so abort at once if another is eligible. */
-  private static void tryAnother(EngineContext ctx, MonitoredMaster master, DataNode refusing) {
+  private void tryAnother(DataNode refusing) {
     refusing.task.refusedPromotion = true;
-    if (SelectionContextFactory.bestReplica(ctx, master)
+    if (new SelectionContextFactory(ctx, master)
+        .bestReplica()
         .filter(next -> !next.task.refusedPromotion)
         .isPresent()) {
-      FailoverAbort.abort(
-          ctx, master, EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica refuses to be promoted");
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica refuses to be promoted");
       master.scheduleEvaluation();
     }
   }
 
-  static void await(EngineContext ctx, MonitoredMaster master, AwaitingPromotion awaiting) {
+  void await(AwaitingPromotion awaiting) {
     if (awaiting.hasRestarted()) {
-      FailoverAbort.abort(
-          ctx, master, EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica has restarted");
-    } else if (mayStillObey(master, awaiting) && !isLate(ctx, master, awaiting.since())) {
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica has restarted");
+    } else if (mayStillObey(awaiting) && !isLate(awaiting.since())) {
       if (awaiting.chosen().isDown()) {
-        WritePause.lift(master); // The wait is too long to hold the clients.
+        new WritePause(ctx, master).lift(); // The wait is too long to hold the clients.
       }
-    } else if (isLost(ctx, master, awaiting.chosen(), awaiting.since())) {
+    } else if (isLost(awaiting.chosen(), awaiting.since())) {
       if (Fencing.changesViews(master)) {
         master.candidacy.timedOut();
       } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
-        RoleCommands.replicaOf(ctx, master, awaiting.chosen(), master.node());
+        new RoleCommands(ctx, master).replicaOf(awaiting.chosen(), master.node());
       }
-      FailoverAbort.abort(
-          ctx,
-          master,
-          EventName.ABORT_SLAVE_TIMEOUT,
-          awaiting.chosen().isDown()
-              ? "the chosen replica went down"
-              : "the chosen replica did not become a master in time");
+      new FailoverAbort(ctx, master)
+          .abort(
+              EventName.ABORT_SLAVE_TIMEOUT,
+              awaiting.chosen().isDown()
+                  ? "the chosen replica went down"
+                  : "the chosen replica did not become a master in time");
     }
   }
 
@@ -189,7 +174,7 @@ public final class ReplicaPromotion {
    * A replica that hangs executes the command when it resumes. No other attempt would follow a
    * forced one to take that into account, so it waits, as in Redis Sentinel.
    */
-  private static boolean mayStillObey(MonitoredMaster master, AwaitingPromotion awaiting) {
+  private boolean mayStillObey(AwaitingPromotion awaiting) {
     return awaiting.reason() instanceof FailoverReason.Forced
         && Fencing.of(master) == Fencing.NONE
         && !master.isDown()
@@ -197,31 +182,29 @@ public final class ReplicaPromotion {
   }
 
   /** Whether the chosen replica went down or has timed out. */
-  private static boolean isLost(
-      EngineContext ctx, MonitoredMaster master, DataNode chosen, long since) {
-    return isLate(ctx, master, since) || (chosen.isDown() && chosen.link.isSilent());
+  private boolean isLost(DataNode chosen, long since) {
+    return isLate(since) || (chosen.isDown() && chosen.link.isSilent());
   }
 
-  private static boolean isLate(EngineContext ctx, MonitoredMaster master, long since) {
-    long timeout = Candidacy.leaderTimeout(master);
+  private boolean isLate(long since) {
+    long timeout = new Candidacy(ctx, master).leaderTimeout();
     long most = master.failover().planned().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
     return ctx.isDue(since + most + 1);
   }
 
   /** Advances a failover in progress by a node's INFO. */
-  public static void infoReceived(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  public void infoReceived(DataNode node) {
     if (master.failover() instanceof AwaitingPromotion awaiting && awaiting.chosen() == node) {
-      confirm(ctx, master, awaiting);
+      confirm(awaiting);
     } else if (master.failover() instanceof Reconfiguring stage
         && node != master.node()
         && node.role.reported == Role.REPLICA) {
-      ReplicaReconfiguration.replicaReported(ctx, master, stage, node);
+      new ReplicaReconfiguration(ctx, master).replicaReported(stage, node);
     }
   }
 
   /** The chosen server has sent INFO. Once it confirms the promotion, the failover cannot abort. */
-  private static void confirm(
-      EngineContext ctx, MonitoredMaster master, AwaitingPromotion awaiting) {
+  private void confirm(AwaitingPromotion awaiting) {
     DataNode promoted = awaiting.chosen();
     Optional<Term> led = promoted.info().report().filter(Report::leading).map(Report::promised);
     boolean hasTakenOver =
@@ -232,18 +215,18 @@ public final class ReplicaPromotion {
       return;
     }
     if (promoted == master.node()) {
-      MasterReelection.won(ctx, master, awaiting);
+      new MasterReelection(ctx, master).won(awaiting);
       for (DataNode replica : master.replicas()) {
         if (replica.info().fencedIn() == awaiting.epoch().value() && !replica.followsMaster()) {
-          RoleCommands.replicaOf(ctx, master, replica, promoted);
+          new RoleCommands(ctx, master).replicaOf(replica, promoted);
         } else {
-          RoleCommands.resume(ctx, master, replica, promoted);
+          new RoleCommands(ctx, master).resume(replica, promoted);
         }
       }
       return;
     }
-    if (WritePause.hasExpired(ctx, master)) {
-      FailoverAbort.undo(ctx, master);
+    if (new WritePause(ctx, master).hasExpired()) {
+      new FailoverAbort(ctx, master).undo();
       return;
     }
     master.configEpoch = awaiting.epoch();

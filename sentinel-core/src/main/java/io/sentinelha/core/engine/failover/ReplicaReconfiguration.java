@@ -18,11 +18,9 @@ import io.sentinelha.core.engine.model.PeerState;
 import java.util.Optional;
 
 /** The last stage of a failover: makes the other nodes replicas of the new master. */
-public final class ReplicaReconfiguration {
+public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) {
 
-  private ReplicaReconfiguration() {}
-
-  static void run(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  void run(Reconfiguring stage) {
     if (!ctx.durability.isSaved(stage.moved())) {
       return; // Evaluated again after the save.
     }
@@ -32,7 +30,7 @@ public final class ReplicaReconfiguration {
         && (stage.promoted().isDown() || ServerViews.ledBy(master, stage.promoted()).isEmpty())) {
       master.observer.saved();
       master.events.publish(EventName.FAILOVER_END);
-      finish(ctx, master, stage); // The next view change needs this supervisor's vote.
+      finish(stage); // The next view change needs this supervisor's vote.
       master.scheduleEvaluation();
       return;
     }
@@ -40,40 +38,39 @@ public final class ReplicaReconfiguration {
       return; // No node can sync from it now. If it stays down, the next failover replaces it.
     }
     if (stage.promoted().role.reported == Role.REPLICA) {
-      undone(ctx, master, stage);
+      undone(stage);
       return;
     }
     if (!stage.formerDemoted()) {
-      if (awaitsPeers(ctx, master, stage)
-          || (!timedOut && !isManaged && mayHaveUndone(ctx, master, stage))) {
+      if (awaitsPeers(stage) || (!timedOut && !isManaged && mayHaveUndone(stage))) {
         return;
       }
       master.observer.saved();
-      demoteFormer(ctx, master, stage);
+      demoteFormer(stage);
       return; // The stage has changed, so it is evaluated again.
     }
-    expire(ctx, master);
-    if (hasLostWrites(master, stage)) {
+    expire();
+    if (hasLostWrites(stage)) {
       master.scheduleEvaluation(); // The new master needs a failover of its own.
     } else if (timedOut) {
       master.observer.timedOut();
-      reconfigureRest(ctx, master, stage);
+      reconfigureRest(stage);
       master.events.publish(EventName.FAILOVER_END_FOR_TIMEOUT);
     } else {
-      reconfigureMore(ctx, master, stage);
-      if (!isComplete(ctx, master, stage)) {
+      reconfigureMore(stage);
+      if (!isComplete(stage)) {
         return;
       }
     }
     master.events.publish(EventName.FAILOVER_END);
-    finish(ctx, master, stage);
+    finish(stage);
   }
 
   /**
    * Whether the new master restarted with less data than a replica has. That replica refuses to
    * sync, and another REPLICAOF would erase its data.
    */
-  private static boolean hasLostWrites(MonitoredMaster master, Reconfiguring stage) {
+  private boolean hasLostWrites(Reconfiguring stage) {
     return master.replicas().stream()
         .anyMatch(
             r ->
@@ -85,15 +82,13 @@ public final class ReplicaReconfiguration {
    * A paused former master is demoted only after all supervisors know the new one. Its clients are
    * disconnected just once, so one that was sent back to it would stay there.
    */
-  private static boolean awaitsPeers(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private boolean awaitsPeers(Reconfiguring stage) {
     return master.hasDrained()
-        && !master.peerStates().stream().allMatch(o -> knowsNewMaster(ctx, o, stage))
+        && !master.peerStates().stream().allMatch(o -> knowsNewMaster(o, stage))
         && !ctx.isDue(stage.since() + Timings.PROPAGATION);
   }
 
-  private static boolean knowsNewMaster(
-      EngineContext ctx, PeerState peerState, Reconfiguring stage) {
+  private boolean knowsNewMaster(PeerState peerState, Reconfiguring stage) {
     return peerState.isDown()
         || (peerState.peer.isSentinelHa
             ? !stage.epoch().isAfter(peerState.configEpoch)
@@ -106,16 +101,16 @@ public final class ReplicaReconfiguration {
    * detection takes over. If the node's new master is down, its data is intact and it is promoted
    * again at once.
    */
-  private static void undone(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private void undone(Reconfiguring stage) {
     DataNode promoted = stage.promoted();
     boolean restorable =
-        DemotedMaster.replicatesFromDownNode(master, promoted) && promoted.link.canSend(1);
+        new DemotedMaster(ctx, master).replicatesFromDownNode(promoted) && promoted.link.canSend(1);
     master.observer.saved();
     master.events.publish(EventName.FAILOVER_END_UNDONE);
-    finish(ctx, master, stage);
+    finish(stage);
     if (restorable) {
       master.events.publish(EventName.RESTORE_MASTER);
-      RoleCommands.promote(ctx, master, promoted, false);
+      new RoleCommands(ctx, master).promote(promoted, false);
     }
   }
 
@@ -123,9 +118,10 @@ public final class ReplicaReconfiguration {
    * Demotes the former master first, because every write that it still accepts is lost. If it
    * hangs, it reads the command from its socket when it resumes.
    */
-  private static void demoteFormer(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private void demoteFormer(Reconfiguring stage) {
     DataNode former = master.node();
-    if (former.link.canSend(1) && RoleCommands.replicaOf(ctx, master, former, stage.promoted())) {
+    if (former.link.canSend(1)
+        && new RoleCommands(ctx, master).replicaOf(former, stage.promoted())) {
       master.observer.noteNode(What.FORMER_TOLD, former);
       master.events.demoted(stage.promoted());
     }
@@ -133,7 +129,7 @@ public final class ReplicaReconfiguration {
   }
 
   /** A replica that makes no progress counts as done, so that the others can proceed. */
-  private static void expire(EngineContext ctx, MonitoredMaster master) {
+  private void expire() {
     long timeout = ctx.tuning.of(TunablePeriod.SLAVE_RECONF_TIMEOUT);
     for (DataNode replica : master.replicas()) {
       if (replica.task.reconfiguration == Reconfiguration.SENT
@@ -145,8 +141,7 @@ public final class ReplicaReconfiguration {
     }
   }
 
-  private static void reconfigureMore(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private void reconfigureMore(Reconfiguring stage) {
     // After a switchover none needs a full sync, and in a lossless group writes wait for them.
     boolean allAtOnce =
         stage.planned().isPresent()
@@ -158,10 +153,9 @@ public final class ReplicaReconfiguration {
             : master.replicas().stream().filter(r -> r.task.reconfiguration.isUnderWay()).count();
     for (DataNode replica : master.replicas()) {
       boolean open =
-          isToFollow(ctx, master, replica, stage)
-              && replica.task.reconfiguration == Reconfiguration.NONE;
+          isToFollow(replica, stage) && replica.task.reconfiguration == Reconfiguration.NONE;
       if (underWay < master.settings().parallelSyncs() && open && replica.link.canSend(1)) {
-        RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
+        new RoleCommands(ctx, master).replicaOf(replica, stage.promoted());
         replica.task.reconfiguration = Reconfiguration.SENT;
         replica.task.reconfigurationSentAt = ctx.now;
         master.events.publish(EventName.SLAVE_RECONF_SENT, replica);
@@ -171,37 +165,34 @@ public final class ReplicaReconfiguration {
     }
   }
 
-  private static void reconfigureRest(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private void reconfigureRest(Reconfiguring stage) {
     for (DataNode replica : master.replicas()) {
       boolean isPending =
-          isToFollow(ctx, master, replica, stage)
+          isToFollow(replica, stage)
               && (replica.task.reconfiguration == Reconfiguration.NONE
                   || replica.task.reconfiguration == Reconfiguration.IN_PROGRESS);
       if (isPending && replica.link.canSend(1)) {
-        RoleCommands.replicaOf(ctx, master, replica, stage.promoted());
+        new RoleCommands(ctx, master).replicaOf(replica, stage.promoted());
         master.events.publish(EventName.SLAVE_RECONF_SENT_BE, replica);
         master.observer.noteNode(What.REPLICA_TOLD, replica);
       }
     }
   }
 
-  private static boolean isComplete(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private boolean isComplete(Reconfiguring stage) {
     return master.replicas().stream()
-        .filter(r -> !r.isDown() && isToFollow(ctx, master, r, stage))
+        .filter(r -> !r.isDown() && isToFollow(r, stage))
         .allMatch(r -> r.task.reconfiguration == Reconfiguration.DONE);
   }
 
-  private static boolean isToFollow(
-      EngineContext ctx, MonitoredMaster master, DataNode replica, Reconfiguring stage) {
+  private boolean isToFollow(DataNode replica, Reconfiguring stage) {
     return replica != stage.promoted()
         && !replica.isAliasOf(stage.promoted())
         && !master.isDetached(replica)
-        && RoleCommands.maySync(ctx, master, replica, stage.promoted());
+        && new RoleCommands(ctx, master).maySync(replica, stage.promoted());
   }
 
-  private static void finish(EngineContext ctx, MonitoredMaster master, Reconfiguring stage) {
+  private void finish(Reconfiguring stage) {
     Endpoint from = master.node().address;
     Endpoint to = stage.promoted().address;
     master.events.switched(from, to);
@@ -215,8 +206,7 @@ public final class ReplicaReconfiguration {
   }
 
   /** Advances a replica's reconfiguration by its latest INFO. */
-  static void replicaReported(
-      EngineContext ctx, MonitoredMaster master, Reconfiguring stage, DataNode replica) {
+  void replicaReported(Reconfiguring stage, DataNode replica) {
     if (replica.task.reconfiguration == Reconfiguration.SENT
         && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {
       replica.task.reconfiguration = Reconfiguration.IN_PROGRESS;
@@ -235,11 +225,10 @@ public final class ReplicaReconfiguration {
    * Whether the leader was stalled for so long that its voters may have re-elected the old master.
    * It then demotes that master only after a majority has adopted the new address.
    */
-  private static boolean mayHaveUndone(
-      EngineContext ctx, MonitoredMaster master, Failover.Reconfiguring stage) {
+  private boolean mayHaveUndone(Failover.Reconfiguring stage) {
     boolean isInTime =
         master.votes.epoch().equals(stage.epoch())
-            && ctx.now <= master.votedAt + WritePause.millis(master) / 2;
+            && ctx.now <= master.votedAt + new WritePause(ctx, master).millis() / 2;
     // At lossless any leader waits: the new master must not confirm writes that a majority could
     // undo.
     if (Fencing.of(master) != Fencing.REDIS

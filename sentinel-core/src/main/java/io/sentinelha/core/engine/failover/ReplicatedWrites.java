@@ -16,37 +16,34 @@ import java.util.List;
  * writes of a dead master have arrived, and the answer is known when the master is marked as down,
  * so no other failover waits for it.
  */
-public final class ReplicatedWrites {
+public record ReplicatedWrites(EngineContext ctx, MonitoredMaster master) {
 
   private static final int SAMPLES_PER_DOWN_AFTER = 5;
   private static final long SHORTEST_PERIOD_MILLIS = 10;
   private static final int MAX_REPLICAS_SAMPLED = 10;
 
-  private ReplicatedWrites() {}
-
   /** Samples the replicas of a silent master. */
-  public static void run(EngineContext ctx, MonitoredMaster master) {
-    if (!applies(ctx, master) || !ctx.isDue(suspectedAt(ctx, master) + ctx.loopLag.lag(ctx.now))) {
+  public void run() {
+    if (!applies() || !ctx.isDue(suspectedAt() + ctx.loopLag.lag(ctx.now))) {
       return;
     }
     long share = master.settings().downAfterMillis() / SAMPLES_PER_DOWN_AFTER;
     long period = Math.max(SHORTEST_PERIOD_MILLIS, Math.min(Timings.WATCH_POLL, share));
-    for (DataNode replica : connectedReplicas(master)) {
+    for (DataNode replica : connectedReplicas()) {
       replica.pollInfo(ctx.throttle.stretch(period));
-      if (receivesWrites(ctx, master, replica)) {
-        ctx.wakeAt(heartbeatExpiresAt(master, replica));
+      if (receivesWrites(replica)) {
+        ctx.wakeAt(heartbeatExpiresAt(replica));
       }
     }
   }
 
   /** Whether clients have written to the master since it fell silent. */
-  static boolean areArriving(EngineContext ctx, MonitoredMaster master) {
-    return applies(ctx, master)
-        && connectedReplicas(master).stream().anyMatch(r -> receivesWrites(ctx, master, r));
+  boolean areArriving() {
+    return applies() && connectedReplicas().stream().anyMatch(r -> receivesWrites(r));
   }
 
   /** A master that answers with an error gives it to its clients too. */
-  private static boolean applies(EngineContext ctx, MonitoredMaster master) {
+  private boolean applies() {
     MonitorLink link = master.node().link;
     return link.isSilent()
         && !link.view().isRefusing(ctx.now)
@@ -54,11 +51,11 @@ public final class ReplicatedWrites {
         && !master.settings().isLossless();
   }
 
-  private static long suspectedAt(EngineContext ctx, MonitoredMaster master) {
+  private long suspectedAt() {
     return ctx.now - master.node().link.silence(ctx.now) + master.settings().downAfterMillis() / 2;
   }
 
-  private static List<DataNode> connectedReplicas(MonitoredMaster master) {
+  private List<DataNode> connectedReplicas() {
     return master.replicas().stream()
         .filter(r -> !r.isDown() && r.role.reported == Role.REPLICA)
         .filter(r -> r.followsMaster() && r.info().replicationUp())
@@ -66,13 +63,12 @@ public final class ReplicatedWrites {
         .toList();
   }
 
-  private static boolean receivesWrites(
-      EngineContext ctx, MonitoredMaster master, DataNode replica) {
-    return replica.writes().writtenAfter() >= suspectedAt(ctx, master)
-        && ctx.now < heartbeatExpiresAt(master, replica);
+  private boolean receivesWrites(DataNode replica) {
+    return replica.writes().writtenAfter() >= suspectedAt()
+        && ctx.now < heartbeatExpiresAt(replica);
   }
 
-  private static long heartbeatExpiresAt(MonitoredMaster master, DataNode replica) {
+  private long heartbeatExpiresAt(DataNode replica) {
     return replica.writes().writtenBy() + master.settings().downAfterMillis();
   }
 }

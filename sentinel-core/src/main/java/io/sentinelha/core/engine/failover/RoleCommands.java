@@ -14,13 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The one place that makes a node a replica. It never erases data that nothing else has. */
-public final class RoleCommands {
-
-  private RoleCommands() {}
+public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
 
   /** Why a node must not be made a replica of another; empty if it may. */
-  public static Optional<LeftAlone> whyLeftAlone(
-      MonitoredMaster master, DataNode node, DataNode target) {
+  public Optional<LeftAlone> whyLeftAlone(DataNode node, DataNode target) {
     if (Fencing.changesViews(master)) {
       // A view change knows whose data counts.
       return Optional.of(LeftAlone.UNRELATED)
@@ -40,55 +37,44 @@ public final class RoleCommands {
    * Whether a node may be made a replica of another now. One that has never reported its data, as
    * when it hangs, may hold the only copy if the other is empty.
    */
-  static boolean maySync(
-      EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
+  boolean maySync(DataNode node, DataNode target) {
     boolean isUndecided =
         node.data().keys().isEmpty() && target.data().wasEmptied() && !Fencing.changesViews(master);
-    return !isUndecided
-        && !answersWithError(ctx, master, node)
-        && whyLeftAlone(master, node, target).isEmpty();
+    return !isUndecided && !answersWithError(node) && whyLeftAlone(node, target).isEmpty();
   }
 
   /** Sends REPLICAOF unless the node is left alone, and returns whether it did. */
-  static boolean replicaOf(
-      EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
-    boolean isSent = send(ctx, master, node, target, false);
+  boolean replicaOf(DataNode node, DataNode target) {
+    boolean isSent = send(node, target, false);
     node.task.replicaOfTarget = Optional.of(target.address).filter(any -> isSent);
     return isSent;
   }
 
   /** Repeats the last REPLICAOF without the transaction, which one forbidden command may abort. */
-  static void repeatPlain(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  void repeatPlain(DataNode node) {
     master.nodes().stream()
         .filter(target -> node.task.replicaOfTarget.equals(Optional.of(target.address)))
-        .forEach(target -> send(ctx, master, node, target, true));
+        .forEach(target -> send(node, target, true));
   }
 
-  private static boolean send(
-      EngineContext ctx,
-      MonitoredMaster master,
-      DataNode node,
-      DataNode target,
-      boolean withoutTransaction) {
+  private boolean send(DataNode node, DataNode target, boolean withoutTransaction) {
     boolean isItself =
         ctx.names.resolve(target.address).equals(ctx.names.resolve(node.address))
             || target.isAliasOf(node);
-    if (isItself || !maySync(ctx, master, node, target)) {
+    if (isItself || !maySync(node, target)) {
       return false;
     }
     OptionalLong epoch =
-        Fencing.changesViews(master)
-            ? OptionalLong.of(epochOf(master, target))
-            : OptionalLong.empty();
+        Fencing.changesViews(master) ? OptionalLong.of(epochOf(target)) : OptionalLong.empty();
     node.send(
         new LinkRequest.ChangeRole(
             Optional.of(ctx.announced(target.address)),
             Guard.OFF,
             withoutTransaction,
             epoch,
-            abortsFailover(ctx, master, node)));
+            abortsFailover(node)));
     if (epoch.isPresent()) {
-      resume(ctx, master, node, target);
+      resume(node, target);
     }
     if (node.role.reported == Role.PRIMARY) {
       node.requestInfo(); // Read its last offset before the sync replaces it.
@@ -102,15 +88,14 @@ public final class RoleCommands {
    * A master that answers with an error takes no writes, so its demotion can wait. If the error is
    * a failed save, Redis 7 and later exit on the first write that they receive as a replica.
    */
-  private static boolean answersWithError(
-      EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private boolean answersWithError(DataNode node) {
     return !Fencing.changesViews(master)
         && node.role.reported == Role.PRIMARY
         && node.link.view().isRefusing(ctx.now);
   }
 
   /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
-  static boolean abortsFailover(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  boolean abortsFailover(DataNode node) {
     if (node.info().isFailingOver()) {
       master.events.publish(EventName.ABORT_PENDING_FAILOVER, node);
     }
@@ -120,23 +105,22 @@ public final class RoleCommands {
   /**
    * Makes a bundled replica that already has this master connect now; REPLICAOF would do nothing.
    */
-  static void resume(EngineContext ctx, MonitoredMaster master, DataNode node, DataNode target) {
+  void resume(DataNode node, DataNode target) {
     if (node.role.reported == Role.REPLICA
         && node.info().replicatesFrom().equals(Optional.of(target.address))
         && node.link.canSend(1)) {
-      node.send(new LinkRequest.FenceReplica(epochOf(master, target), false));
+      node.send(new LinkRequest.FenceReplica(epochOf(target), false));
       node.scheduleInfo();
     }
   }
 
   /** Servers refuse a command whose epoch is lower than one that they have promised. */
-  private static long epochOf(MonitoredMaster master, DataNode target) {
+  private long epochOf(DataNode target) {
     return Math.max(master.configEpoch.value(), ServerViews.promised(target).epoch());
   }
 
   /** Sends the promotion command, followed by INFO to confirm it. */
-  static void promote(
-      EngineContext ctx, MonitoredMaster master, DataNode chosen, boolean withoutTransaction) {
+  void promote(DataNode chosen, boolean withoutTransaction) {
     PrimarySettings settings = master.settings();
     Optional<LinkRequest.Lead> lead =
         master.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
@@ -150,7 +134,7 @@ public final class RoleCommands {
               settings.enforcedGuard(),
               withoutTransaction,
               epoch,
-              abortsFailover(ctx, master, chosen)));
+              abortsFailover(chosen)));
     }
     lead.ifPresent(request -> chosen.send(request));
     chosen.requestInfo();

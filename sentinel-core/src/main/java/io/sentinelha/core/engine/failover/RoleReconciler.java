@@ -19,30 +19,28 @@ import java.util.Optional;
  * master, and the others replicate from it. It acts on a node only when its INFO has just arrived.
  * {@link LosslessMaintenance} does this for a lossless group of bundled servers.
  */
-public final class RoleReconciler {
+public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
 
   // Redis Sentinel's factors.
   private static final int HELLOS_BEFORE_CORRECTION = 4;
   private static final int INFOS_WHILE_SANE = 2;
 
-  private RoleReconciler() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (Fencing.isManaged(master)) {
       return;
     }
     DataNode current = master.node();
     boolean hasLostData =
         master.isDown() && !current.info().isReplica() && master.topology.hasLostData();
-    if (hasLostData && isBeingReplaced(ctx, master)) {
-      pause(ctx, master, current);
+    if (hasLostData && isBeingReplaced()) {
+      pause(current);
     } else if (!hasLostData
         && (master.isIdle() || master.failover() instanceof Failover.Electing)) {
-      resume(master, current);
+      resume(current);
     }
     for (DataNode node : master.replicas()) {
       if (node.hasInfoSince(master.batchMillis())) {
-        reconcile(ctx, master, node);
+        reconcile(node);
       }
     }
   }
@@ -51,35 +49,36 @@ public final class RoleReconciler {
    * A master that lost its data must acknowledge nothing that its replacement would discard.
    * Without a failover, the pause would be an outage of its own, so it is then given only once.
    */
-  private static boolean isBeingReplaced(EngineContext ctx, MonitoredMaster master) {
+  private boolean isBeingReplaced() {
     boolean mayBeAgreed =
         master.isObjectivelyDown() || master.hasMajority(o -> o.peer.isSentinelHa && !o.isDown());
     return !master.isIdle()
         || (mayBeAgreed
             && ctx.now < master.node().health.downSince + Timings.STALE_MASTER_PAUSE / 2
-            && FailoverInhibitors.of(ctx, master).isEmpty());
+            && new FailoverInhibitors(ctx, master).restraint().isEmpty());
   }
 
-  private static void reconcile(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private void reconcile(DataNode node) {
     boolean isMaster = node.role.reported == Role.PRIMARY;
-    Optional<LeftAlone> leftAlone = RoleCommands.whyLeftAlone(master, node, master.current());
+    Optional<LeftAlone> leftAlone =
+        new RoleCommands(ctx, master).whyLeftAlone(node, master.current());
     if (master.isIdle() && !master.isDown() && node.leaveAlone(leftAlone)) {
       String reason = " reason=" + TextValidator.quoted(leftAlone.orElseThrow().text());
       master.events.publish(EventName.SLAVE_LEFT_ALONE, node, reason);
     }
     if (!isMaster || master.topology.isUnrelated(node) || master.isDetached(node)) {
-      resume(master, node);
+      resume(node);
     }
     if (!isMaster
         && (node.info().replicatesFrom().isEmpty()
             || node.followsMaster()
-            || RedisFences.holds(master, node))) {
+            || new RedisFences(ctx, master).holds(node))) {
       node.roleRetry.reset();
     } else if (master.isIdle() && !master.topology.isUnrelated(node) && !master.isDetached(node)) {
       if (!isMaster) {
-        correct(ctx, master, node, isAstray(ctx, master, node), EventName.FIX_SLAVE_CONFIG);
+        correct(node, isAstray(node), EventName.FIX_SLAVE_CONFIG);
       } else if (!node.task.beingPromoted && master.nodes().stream().noneMatch(node::isAliasOf)) {
-        demote(ctx, master, node);
+        demote(node);
       }
     }
   }
@@ -89,14 +88,11 @@ public final class RoleReconciler {
    * supervisor may have been partitioned itself, so a majority must confirm the configuration
    * first.
    */
-  private static void demote(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private void demote(DataNode node) {
     boolean isBack = node.role.returnedInRole && node.mayBeFormerMaster();
     long downAt = node.health.lastDownAt;
-    if (isBack
-        && downAt != EngineTime.NEVER
-        && !master.isDown()
-        && isConfirmedSince(master, downAt)) {
-      pause(ctx, master, node);
+    if (isBack && downAt != EngineTime.NEVER && !master.isDown() && isConfirmedSince(downAt)) {
+      pause(node);
     }
     long usualWait = HELLOS_BEFORE_CORRECTION * ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
     boolean isStable = node.noDownFor(usualWait) && ctx.now - node.role.since > usualWait;
@@ -104,12 +100,11 @@ public final class RoleReconciler {
     boolean expectsSwitch =
         master.votes.epoch().isAfter(master.configEpoch)
             && !EngineTime.passed(ctx.now, master.votedAt, usualWait);
-    boolean isDue =
-        isStable || (isBack && isConfirmedSince(master, node.role.since + Timings.ROLE_SEEN));
-    correct(ctx, master, node, isDue && !expectsSwitch, EventName.CONVERT_TO_SLAVE);
+    boolean isDue = isStable || (isBack && isConfirmedSince(node.role.since + Timings.ROLE_SEEN));
+    correct(node, isDue && !expectsSwitch, EventName.CONVERT_TO_SLAVE);
   }
 
-  private static boolean isConfirmedSince(MonitoredMaster master, long moment) {
+  private boolean isConfirmedSince(long moment) {
     return master.voters() > 1
         && master.hasMajority(
             o -> !o.isDown() && o.lastHelloAt > moment && o.configEpoch.equals(master.configEpoch));
@@ -119,7 +114,7 @@ public final class RoleReconciler {
    * Whether a replica has named another master for a failover timeout, in which a leader may still
    * reconfigure it; sooner if that leader is down, or an old fence was left behind.
    */
-  private static boolean isAstray(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private boolean isAstray(DataNode node) {
     long usualWait = master.settings().failoverTimeoutMillis();
     long fencedIn = node.info().fencedIn();
     boolean isLeftOver = fencedIn != 0 && fencedIn < master.configEpoch.value();
@@ -130,20 +125,19 @@ public final class RoleReconciler {
     return node.noDownFor(wait) && ctx.now - node.role.followsSince > wait;
   }
 
-  private static void correct(
-      EngineContext ctx, MonitoredMaster master, DataNode node, boolean isDue, EventName event) {
+  private void correct(DataNode node, boolean isDue, EventName event) {
     if (isDue
-        && looksSane(ctx, master)
-        && isMyTurn(ctx, master, node)
+        && looksSane()
+        && isMyTurn(node)
         && node.link.canSend(1)
-        && RoleCommands.replicaOf(ctx, master, node, master.node())) {
+        && new RoleCommands(ctx, master).replicaOf(node, master.node())) {
       node.roleRetry.sent(ctx.now);
       master.events.publish(event, node);
     }
   }
 
   /** Staggers role corrections by supervisor id, since one REPLICAOF is enough. */
-  private static boolean isMyTurn(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private boolean isMyTurn(DataNode node) {
     long needed = Math.max(node.roleRetry.neededSince(ctx.now), node.info().lastLoadingAt());
     return !node.info().isLoading()
         && ctx.now >= needed + master.peersAhead() * Timings.ROLE_SEEN
@@ -151,7 +145,7 @@ public final class RoleReconciler {
   }
 
   /** While the master loads, nothing shows which nodes are related to it. */
-  private static boolean looksSane(EngineContext ctx, MonitoredMaster master) {
+  private boolean looksSane() {
     return master.node().role.reported == Role.PRIMARY
         && !master.node().info().isLoading()
         && !master.isDown()
@@ -159,7 +153,7 @@ public final class RoleReconciler {
   }
 
   /** Starts or renews the pause of a node whose writes would be discarded. */
-  private static void pause(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private void pause(DataNode node) {
     if (EngineTime.passed(
             ctx.now, node.pause.until - Timings.STALE_MASTER_PAUSE, Timings.STALE_MASTER_PAUSE / 2)
         && node.link.canSend(1)) {
@@ -174,7 +168,7 @@ public final class RoleReconciler {
     }
   }
 
-  private static void resume(MonitoredMaster master, DataNode node) {
+  private void resume(DataNode node) {
     if (node.pause.until != EngineTime.NEVER && node.link.canSend(1)) {
       node.pause.until = EngineTime.NEVER;
       node.send(new LinkRequest.PauseWrites(0, false));

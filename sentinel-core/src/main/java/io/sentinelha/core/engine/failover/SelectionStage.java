@@ -6,41 +6,38 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** The leader's stage after the election and the drain: chooses the new master. */
-final class SelectionStage {
-
-  private SelectionStage() {}
+record SelectionStage(EngineContext ctx, MonitoredMaster master) {
 
   /** Not fixed at the election: a server's first INFO may show only then that it makes promises. */
-  static PromotionStrategy strategy(MonitoredMaster master) {
+  PromotionStrategy strategy() {
     return switch (Fencing.of(master)) {
-      case NONE -> new RedisPromotion();
-      case REDIS -> new FencedRedisPromotion();
-      case FENCE_COMMAND, PROMISES -> new ViewChangePromotion();
+      case NONE -> new RedisPromotion(ctx, master);
+      case REDIS -> new FencedRedisPromotion(ctx, master);
+      case FENCE_COMMAND, PROMISES -> new ViewChangePromotion(ctx, master);
     };
   }
 
-  static void run(EngineContext ctx, MonitoredMaster master, Selecting stage) {
+  void run(Selecting stage) {
     if (stage.isReelection()) {
-      strategy(master).keep(ctx, master, stage);
+      strategy().keep(stage);
     } else if (stage.switchover().isPresent()) {
-      switchOver(ctx, master, stage);
+      switchOver(stage);
     } else if (stage.forced() || master.isObjectivelyDown()) {
-      strategy(master).replace(ctx, master, stage);
+      strategy().replace(stage);
     } else {
-      FailoverAbort.abort(
-          ctx,
-          master,
-          EventName.ABORT_NOT_ELECTED,
-          "the quorum no longer agrees that the master is down");
+      new FailoverAbort(ctx, master)
+          .abort(
+              EventName.ABORT_NOT_ELECTED, "the quorum no longer agrees that the master is down");
     }
   }
 
-  private static void switchOver(EngineContext ctx, MonitoredMaster master, Selecting stage) {
+  private void switchOver(Selecting stage) {
     if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())) {
-      SelectionContextFactory.switchoverTarget(ctx, master)
+      new SelectionContextFactory(ctx, master)
+          .switchoverTarget()
           .ifPresentOrElse(
-              target -> strategy(master).switchTo(ctx, master, stage, target),
-              () -> ReplicaPromotion.abortWithoutReplica(ctx, master, true));
+              target -> strategy().switchTo(stage, target),
+              () -> new ReplicaPromotion(ctx, master).abortWithoutReplica(true));
     }
   }
 }

@@ -22,36 +22,32 @@ import java.util.Optional;
  * once; then writes pause, the replica catches up and is promoted. Any failure before the promotion
  * resumes writes on the old master.
  */
-public final class Switchover {
-
-  private Switchover() {}
+public record Switchover(EngineContext ctx, MonitoredMaster master) {
 
   /** Starts a switchover for an operator. No failover may be in progress. */
-  public static void begin(EngineContext ctx, MonitoredMaster master, Event.Switchover request) {
+  public void begin(Event.Switchover request) {
     Optional<Endpoint> to = request.to().map(master.topology::canonicalAddress);
-    Optional<String> refusal = refusal(ctx, master, to);
+    Optional<String> refusal = refusal(to);
     if (refusal.isPresent()) {
       ctx.answer(request.requestId(), new EngineReply.Refused(refusal.get()));
       return;
     }
     String wanted = to.map(t -> " to " + master.events.words(t)).orElse("");
-    begin(ctx, master, request.requestId(), to, request.timeoutMillis(), wanted);
+    begin(request.requestId(), to, request.timeoutMillis(), wanted);
   }
 
   /** Starts a switchover for a master that is shutting down. No failover may be in progress. */
-  public static void handOver(EngineContext ctx, MonitoredMaster master) {
+  public void handOver() {
     Optional<String> refusal =
         master.pause.isActive(ctx.now)
             ? Optional.of("failovers are paused, so it stays the master")
-            : refusal(ctx, master, Optional.empty());
+            : refusal(Optional.empty());
     if (refusal.isPresent()) {
-      FailoverAbort.announceSwitchoverAbort(master, refusal.get());
+      new FailoverAbort(ctx, master).announceSwitchoverAbort(refusal.get());
       return;
     }
     master.node().hello.sendNow(); // Without a hello, the master asks the next supervisor.
     begin(
-        ctx,
-        master,
         FailoverReason.NO_CLIENT,
         Optional.empty(),
         Timings.UNATTENDED_SWITCH,
@@ -59,39 +55,27 @@ public final class Switchover {
   }
 
   /** Starts the switchover of a {@link Failback}, which has already checked the target. */
-  static void failBack(EngineContext ctx, MonitoredMaster master, DataNode to) {
+  void failBack(DataNode to) {
     String details = " to " + master.events.words(to.address) + " reason=\"failback\"";
-    begin(
-        ctx,
-        master,
-        FailoverReason.NO_CLIENT,
-        Optional.of(to.address),
-        Timings.UNATTENDED_SWITCH,
-        details);
+    begin(FailoverReason.NO_CLIENT, Optional.of(to.address), Timings.UNATTENDED_SWITCH, details);
   }
 
-  private static void begin(
-      EngineContext ctx,
-      MonitoredMaster master,
-      long requestId,
-      Optional<Endpoint> to,
-      long millis,
-      String details) {
+  private void begin(long requestId, Optional<Endpoint> to, long millis, String details) {
 
     master.events.publish(EventName.SWITCHOVER, details);
-    Candidacy.start(ctx, master, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
+    new Candidacy(ctx, master)
+        .start(new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
     master.scheduleEvaluation();
   }
 
-  static Optional<String> refusal(
-      EngineContext ctx, MonitoredMaster master, Optional<Endpoint> to) {
+  Optional<String> refusal(Optional<Endpoint> to) {
     if (ctx.tilt.isActive()) {
       return Optional.of(
           "TILT This supervisor is in tilt mode after a stall: send the command to"
               + " another one");
     }
     if (Fencing.changesViews(master)
-        && !FailoverAbort.isUnreachable(master)
+        && !new FailoverAbort(ctx, master).isUnreachable()
         && !ServerViews.hasQuorum(master)) {
       return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");
     }
@@ -99,12 +83,12 @@ public final class Switchover {
       return Optional.of(
           "NOGOODPRIMARY No replica can reach the master to get its last writes: 'sentinel failover' replaces it without them");
     }
-    if (FailoverAbort.isUnreachable(master)) {
+    if (new FailoverAbort(ctx, master).isUnreachable()) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
-    SelectionContext selection = SelectionContextFactory.of(ctx, master);
+    SelectionContext selection = new SelectionContextFactory(ctx, master).current();
     if (to.isEmpty()) {
-      return SelectionContextFactory.bestReplica(ctx, master).isPresent()
+      return new SelectionContextFactory(ctx, master).bestReplica().isPresent()
           ? Optional.empty()
           : Optional.of("NOGOODSLAVE No suitable replica to promote");
     }
@@ -118,7 +102,7 @@ public final class Switchover {
   }
 
   /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     Failover stage = master.failover();
     if (stage instanceof Reconfiguring r
         && r.formerDemoted()
@@ -127,13 +111,12 @@ public final class Switchover {
       master.advance(r.withSwitchoverAnswered());
     } else if (isAbortable(stage)
         && stage.planned().filter(p -> ctx.isDue(p.until())).isPresent()) {
-      FailoverAbort.abort(
-          ctx,
-          master,
-          EventName.ABORT_MASTER_TIMEOUT,
-          stage instanceof Electing
-              ? "no majority agreed in time"
-              : "the replica did not catch up in time");
+      new FailoverAbort(ctx, master)
+          .abort(
+              EventName.ABORT_MASTER_TIMEOUT,
+              stage instanceof Electing
+                  ? "no majority agreed in time"
+                  : "the replica did not catch up in time");
     }
   }
 

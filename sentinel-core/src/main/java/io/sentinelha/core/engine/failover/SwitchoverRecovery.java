@@ -23,18 +23,16 @@ import java.util.stream.Stream;
  *
  * <p>A lossless group of bundled servers needs neither, since the old master cannot confirm writes.
  */
-public final class SwitchoverRecovery {
-
-  private SwitchoverRecovery() {}
+public record SwitchoverRecovery(EngineContext ctx, MonitoredMaster master) {
 
   /** This supervisor voted for the failover of a master that it sees as up. */
-  static void begin(MonitoredMaster master, String leader, Epoch epoch) {
+  void begin(String leader, Epoch epoch) {
     if (!Fencing.changesViews(master)) {
       master.beginSwitchoverVote(leader, epoch);
     }
   }
 
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (master.switchoverVote().isEmpty()) {
       return;
     }
@@ -52,17 +50,16 @@ public final class SwitchoverRecovery {
       return;
     }
     if (master.configEpoch.equals(vote.epoch())) {
-      finish(ctx, master, vote);
-    } else if (isLeaderLost(ctx, master, vote)) {
-      reelectMaster(ctx, master);
+      finish(vote);
+    } else if (isLeaderLost(vote)) {
+      reelectMaster();
     }
   }
 
   /**
    * Triggers before the pause expires, staggered by id so that only one voter starts an election.
    */
-  private static boolean isLeaderLost(
-      EngineContext ctx, MonitoredMaster master, SwitchoverVote vote) {
+  private boolean isLeaderLost(SwitchoverVote vote) {
     long before =
         master.peerStates().stream()
             .map(peerState -> peerState.peer.runId)
@@ -74,24 +71,25 @@ public final class SwitchoverRecovery {
         .filter(link -> link.isSilent())
         .filter(
             link -> {
-              long timeout = WritePause.millis(master) / 2 + 2 * Timings.DECISION_POLL * before;
+              long timeout =
+                  new WritePause(ctx, master).millis() / 2 + 2 * Timings.DECISION_POLL * before;
               return Math.min(link.silence(ctx.now), ctx.now - master.votedAt) > timeout;
             })
         .isPresent();
   }
 
-  private static void reelectMaster(EngineContext ctx, MonitoredMaster master) {
+  private void reelectMaster() {
     DataNode node = master.node();
     if (!node.hasInfoSince(Timings.DECISION_POLL)) {
       node.scheduleInfo(); // The leader may have got further than it announced.
     } else if (node.role.reported == Role.PRIMARY && ctx.mayLead()) {
-      MasterReelection.start(ctx, master);
+      new MasterReelection(ctx, master).start();
     }
   }
 
-  private static void finish(EngineContext ctx, MonitoredMaster master, SwitchoverVote vote) {
+  private void finish(SwitchoverVote vote) {
     Optional<DataNode> found = master.replica(vote.from());
-    if (found.isEmpty() || found.get().isDown() || isDemoted(master, found.get())) {
+    if (found.isEmpty() || found.get().isDown() || isDemoted(found.get())) {
       master.endSwitchoverVote();
       return;
     }
@@ -106,13 +104,13 @@ public final class SwitchoverRecovery {
           .forEach(DataNode::scheduleInfo);
     } else if (master.node().role.reported == Role.PRIMARY && former.link.canSend(1)) {
       master.endSwitchoverVote();
-      if (RoleCommands.replicaOf(ctx, master, former, master.node())) {
+      if (new RoleCommands(ctx, master).replicaOf(former, master.node())) {
         master.events.publish(EventName.CONVERT_TO_SLAVE, former);
       }
     }
   }
 
-  private static boolean isDemoted(MonitoredMaster master, DataNode former) {
+  private boolean isDemoted(DataNode former) {
     return former.info().receivedAt() > master.movedAt && former.role.reported == Role.REPLICA;
   }
 }

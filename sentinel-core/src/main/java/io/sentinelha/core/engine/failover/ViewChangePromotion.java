@@ -11,37 +11,32 @@ import java.util.Optional;
 /**
  * The strategy for a lossless group of bundled servers: every failover is a {@link PromiseRound}.
  */
-final class ViewChangePromotion implements PromotionStrategy {
+record ViewChangePromotion(EngineContext ctx, MonitoredMaster master) implements PromotionStrategy {
 
   @Override
-  public boolean isPossible(EngineContext ctx, MonitoredMaster master) {
+  public boolean isPossible() {
     return ServerViews.hasQuorum(master)
-        && (SelectionContextFactory.bestReplica(ctx, master).isPresent()
-            || DemotedMaster.runsAsReplica(ctx, master));
+        && (new SelectionContextFactory(ctx, master).bestReplica().isPresent()
+            || new DemotedMaster(ctx, master).runsAsReplica());
   }
 
   @Override
-  public void replace(EngineContext ctx, MonitoredMaster master, Selecting stage) {
-    askForPromises(ctx, master, stage, Optional.empty());
+  public void replace(Selecting stage) {
+    askForPromises(stage, Optional.empty());
   }
 
   @Override
-  public void switchTo(
-      EngineContext ctx, MonitoredMaster master, Selecting stage, DataNode target) {
-    askForPromises(ctx, master, stage, Optional.of(target));
+  public void switchTo(Selecting stage, DataNode target) {
+    askForPromises(stage, Optional.of(target));
   }
 
   @Override
-  public void keep(EngineContext ctx, MonitoredMaster master, Selecting stage) {
+  public void keep(Selecting stage) {
     askForPromises(
-        ctx,
-        master,
-        stage,
-        Optional.of(master.node()).filter(node -> node.role.reported == Role.PRIMARY));
+        stage, Optional.of(master.node()).filter(node -> node.role.reported == Role.PRIMARY));
   }
 
-  private static void askForPromises(
-      EngineContext ctx, MonitoredMaster master, Selecting selecting, Optional<DataNode> wanted) {
+  private void askForPromises(Selecting selecting, Optional<DataNode> wanted) {
     long nonce = 1 + (ctx.random.nextLong() >>> 33);
     master.nodes().forEach(node -> node.task.requestedAt = EngineTime.NEVER);
     master.advance(selecting.toPromising(nonce, ServerViews.members(master), wanted, ctx.now));

@@ -44,7 +44,7 @@ public final class VoteHandler {
     }
     if (found.isEmpty() || query.candidate().equals(NO_VOTE)) {
       ctx.answer(query.requestId(), new EngineReply.DownState(down, NO_VOTE, 0));
-      found.ifPresent(master -> DownQueries.queryBack(ctx, master));
+      found.ifPresent(master -> new DownQueries(ctx, master).queryBack());
       return;
     }
     MonitoredMaster master = found.get();
@@ -64,8 +64,8 @@ public final class VoteHandler {
   }
 
   private boolean mayVote(MonitoredMaster master, Event.IsDownAsked query, Epoch asked) {
-    FailoverDelay.failoverIsDue(ctx, master);
-    if (!query.ordered() && FailoverInhibitors.of(ctx, master).isPresent()) {
+    new FailoverDelay(ctx, master).failoverIsDue();
+    if (!query.ordered() && new FailoverInhibitors(ctx, master).restraint().isPresent()) {
       return false;
     }
     if (master.failover() instanceof Failover.Reconfiguring && Fencing.changesViews(master)) {
@@ -96,10 +96,10 @@ public final class VoteHandler {
       master.vote(after);
       effects.add(new Effect.Announce(master.events.vote(candidate, asked)));
       if (!candidate.equals(ctx.myId)) {
-        LeaderElection.supersededBy(ctx, master, candidate, asked);
+        new LeaderElection(ctx, master).supersededBy(candidate, asked);
       }
       if (isSentinelHa && !master.isDown()) {
-        SwitchoverRecovery.begin(master, candidate, asked);
+        new SwitchoverRecovery(ctx, master).begin(candidate, asked);
       }
       master.observer.voted(candidate, asked);
     }
@@ -137,7 +137,7 @@ public final class VoteHandler {
     if (named && ctx.isVoter(peer.runId) && ctx.currentEpoch.believes(answer.leaderEpoch())) {
       Epoch epoch = new Epoch(answer.leaderEpoch());
       peerState.voted(answer.leader(), epoch);
-      LeaderElection.voteReceived(master, peer.runId, answer.leader(), epoch);
+      new LeaderElection(ctx, master).voteReceived(peer.runId, answer.leader(), epoch);
     }
     master.scheduleEvaluation();
   }

@@ -10,31 +10,29 @@ import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** Keeps the master of a planned failover paused until it is demoted, or the attempt ends. */
-public final class WritePause {
+public record WritePause(EngineContext ctx, MonitoredMaster master) {
 
-  private WritePause() {}
-
-  static long millis(MonitoredMaster master) {
+  long millis() {
     return PrimarySettings.writePauseMillis(master.settings().downAfterMillis());
   }
 
   /** Lifts a pause that no attempt needs any more, and renews the one that an attempt does. */
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     if (master.isIdle() || (master.failover() instanceof Reconfiguring r && r.formerDemoted())) {
-      lift(master);
+      lift();
     } else if (master.hasDrained()
-        && !hasExpired(ctx, master)
-        && ctx.isDue(master.node().drainedAt + millis(master) / 2)) {
-      send(ctx, master, false);
+        && !hasExpired()
+        && ctx.isDue(master.node().drainedAt + millis() / 2)) {
+      send(false);
     }
   }
 
   /** With {@code mustFollow}, the request fails if the master would reject REPLICAOF later. */
-  static void send(EngineContext ctx, MonitoredMaster master, boolean mustFollow) {
+  void send(boolean mustFollow) {
     DataNode node = master.node();
     node.drainedAt = ctx.now;
     if (node.link.canSend(1)) {
-      node.send(new LinkRequest.PauseWrites(millis(master), false, mustFollow));
+      node.send(new LinkRequest.PauseWrites(millis(), false, mustFollow));
     }
   }
 
@@ -42,21 +40,21 @@ public final class WritePause {
    * Whether the pause expired while this supervisor was stalled, and the promotion can still be
    * undone. The master may have accepted writes that the replica lacks.
    */
-  static boolean hasExpired(EngineContext ctx, MonitoredMaster master) {
+  boolean hasExpired() {
     return master.failover() instanceof Failover.Abortable stage
         && stage.reason().mustCatchUp()
         && master.hasDrained()
         && !Fencing.changesViews(master)
-        && ctx.now >= master.node().drainedAt + millis(master);
+        && ctx.now >= master.node().drainedAt + millis();
   }
 
   /** Resumes writes, also on a node that a peer has replaced meanwhile. */
-  static void lift(MonitoredMaster master) {
-    lift(master, master.node());
-    master.replicas().forEach(replica -> lift(master, replica));
+  void lift() {
+    lift(master.node());
+    master.replicas().forEach(replica -> lift(replica));
   }
 
-  private static void lift(MonitoredMaster master, DataNode node) {
+  private void lift(DataNode node) {
     if (node.isDrained() && node.link.canSend(1)) {
       node.send(new LinkRequest.PauseWrites(0, false));
     }

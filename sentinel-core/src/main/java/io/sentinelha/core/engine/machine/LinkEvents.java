@@ -84,7 +84,7 @@ final class LinkEvents {
           e.link(),
           e.attempt(),
           (master, node) ->
-              e.error().ifPresent(why -> ReplicaPromotion.refused(ctx, master, node, why)));
+              e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why)));
     } else if (event instanceof Event.KillScriptAnswered e) {
       nodeReplied(e.link(), e.attempt(), (master, node) -> {});
     } else if (event instanceof Event.GuardAnswered e) {
@@ -95,7 +95,9 @@ final class LinkEvents {
       nodeReplied(e.link(), e.attempt(), (master, node) -> onWritesPaused(master, node, e));
     } else if (event instanceof Event.MemberRemoved e) {
       nodeReplied(
-          e.link(), e.attempt(), (master, node) -> RemovalHandler.answered(ctx, master, e.error()));
+          e.link(),
+          e.attempt(),
+          (master, node) -> new RemovalHandler(ctx, master).answered(e.error()));
     } else if (event instanceof Event.ProtocolAnswered e) {
       nodeReplied(
           e.link(), e.attempt(), (master, node) -> PromiseRound.answered(ctx, master, node, e));
@@ -116,13 +118,13 @@ final class LinkEvents {
           e.link(),
           e.attempt(),
           e.masterId(),
-          (master, peer) -> FailoverPauses.answered(master, peer, e));
+          (master, peer) -> new FailoverPauses(ctx, master).answered(peer, e));
     } else if (event instanceof Event.RemovalsAnswered e) {
       peerReplied(
           e.link(),
           e.attempt(),
           e.masterId(),
-          (master, peer) -> RemovalTracker.answered(master, peer, e));
+          (master, peer) -> new RemovalTracker(ctx, master).answered(peer, e));
     } else {
       return false;
     }
@@ -220,8 +222,8 @@ final class LinkEvents {
 
   private void onInfo(MonitoredMaster master, DataNode node, Optional<NodeInfo> reply) {
     node.infoAnswered();
-    reply.ifPresent(info -> InfoReplyHandler.process(ctx, master, node, info));
-    MasterDrain.infoReceived(master, node);
+    reply.ifPresent(info -> new InfoReplyHandler(ctx, master).process(node, info));
+    new MasterDrain(ctx, master).infoReceived(node);
     master.scheduleEvaluation();
   }
 
@@ -254,13 +256,13 @@ final class LinkEvents {
 
   private void onGuardRead(MonitoredMaster master, DataNode node, Event.GuardRead e) {
     node.guardPoll.inFlight = false;
-    e.guard().ifPresent(guard -> GuardEnforcer.read(ctx, master, node, guard));
+    e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
     master.scheduleEvaluation();
   }
 
   private void onWritesPaused(MonitoredMaster master, DataNode node, Event.WritesPaused e) {
     node.pause.answered(e.error(), ctx.now);
-    MasterDrain.answered(ctx, master, node, e.error());
+    new MasterDrain(ctx, master).answered(node, e.error());
   }
 
   private void published(LinkId link, long attempt, BiConsumer<MonitoredMaster, DataNode> then) {

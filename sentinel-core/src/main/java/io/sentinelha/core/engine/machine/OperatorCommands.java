@@ -103,9 +103,9 @@ final class OperatorCommands {
     master.ifPresent(
         p -> {
           p.events.publish(EventName.UNMONITOR);
-          FailoverAbort.cancel(ctx, p);
-          FailoverPauses.answer(ctx, p);
-          RemovalHandler.answer(ctx, p, new EngineReply.Refused(NO_SUCH_MASTER));
+          new FailoverAbort(ctx, p).cancel();
+          new FailoverPauses(ctx, p).answer();
+          new RemovalHandler(ctx, p).answer(new EngineReply.Refused(NO_SUCH_MASTER));
           registry.remove(p);
           ctx.answerWhenSaved(command.requestId());
         });
@@ -173,12 +173,12 @@ final class OperatorCommands {
 
   void forceFailover(long requestId, String name, boolean isCoordinated) {
     findIdle(requestId, name)
-        .ifPresent(master -> ForcedFailover.begin(ctx, master, requestId, isCoordinated));
+        .ifPresent(master -> new ForcedFailover(ctx, master).begin(requestId, isCoordinated));
   }
 
   void switchover(Event.Switchover command) {
     findIdle(command.requestId(), command.name())
-        .ifPresent(master -> Switchover.begin(ctx, master, command));
+        .ifPresent(master -> new Switchover(ctx, master).begin(command));
   }
 
   /** Starts a switchover that a master requested because it is shutting down. */
@@ -188,7 +188,7 @@ final class OperatorCommands {
             && farewell.primaryName().equals(master.name)
             && node == master.node();
     if (isAddressed && ctx.mayLead() && !isBusy(master)) {
-      Switchover.handOver(ctx, master);
+      new Switchover(ctx, master).handOver();
     }
   }
 
@@ -198,17 +198,17 @@ final class OperatorCommands {
 
   void pauseFailovers(Event.PauseFailovers command) {
     find(command.requestId(), command.name())
-        .ifPresent(master -> FailoverPauses.apply(ctx, master, command));
+        .ifPresent(master -> new FailoverPauses(ctx, master).apply(command));
   }
 
   void removeNode(Event.RemoveNode command) {
     find(command.requestId(), command.name())
-        .ifPresent(master -> RemovalHandler.execute(ctx, master, command));
+        .ifPresent(master -> new RemovalHandler(ctx, master).execute(command));
   }
 
   void removalsTold(Event.RemovalsTold event) {
     find(event.requestId(), event.name())
-        .ifPresent(master -> RemovalTracker.merge(ctx, master, event));
+        .ifPresent(master -> new RemovalTracker(ctx, master).merge(event));
   }
 
   /** Finds a master that can be failed over now, or replies with an error. */
@@ -304,7 +304,7 @@ final class OperatorCommands {
       if (electorate.version() > 0) {
         forgetFormer(before, electorate);
       }
-      registry.masters().forEach(master -> LeaderElection.votersChanged(ctx, master));
+      registry.masters().forEach(master -> new LeaderElection(ctx, master).votersChanged());
     }
   }
 

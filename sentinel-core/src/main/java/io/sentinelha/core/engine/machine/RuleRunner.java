@@ -53,30 +53,30 @@ final class RuleRunner {
   private void evaluate(MonitoredMaster master) {
     master.evaluated();
     hellos.review(master);
-    FailoverAbort.reportInterruption(ctx, master);
-    RemovalTracker.run(ctx, registry, master);
-    RemovalHandler.run(ctx, master);
-    FailoverPauses.run(ctx, master);
-    ProxyCoordinator.beforeFailover(ctx, master);
+    new FailoverAbort(ctx, master).reportInterruption();
+    new RemovalTracker(ctx, master).run(registry);
+    new RemovalHandler(ctx, master).run();
+    new FailoverPauses(ctx, master).run();
+    new ProxyCoordinator(ctx, master).beforeFailover();
     if (!ctx.tilt.isActive()) {
-      IsolatedMaster.run(ctx, master);
-      DownDetection.run(ctx, master);
-      ReplicatedWrites.run(ctx, master);
+      new IsolatedMaster(ctx, master).run();
+      new DownDetection(ctx, master).run();
+      new ReplicatedWrites(ctx, master).run();
 
-      WritePause.run(ctx, master);
-      LosslessMaintenance.run(ctx, master);
-      RedisFences.run(ctx, master);
-      Failback.run(ctx, master);
-      LeaderElection.run(ctx, master);
-      FailoverStages.run(ctx, master);
-      Switchover.run(ctx, master);
+      new WritePause(ctx, master).run();
+      new LosslessMaintenance(ctx, master).run();
+      new RedisFences(ctx, master).run();
+      new Failback(ctx, master).run();
+      new LeaderElection(ctx, master).run();
+      new FailoverStages(ctx, master).run();
+      new Switchover(ctx, master).run();
 
-      SwitchoverRecovery.run(ctx, master);
-      RoleReconciler.run(ctx, master);
-      GuardEnforcer.run(ctx, master);
-      DownQueries.run(ctx, master);
+      new SwitchoverRecovery(ctx, master).run();
+      new RoleReconciler(ctx, master).run();
+      new GuardEnforcer(ctx, master).run();
+      new DownQueries(ctx, master).run();
     }
-    ProxyCoordinator.afterFailover(ctx, master);
+    new ProxyCoordinator(ctx, master).afterFailover();
     // Last, because the rules above may have made an INFO or a hello due.
     heartbeats.run(master);
   }

@@ -115,7 +115,7 @@ public final class SupervisorEngine {
   public List<Account.Verdict> rankReplicas(String masterName) {
     return registry
         .master(masterName)
-        .map(p -> SelectionContextFactory.of(ctx, p))
+        .map(p -> new SelectionContextFactory(ctx, p).current())
         .map(c -> ReplicaSelection.verdicts(c.replicas(), c))
         .orElse(List.of());
   }
@@ -149,9 +149,9 @@ public final class SupervisorEngine {
     } else if (event instanceof Event.IsDownAsked e) {
       voting.asked(e);
     } else if (event instanceof Event.ProxyReported e) {
-      registry.master(e.name()).ifPresent(master -> ProxyCoordinator.reported(ctx, master, e));
+      registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).reported(e));
     } else if (event instanceof Event.ProxyLeft e) {
-      registry.master(e.name()).ifPresent(master -> ProxyCoordinator.left(ctx, master, e.id()));
+      registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).left(e.id()));
     } else if (event instanceof Event.Saved e) {
       saves.done(e);
     } else if (event instanceof Event.SaveFailed e) {

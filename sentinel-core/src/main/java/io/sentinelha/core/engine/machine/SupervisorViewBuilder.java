@@ -60,7 +60,7 @@ final class SupervisorViewBuilder {
   }
 
   private PrimaryView of(MonitoredMaster master) {
-    SelectionContext selection = SelectionContextFactory.atFailover(ctx, master);
+    SelectionContext selection = new SelectionContextFactory(ctx, master).atFailover();
     Map<Endpoint, Eligibility> eligibility = new LinkedHashMap<>();
     for (NodeSnapshot replica : selection.replicas()) {
       eligibility.put(
@@ -81,13 +81,13 @@ final class SupervisorViewBuilder {
         promotable,
         master.replicas().stream().map(replica -> of(master, replica)).toList(),
         master.peerStates().stream().map(this::of).toList(),
-        FailoverInhibitors.of(ctx, master),
+        new FailoverInhibitors(ctx, master).restraint(),
         master.observer.lastLoss(),
         master.observer.outage(),
         eligibility,
         zones(master),
         master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList(),
-        ProxyCoordinator.stateOf(master),
+        new ProxyCoordinator(ctx, master).stateOf(),
         leftAlone(master));
   }
 

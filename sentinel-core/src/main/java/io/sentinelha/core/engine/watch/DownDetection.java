@@ -22,7 +22,7 @@ import java.util.Optional;
  * Failure detection: marks nodes and peers as subjectively down, and a master as objectively down
  * once the quorum agrees.
  */
-public final class DownDetection {
+public record DownDetection(EngineContext ctx, MonitoredMaster master) {
 
   /** A peer's down report is valid for this many ask periods. */
   private static final int REPORT_VALID_PERIODS = 5;
@@ -30,20 +30,18 @@ public final class DownDetection {
   private static final int INFOS_AS_REPLICA = 2;
   private static final int MAX_POLLED_EARLY = 100;
 
-  private DownDetection() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     for (DataNode node : master.nodes()) {
-      check(ctx, master, node);
+      check(node);
     }
     for (PeerState peerState : master.peerStates()) {
-      check(ctx, master, peerState);
+      check(peerState);
     }
-    count(ctx, master);
+    count();
   }
 
-  private static void check(EngineContext ctx, MonitoredMaster master, DataNode node) {
-    Optional<Cause> cause = whyDown(ctx, master, node);
+  private void check(DataNode node) {
+    Optional<Cause> cause = whyDown(node);
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.health.wentDown(ctx.now);
@@ -54,7 +52,7 @@ public final class DownDetection {
       if (node == master.node()) {
         cause.ifPresent(master.observer::down);
         ctx.throttle.masterFailed();
-        onMasterDown(master);
+        onMasterDown();
       }
     } else if (!down && node.isDown()) {
       node.health.cameUp(ctx.now);
@@ -71,17 +69,17 @@ public final class DownDetection {
    * Queries the peers at once and refreshes the replicas' INFO for the selection. With hundreds of
    * replicas only a candidate does that, or the traffic would delay the agreement.
    */
-  private static void onMasterDown(MonitoredMaster master) {
+  private void onMasterDown() {
     master.peerStates().forEach(PeerState::scheduleQuery);
     if (master.replicas().size() <= MAX_POLLED_EARLY) {
       master.replicas().forEach(DataNode::scheduleInfo);
     }
   }
 
-  private static Optional<Cause> whyDown(EngineContext ctx, MonitoredMaster master, DataNode node) {
+  private Optional<Cause> whyDown(DataNode node) {
     PrimarySettings settings = master.settings();
     long downAfter = settings.downAfterMillis();
-    if (isSilent(ctx, node.link, downAfter, node.isDown())) {
+    if (isSilent(node.link, downAfter, node.isDown())) {
       return Optional.of(Cause.SILENCE);
     }
     // A replaced master must stay down until it replies, or its return would not be fenced.
@@ -92,16 +90,16 @@ public final class DownDetection {
       return Optional.empty();
     }
     boolean isReplaced = master.failover() instanceof Failover.Reconfiguring;
-    if (!isReplaced && actsAsReplica(ctx, master, downAfter)) {
+    if (!isReplaced && actsAsReplica(downAfter)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
-    if (cameBackEmpty(master) || master.topology.hasLostData()) {
+    if (cameBackEmpty() || master.topology.hasLostData()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
     }
-    if (IsolatedMaster.needsFailover(ctx, master)) {
+    if (new IsolatedMaster(ctx, master).needsFailover()) {
       return Optional.of(Cause.ISOLATED);
     }
-    return restartTakesTooLong(ctx, node, settings)
+    return restartTakesTooLong(node, settings)
         ? Optional.of(Cause.RESTART_TOO_LONG)
         : Optional.empty();
   }
@@ -110,8 +108,7 @@ public final class DownDetection {
    * Whether a valid reply is overdue, not counting this supervisor's own lag. A node that is down
    * stays down until it replies, whatever the lag.
    */
-  private static boolean isSilent(
-      EngineContext ctx, MonitorLink link, long downAfter, boolean wasDown) {
+  private boolean isSilent(MonitorLink link, long downAfter, boolean wasDown) {
     if (!link.isSilent()) {
       return false;
     }
@@ -135,7 +132,7 @@ public final class DownDetection {
    * long as from Redis Sentinel: an operator may be importing data, or a newer configuration may
    * arrive.
    */
-  private static boolean actsAsReplica(EngineContext ctx, MonitoredMaster master, long downAfter) {
+  private boolean actsAsReplica(long downAfter) {
     DataNode node = master.node();
     if (node.role.reported != Role.REPLICA) {
       return false;
@@ -153,7 +150,7 @@ public final class DownDetection {
    * to sync from an empty master, or one reports that the master lost writes. They report this
    * until they sync again or an operator sends REPLICAOF.
    */
-  private static boolean cameBackEmpty(MonitoredMaster master) {
+  private boolean cameBackEmpty() {
     if (master.replicas().stream()
         .anyMatch(r -> r.info().masterLostWrites() && !r.isDown() && r.followsMaster())) {
       return true;
@@ -174,16 +171,15 @@ public final class DownDetection {
         && !(master.node().info().isSettled() && master.node().info().keys().orElse(0) > 0);
   }
 
-  private static boolean restartTakesTooLong(
-      EngineContext ctx, DataNode node, PrimarySettings settings) {
+  private boolean restartTakesTooLong(DataNode node, PrimarySettings settings) {
     return settings.rebootDownAfterMillis() > 0
         && node.health.restartedAt != EngineTime.NEVER
         && ctx.isDue(node.health.restartedAt + settings.rebootDownAfterMillis() + 1);
   }
 
-  private static void check(EngineContext ctx, MonitoredMaster master, PeerState peerState) {
+  private void check(PeerState peerState) {
     long downAfter = master.settings().downAfterMillis();
-    boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown());
+    boolean down = isSilent(peerState.peer.link, downAfter, peerState.isDown());
     if (down != peerState.isDown()) {
       peerState.downSince = down ? ctx.now : EngineTime.NEVER;
       EventName event = down ? EventName.SDOWN : EventName.SDOWN_CLEARED;
@@ -191,7 +187,7 @@ public final class DownDetection {
     }
   }
 
-  private static void count(EngineContext ctx, MonitoredMaster master) {
+  private void count() {
     long valid = REPORT_VALID_PERIODS * ctx.tuning.of(TunablePeriod.ASK_PERIOD);
     int agreeing = 0;
     for (PeerState peerState : master.peerStates()) {

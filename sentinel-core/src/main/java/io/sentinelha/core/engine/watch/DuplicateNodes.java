@@ -11,12 +11,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Removes replicas that are a known node under another address, except during a failover. */
-final class DuplicateNodes {
-
-  private DuplicateNodes() {}
+record DuplicateNodes(EngineContext ctx, MonitoredMaster master) {
 
   /** Maps each node's resolved address to the address under which it is known. */
-  static Map<Endpoint, Endpoint> byResolvedAddress(EngineContext ctx, MonitoredMaster master) {
+  Map<Endpoint, Endpoint> byResolvedAddress() {
     if (ctx.names.isEmpty()) {
       return Map.of();
     }
@@ -33,21 +31,20 @@ final class DuplicateNodes {
   }
 
   /** Removes replicas whose address resolves to another node in {@link #byResolvedAddress}. */
-  static void removeByAddress(
-      EngineContext ctx, MonitoredMaster master, Map<Endpoint, Endpoint> known) {
+  void removeByAddress(Map<Endpoint, Endpoint> known) {
     if (known.isEmpty() || master.activeFailover().isPresent()) {
       return;
     }
     for (DataNode replica : List.copyOf(master.replicas())) {
       Endpoint first = known.get(ctx.names.resolve(replica.address));
       if (first != null && !first.equals(replica.address)) {
-        remove(master, replica);
+        remove(replica);
       }
     }
   }
 
   /** If two addresses lead to one process, keeps the one that the master has or lists. */
-  static void removeByRunId(EngineContext ctx, MonitoredMaster master, DataNode reporting) {
+  void removeByRunId(DataNode reporting) {
     if (master.activeFailover().isPresent()) {
       return;
     }
@@ -57,13 +54,13 @@ final class DuplicateNodes {
         Stream.of(reporting, other)
             .filter(one -> one != current && !current.info().attached().contains(one.address))
             .findFirst()
-            .ifPresent(one -> remove(master, one));
+            .ifPresent(one -> remove(one));
         return;
       }
     }
   }
 
-  private static void remove(MonitoredMaster master, DataNode replica) {
+  private void remove(DataNode replica) {
     master.events.publish(EventName.DUPLICATE_SLAVE, replica);
     master.removeReplica(replica);
   }

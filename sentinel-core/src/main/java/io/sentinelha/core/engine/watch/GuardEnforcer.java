@@ -16,16 +16,14 @@ import java.util.List;
  * Enforces the guard: reads the master's min-replicas settings every second, corrects them, and
  * publishes an event when the master refuses writes for lack of good replicas.
  */
-public final class GuardEnforcer {
+public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
 
-  private GuardEnforcer() {}
-
-  public static void run(EngineContext ctx, MonitoredMaster master) {
+  public void run() {
     for (DataNode node : master.settings().isLossless() ? master.nodes() : List.of(master.node())) {
       long readAt = node.guardPoll.readAt;
       long period =
           node == master.node() ? Timings.WATCH_POLL : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
-      if (applies(master, node)
+      if (applies(node)
           && !node.guardPoll.inFlight
           && node.link.canSend(1)
           && (readAt == EngineTime.NEVER || ctx.isDue(readAt + period))) {
@@ -37,7 +35,7 @@ public final class GuardEnforcer {
   }
 
   /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
-  private static boolean applies(MonitoredMaster master, DataNode node) {
+  private boolean applies(DataNode node) {
     return master.settings().enforcedGuard().isOn()
         && master.isIdle()
         && (node == master.node()
@@ -48,9 +46,9 @@ public final class GuardEnforcer {
   }
 
   /** Corrects the settings that a node has reported, if they differ from the guard. */
-  public static void read(EngineContext ctx, MonitoredMaster master, DataNode node, Guard found) {
+  public void read(DataNode node, Guard found) {
     Guard wanted = master.settings().enforcedGuard();
-    if (!applies(master, node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
+    if (!applies(node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
       return;
     }
     if (node.guardPoll.fixedAt != EngineTime.NEVER
@@ -77,7 +75,7 @@ public final class GuardEnforcer {
   }
 
   /** Applies the number of good replicas in the master's INFO. */
-  static void infoReceived(EngineContext ctx, MonitoredMaster master) {
+  void infoReceived() {
     DataNode node = master.node();
     Guard guard = master.settings().enforcedGuard();
     master.writeRefusal = master.writeRefusal.updatedBy(node.info());

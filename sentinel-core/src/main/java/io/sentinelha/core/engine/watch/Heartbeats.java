@@ -146,7 +146,7 @@ public final class Heartbeats {
             || !master.isIdle()
             || node.info().linkDownMillis() != 0
             || !node.recovery.isComplete()
-            || LosslessMaintenance.isAwaited(master, node)
+            || new LosslessMaintenance(ctx, master).isAwaited(node)
             || (node.info().receivedAt() != EngineTime.NEVER && !node.info().replicationUp())
             || node.role.reported == Role.PRIMARY;
     return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;

@@ -20,9 +20,7 @@ import java.util.Optional;
  * <p>The named server is never contacted to find out, since that would send it the group's
  * password.
  */
-final class HelloFilter {
-
-  private HelloFilter() {}
+record HelloFilter(EngineContext ctx, MonitoredMaster master) {
 
   /**
    * Why a hello must be ignored; empty if it counts.
@@ -30,33 +28,31 @@ final class HelloFilter {
    * @param since since when the sender's hellos have been ignored; now for the first one
    * @param isDirect whether the hello came from the sender itself, and not through a node
    */
-  static Optional<Reason> reasonToIgnore(
-      EngineContext ctx, MonitoredMaster master, HelloMessage hello, long since, boolean isDirect) {
+  Optional<Reason> reasonToIgnore(HelloMessage hello, long since, boolean isDirect) {
     boolean isNewer = hello.configEpoch() > master.configEpoch.value();
-    if ((!isNewer || !hello.master().isReachable()) && isKnown(ctx, master, hello)) {
+    if ((!isNewer || !hello.master().isReachable()) && isKnown(hello)) {
       return Optional.empty(); // It changes no address, and the sender must be able to catch up.
     }
-    if (!isRelated(ctx, master, hello, since, isDirect)) {
+    if (!isRelated(hello, since, isDirect)) {
       return Optional.of(Reason.UNRELATED);
     }
-    return isNewer && !mayMove(ctx, hello) ? Optional.of(Reason.NOT_A_VOTER) : Optional.empty();
+    return isNewer && !mayMove(hello) ? Optional.of(Reason.NOT_A_VOTER) : Optional.empty();
   }
 
   /** Whether the sender belongs to the group already. */
-  static boolean isKnown(EngineContext ctx, MonitoredMaster master, HelloMessage hello) {
+  boolean isKnown(HelloMessage hello) {
     return master.peerState(hello.runId()).isPresent()
         || ctx.electorate.filter(list -> list.counts(hello.runId())).isPresent();
   }
 
   /** A supervisor that waits for its cluster has an empty list, and depends on the others. */
-  private static boolean mayMove(EngineContext ctx, HelloMessage hello) {
+  private boolean mayMove(HelloMessage hello) {
     return ctx.electorate
         .map(list -> list.voters().isEmpty() || list.counts(hello.runId()))
         .orElse(true);
   }
 
-  private static boolean isRelated(
-      EngineContext ctx, MonitoredMaster master, HelloMessage hello, long since, boolean isDirect) {
+  private boolean isRelated(HelloMessage hello, long since, boolean isDirect) {
     Endpoint named = master.topology.canonicalAddress(hello.master());
     if (master.topology.has(named)) {
       return true;
@@ -64,40 +60,39 @@ final class HelloFilter {
     if (HostName.isName(ctx.names.resolve(named).host())) {
       return false; // Not looked up yet.
     }
-    if (replicatesFrom(ctx, master.node(), named)
+    if (replicatesFrom(master.node(), named)
         || master.replicas().stream()
-            .anyMatch(r -> replicatesFrom(ctx, r, named) && continuesHistory(r, master.node()))) {
+            .anyMatch(r -> replicatesFrom(r, named) && continuesHistory(r, master.node()))) {
       return true;
     }
-    if (isDirect && hello.configEpoch() > 0 && hasNoGroup(master)) {
+    if (isDirect && hello.configEpoch() > 0 && hasNoGroup()) {
       return true;
     }
     // After a full sync or several failovers, no replication ID links the named server to this
     // group. Then the sender decides, and whether the group's own master is still reachable.
-    if (isKnown(ctx, master, hello) && mayMove(ctx, hello)) {
+    if (isKnown(hello) && mayMove(hello)) {
       long switchoverTakes = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
-      return isNamedByMostPeers(ctx, master, hello)
-          || isGoneSince(ctx, master.node(), since + switchoverTakes);
+      return isNamedByMostPeers(hello) || isGoneSince(master.node(), since + switchoverTakes);
     }
     // A supervisor that has lost its state knows no peer, but its peers still know its address.
-    return isGoneSince(ctx, master.node(), since)
+    return isGoneSince(master.node(), since)
         && master.replicas().stream()
-            .allMatch(r -> replicatesFrom(ctx, r, named) || isGoneSince(ctx, r, since))
-        && (isDirect || master.replicas().stream().anyMatch(r -> replicatesFrom(ctx, r, named)));
+            .allMatch(r -> replicatesFrom(r, named) || isGoneSince(r, since))
+        && (isDirect || master.replicas().stream().anyMatch(r -> replicatesFrom(r, named)));
   }
 
   /**
    * Whether this supervisor has only its first configuration, and not enough of a group for a
    * failover. Its master may be one that was replaced, which only its former peers can tell it.
    */
-  private static boolean hasNoGroup(MonitoredMaster master) {
+  private boolean hasNoGroup() {
     boolean hasNoReplica =
         master.replicas().isEmpty() && master.node().info().receivedAt() != EngineTime.NEVER;
     return master.configEpoch.value() == 0
         && (hasNoReplica || master.voters() < master.settings().quorum());
   }
 
-  private static boolean replicatesFrom(EngineContext ctx, DataNode node, Endpoint master) {
+  private boolean replicatesFrom(DataNode node, Endpoint master) {
     return node.role.reported == Role.REPLICA
         && node.info()
             .replicatesFrom()
@@ -110,14 +105,13 @@ final class HelloFilter {
     return replica.info().replicationUp() && master.data().continuesIn(replica.data());
   }
 
-  private static boolean isNamedByMostPeers(
-      EngineContext ctx, MonitoredMaster master, HelloMessage hello) {
+  private boolean isNamedByMostPeers(HelloMessage hello) {
     Endpoint named = ctx.names.resolve(hello.master());
     long others =
         master.ignoredHellos.values().stream()
             .map(IgnoredHello::hello)
             .filter(other -> !other.runId().equals(hello.runId()))
-            .filter(other -> isKnown(ctx, master, other) && mayMove(ctx, other))
+            .filter(other -> isKnown(other) && mayMove(other))
             .filter(other -> ctx.names.resolve(other.master()).equals(named))
             .count();
     return 2 * (1 + others) > master.voters() - 1;
@@ -127,7 +121,7 @@ final class HelloFilter {
    * Whether a node is unreachable and has not replied since the given time. If it kept serving
    * while the sender named another master, its later failure does not make the sender right.
    */
-  private static boolean isGoneSince(EngineContext ctx, DataNode node, long moment) {
+  private boolean isGoneSince(DataNode node, long moment) {
     boolean isGone = node.isDown() || (!node.link.isOpen() && node.link.silence(ctx.now) > 0);
     return (isGone || !node.address.isReachable()) && node.info().receivedAt() <= moment;
   }

@@ -80,7 +80,7 @@ public final class HelloHandler {
   }
 
   private void process(MonitoredMaster master, HelloMessage hello, boolean isDirect) {
-    boolean isKnown = HelloFilter.isKnown(ctx, master, hello);
+    boolean isKnown = new HelloFilter(ctx, master).isKnown(hello);
     boolean isNewer = hello.configEpoch() > master.configEpoch.value();
     if ((isNewer || !isKnown)
         && !master.topology.has(master.topology.canonicalAddress(hello.master()))) {
@@ -89,7 +89,7 @@ public final class HelloHandler {
     Optional<IgnoredHello> earlier = Optional.ofNullable(master.ignoredHellos.get(hello.runId()));
     long since = earlier.map(IgnoredHello::since).orElse(ctx.now);
     Optional<Reason> reasonToIgnore =
-        HelloFilter.reasonToIgnore(ctx, master, hello, since, isDirect);
+        new HelloFilter(ctx, master).reasonToIgnore(hello, since, isDirect);
     if (reasonToIgnore.isEmpty()) {
       master.ignoredHellos.remove(hello.runId());
     } else if (isKnown || earlier.isPresent() || master.ignoredHellos.size() < MAX_IGNORED) {
@@ -118,7 +118,9 @@ public final class HelloHandler {
       HelloMessage hello = ignored.hello();
       if (ctx.isDue(ignored.receivedAt() + SHOWN_MILLIS)) {
         master.ignoredHellos.remove(hello.runId());
-      } else if (HelloFilter.reasonToIgnore(ctx, master, hello, ignored.since(), false).isEmpty()) {
+      } else if (new HelloFilter(ctx, master)
+          .reasonToIgnore(hello, ignored.since(), false)
+          .isEmpty()) {
         master.ignoredHellos.remove(hello.runId());
         if (hello.configEpoch() > master.configEpoch.value()) {
           apply(master, hello, true);
@@ -169,7 +171,7 @@ public final class HelloHandler {
     if (known.isPresent() && known.get().peer.address.equals(hello.from())) {
       return known.get();
     }
-    RemovalTracker.helloReceived(master, hello.runId());
+    new RemovalTracker(ctx, master).helloReceived(hello.runId());
     boolean moved = known.isPresent();
     if (moved) {
       registry.removePeer(master, known.get());

@@ -23,43 +23,39 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Records what an INFO reply shows: restarts, roles and new replicas. The rules act on it. */
-public final class InfoReplyHandler {
+public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
 
-  private InfoReplyHandler() {}
-
-  public static void process(
-      EngineContext ctx, MonitoredMaster master, DataNode node, NodeInfo info) {
-    detectRestart(ctx, master, node, info);
+  public void process(DataNode node, NodeInfo info) {
+    detectRestart(node, info);
     if (node == master.node()) {
-      discoverReplicas(ctx, master, info);
+      discoverReplicas(info);
     }
     if (ctx.names.isUnresolvable(node.address)) {
       // The node answers, so its name may resolve again.
       ctx.lookUp(node.address.host(), master.name);
     }
     master.topology.applyInfo(node, info, master.current(), ctx.now);
-    trackRecovery(master, node);
-    info.role().ifPresent(role -> updateRole(ctx, master, node, role));
+    trackRecovery(node);
+    info.role().ifPresent(role -> updateRole(node, role));
     master.observer.infoReceived(node);
     if (node == master.node()) {
       node.logOffset();
-      GuardEnforcer.infoReceived(ctx, master);
+      new GuardEnforcer(ctx, master).infoReceived();
     }
     if (Fencing.isManaged(master)
         && (master.isDown() || ServerViews.ledBy(master, master.node()).isEmpty())) {
-      discoverMembers(ctx, master);
+      discoverMembers();
     }
     if (!ctx.tilt.isActive()) {
-      ReplicaPromotion.infoReceived(ctx, master, node);
+      new ReplicaPromotion(ctx, master).infoReceived(node);
     }
     if (node.blocksHellos() && !node.hello.isIdle()) {
       node.link.closeAll(); // The hello blocks all later commands, even FAILOVER ABORT.
     }
-    DuplicateNodes.removeByRunId(ctx, master, node);
+    new DuplicateNodes(ctx, master).removeByRunId(node);
   }
 
-  private static void detectRestart(
-      EngineContext ctx, MonitoredMaster master, DataNode node, NodeInfo info) {
+  private void detectRestart(DataNode node, NodeInfo info) {
     String known = node.info().runId();
     if (info.runId().orElse(known).equals(known)) {
       return;
@@ -70,7 +66,7 @@ public final class InfoReplyHandler {
     if (node == master.node() && !isSettled) {
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
-      node.restartTracker.begin(lastReport(ctx, master), info.changes(), replicas);
+      node.restartTracker.begin(lastReport(), info.changes(), replicas);
       master.replicas().forEach(DataNode::scheduleInfo);
     }
     if (known.isEmpty()) {
@@ -85,7 +81,7 @@ public final class InfoReplyHandler {
     }
   }
 
-  private static LastReport lastReport(EngineContext ctx, MonitoredMaster master) {
+  private LastReport lastReport() {
     DataNode node = master.node();
     long at = node.info().receivedAt();
     // Had it run for longer, it would have answered another INFO.
@@ -99,38 +95,38 @@ public final class InfoReplyHandler {
         hellosEach * (1 + master.peerStates().size()) * RestartTracker.HELLO_BYTES);
   }
 
-  private static void discoverReplicas(EngineContext ctx, MonitoredMaster master, NodeInfo info) {
-    Map<Endpoint, Endpoint> places = DuplicateNodes.byResolvedAddress(ctx, master);
-    DuplicateNodes.removeByAddress(ctx, master, places);
+  private void discoverReplicas(NodeInfo info) {
+    Map<Endpoint, Endpoint> places = new DuplicateNodes(ctx, master).byResolvedAddress();
+    new DuplicateNodes(ctx, master).removeByAddress(places);
     if (info.role().equals(Optional.of(Role.PRIMARY))) {
-      RemovalTracker.masterLists(ctx, master, info.replicas());
+      new RemovalTracker(ctx, master).masterLists(info.replicas());
     }
     for (Endpoint listed : info.replicas()) {
       Endpoint there = places.getOrDefault(ctx.names.resolve(listed), listed);
-      addReplica(ctx, master, ctx.names.mayReferTo(listed, there) ? there : listed);
+      addReplica(ctx.names.mayReferTo(listed, there) ? there : listed);
     }
   }
 
   /** A view change needs the members that this supervisor has never seen attached, too. */
-  private static void discoverMembers(EngineContext ctx, MonitoredMaster master) {
+  private void discoverMembers() {
     for (Member member : ServerViews.members(master)) {
       Endpoint.parse(member.address())
           .map(master.topology::canonicalAddress)
-          .ifPresent(address -> addReplica(ctx, master, address));
+          .ifPresent(address -> addReplica(address));
     }
   }
 
-  private static void addReplica(EngineContext ctx, MonitoredMaster master, Endpoint address) {
+  private void addReplica(Endpoint address) {
     if (!master.topology.has(address)
         && ctx.resolveIfNeeded(address.host(), master.name)
-        && !RemovalTracker.excludes(ctx, master, address)) {
+        && !new RemovalTracker(ctx, master).excludes(address)) {
       master.addReplica(address);
       master.replica(address).ifPresent(added -> master.events.publish(EventName.SLAVE, added));
     }
   }
 
   /** A restarted replica has caught up when it reaches the master's offset at its return. */
-  private static void trackRecovery(MonitoredMaster master, DataNode node) {
+  private void trackRecovery(DataNode node) {
     DataNode leading = master.node();
     if (node == leading) {
       for (DataNode replica : master.replicas()) {
@@ -143,8 +139,7 @@ public final class InfoReplyHandler {
     }
   }
 
-  private static void updateRole(
-      EngineContext ctx, MonitoredMaster master, DataNode node, Role role) {
+  private void updateRole(DataNode node, Role role) {
     if (node == master.node() && role == Role.PRIMARY) {
       node.role.wasMaster = true;
     }
