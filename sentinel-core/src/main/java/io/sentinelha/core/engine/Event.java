@@ -68,14 +68,27 @@ public sealed interface Event
    */
   record Heard(long until) implements Event {}
 
-  // Connections. The attempt number distinguishes the current connection from earlier ones.
+  /**
+   * An event of a link. The attempt number distinguishes its current connection from earlier ones.
+   */
+  interface OfConnection {
+    LinkId link();
+
+    long attempt();
+  }
+
+  /** A reply that concerns one of the masters that share a link to a peer. */
+  interface OfMaster extends OfConnection {
+    long masterId();
+  }
 
   /** A connection is open; {@code localHost} is the address to announce in hellos on it. */
   record ChannelOpened(LinkId link, ChannelKind kind, long attempt, String localHost)
-      implements Event {}
+      implements Event, OfConnection {}
 
   /** A connection could not be opened, or closed unexpectedly. */
-  record ChannelClosed(LinkId link, ChannelKind kind, long attempt, Cause cause) implements Event {}
+  record ChannelClosed(LinkId link, ChannelKind kind, long attempt, Cause cause)
+      implements Event, OfConnection {}
 
   /** Why there is no connection. */
   enum Cause {
@@ -97,7 +110,7 @@ public sealed interface Event
   // Replies to requests.
 
   /** The answer to {@link LinkRequest.Ping}. */
-  record PingAnswered(LinkId link, long attempt, PingReply reply) implements Event {}
+  record PingAnswered(LinkId link, long attempt, PingReply reply) implements Event, OfConnection {}
 
   enum PingReply {
     PONG,
@@ -116,11 +129,12 @@ public sealed interface Event
   }
 
   /** The answer to {@link LinkRequest.Info}; empty when it was an error. */
-  record InfoAnswered(LinkId link, long attempt, Optional<NodeInfo> info) implements Event {}
+  record InfoAnswered(LinkId link, long attempt, Optional<NodeInfo> info)
+      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.Hello}. */
   record HelloAnswered(LinkId link, long attempt, long masterId, boolean accepted)
-      implements Event {}
+      implements Event, OfMaster {}
 
   /**
    * A well-formed answer to {@link LinkRequest.IsDown}.
@@ -130,40 +144,45 @@ public sealed interface Event
    */
   record IsDownAnswered(
       LinkId link, long attempt, long masterId, boolean down, String leader, long leaderEpoch)
-      implements Event {}
+      implements Event, OfMaster {}
 
   /** An error or a malformed answer to {@link LinkRequest.IsDown}. */
-  record IsDownFailed(LinkId link, long attempt, long masterId) implements Event {}
+  record IsDownFailed(LinkId link, long attempt, long masterId) implements Event, OfMaster {}
 
   /** The answer to {@link LinkRequest.ChangeRole}; {@code error} is empty on success. */
-  record RoleChangeAnswered(LinkId link, long attempt, Optional<String> error) implements Event {}
+  record RoleChangeAnswered(LinkId link, long attempt, Optional<String> error)
+      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.KillScript}. */
-  record KillScriptAnswered(LinkId link, long attempt) implements Event {}
+  record KillScriptAnswered(LinkId link, long attempt) implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.ReadGuard}; empty when it was an error. */
-  record GuardRead(LinkId link, long attempt, Optional<Guard> guard) implements Event {}
+  record GuardRead(LinkId link, long attempt, Optional<Guard> guard)
+      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.SetGuard}. */
-  record GuardAnswered(LinkId link, long attempt, Optional<String> error) implements Event {}
+  record GuardAnswered(LinkId link, long attempt, Optional<String> error)
+      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.PauseWrites}. */
-  record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
+  record WritesPaused(LinkId link, long attempt, Optional<String> error)
+      implements Event, OfConnection {}
 
   /** The answer to a lossless protocol request; the epoch is 0 if no failover depends on it. */
   record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error)
-      implements Event {}
+      implements Event, OfConnection {}
 
   // Messages from peers and servers.
 
   /** A hello arrived on a data node's pub/sub channel. */
-  record HelloHeard(LinkId link, long attempt, String payload) implements Event {}
+  record HelloHeard(LinkId link, long attempt, String payload) implements Event, OfConnection {}
 
   /** A hello arrived directly from a peer. */
   record HelloTold(String payload) implements Event {}
 
   /** A bundled server that is shutting down has published a handover request. */
-  record PrimaryLeaves(LinkId link, long attempt, HandoverRequest farewell) implements Event {}
+  record PrimaryLeaves(LinkId link, long attempt, HandoverRequest farewell)
+      implements Event, OfConnection {}
 
   /**
    * A peer asks whether a master is down, and possibly for a vote.
@@ -194,14 +213,15 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.PauseFailovers}. */
   record FailoversPaused(LinkId link, long attempt, long masterId, long stamp, boolean accepted)
-      implements Event {}
+      implements Event, OfMaster {}
 
   /** The answer to {@link LinkRequest.SendRemovals}. */
   record RemovalsAnswered(LinkId link, long attempt, long masterId, long revision, boolean accepted)
-      implements Event {}
+      implements Event, OfMaster {}
 
   /** The answer to {@link LinkRequest.RemoveMember}. */
-  record MemberRemoved(LinkId link, long attempt, Optional<String> error) implements Event {}
+  record MemberRemoved(LinkId link, long attempt, Optional<String> error)
+      implements Event, OfConnection {}
 
   /** The cluster has agreed on the voters. */
   record Voters(Electorate electorate) implements Event {}

@@ -63,13 +63,6 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.FAILOVER_RESUMED, message);
   }
 
-  public void answered(PeerState peerState, Event.FailoversPaused answer) {
-    if (answer.accepted()) {
-      peerState.pause.confirmed(answer.stamp());
-      master.scheduleEvaluation();
-    }
-  }
-
   /** Ends an expired pause, forwards the latest command and replies to the operator. */
   public void run() {
     if (!master.pause.lifted() && ctx.isDue(master.pause.until())) {

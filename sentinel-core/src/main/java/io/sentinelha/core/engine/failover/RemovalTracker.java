@@ -41,13 +41,6 @@ public record RemovalTracker(EngineContext ctx, MonitoredMaster master) {
     return isNew;
   }
 
-  public void answered(PeerState peerState, Event.RemovalsAnswered answer) {
-    if (answer.accepted()) {
-      peerState.removals.confirmed(answer.revision());
-      master.scheduleEvaluation();
-    }
-  }
-
   /** Whether the replica at this address was removed and has not returned. */
   public boolean excludes(Endpoint address) {
     return master.removals.all().stream()

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
@@ -36,8 +37,15 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
     begin(request.requestId(), to, request.timeoutMillis(), wanted);
   }
 
-  /** Starts a switchover for a master that is shutting down. No failover may be in progress. */
-  public void handOver() {
+  /** Starts a switchover for a master that is shutting down. */
+  public void handOver(DataNode sender, HandoverRequest request) {
+    boolean isAddressed =
+        request.supervisor().equals(ctx.myId)
+            && request.primaryName().equals(master.name)
+            && sender == master.node();
+    if (!isAddressed || !ctx.mayLead() || master.isBusy()) {
+      return;
+    }
     Optional<String> refusal =
         master.pause.isActive(ctx.now)
             ? Optional.of("failovers are paused, so it stays the master")

@@ -23,17 +23,9 @@ import java.util.Optional;
  *
  * @see "Redis Sentinel's sentinelVoteLeader, which does not ignore implausible epochs"
  */
-public final class VoteHandler {
+public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
 
   private static final String NO_VOTE = "*";
-
-  private final EngineContext ctx;
-  private final MasterRegistry registry;
-
-  public VoteHandler(EngineContext ctx, MasterRegistry registry) {
-    this.ctx = ctx;
-    this.registry = registry;
-  }
 
   public void asked(Event.IsDownAsked query) {
     Optional<MonitoredMaster> found = registry.masterAt(query.ip(), query.port());

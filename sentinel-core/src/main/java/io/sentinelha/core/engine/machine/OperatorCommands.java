@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.SettingOptions;
@@ -24,7 +23,6 @@ import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
@@ -33,23 +31,63 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes operator commands such as SENTINEL MONITOR, SET and FAILOVER, handles handover requests,
- * and applies DNS and membership changes. A command that changes the stored configuration is
- * acknowledged once it is saved.
+ * Executes operator commands such as SENTINEL MONITOR, SET and FAILOVER, and applies DNS and
+ * membership changes. A command that changes the stored configuration is acknowledged once it is
+ * saved.
  */
-final class OperatorCommands {
+record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
 
   private static final String NO_SUCH_MASTER = "ERR No such master with that name";
 
-  private final EngineContext ctx;
-  private final MasterRegistry registry;
-
-  OperatorCommands(EngineContext ctx, MasterRegistry registry) {
-    this.ctx = ctx;
-    this.registry = registry;
+  void execute(Event event) {
+    if (event instanceof Event.Started) {
+      start();
+    } else if (event instanceof Event.Monitor e) {
+      monitor(e);
+    } else if (event instanceof Event.Remove e) {
+      remove(e);
+    } else if (event instanceof Event.Set e) {
+      set(e);
+    } else if (event instanceof Event.Reset e) {
+      reset(e);
+    } else if (event instanceof Event.ForceFailover e) {
+      findIdle(e.requestId(), e.name())
+          .ifPresent(m -> new ForcedFailover(ctx, m).begin(e.requestId(), false));
+    } else if (event instanceof Event.HandOver e) {
+      findIdle(e.requestId(), e.name())
+          .ifPresent(m -> new ForcedFailover(ctx, m).begin(e.requestId(), true));
+    } else if (event instanceof Event.Switchover e) {
+      findIdle(e.requestId(), e.name()).ifPresent(m -> new Switchover(ctx, m).begin(e));
+    } else if (event instanceof Event.PauseFailovers e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new FailoverPauses(ctx, m).apply(e));
+    } else if (event instanceof Event.RemoveNode e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new RemovalHandler(ctx, m).execute(e));
+    } else if (event instanceof Event.RemovalsTold e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
+    } else if (event instanceof Event.FlushConfig e) {
+      ctx.answerWhenSaved(e.requestId());
+    } else if (event instanceof Event.ChangeIdentity e) {
+      changeIdentity(e);
+    } else if (event instanceof Event.Retune e) {
+      e.periods().forEach(ctx.tuning::set);
+      registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
+      ctx.answer(e.requestId(), EngineReply.OK);
+    } else if (event instanceof Event.SimulateFailure e) {
+      ctx.crashAfterElection = e.afterElection();
+      ctx.crashAfterPromotion = e.afterPromotion();
+      ctx.answer(e.requestId(), EngineReply.OK);
+    } else if (event instanceof Event.LookedUp e) {
+      lookedUp(e);
+    } else if (event instanceof Event.Refresh e) {
+      refresh(e);
+    } else if (event instanceof Event.Voters e) {
+      voters(e.electorate());
+    } else {
+      throw new AssertionError("no handler for " + event);
+    }
   }
 
-  void monitor(Event.Monitor command) {
+  private void monitor(Event.Monitor command) {
     if (registry.master(command.name()).isPresent()) {
       ctx.answer(command.requestId(), new EngineReply.Refused("ERR Duplicate master name."));
       return;
@@ -75,14 +113,14 @@ final class OperatorCommands {
                 List.of(),
                 List.of()),
             FailoverRecorder::new);
-    announceMonitored(ctx, added);
+    announceMonitored(added);
     ctx.answerWhenSaved(command.requestId());
   }
 
-  void start() {
+  private void start() {
     ctx.tilt.started(ctx.now);
     resetDownTimers();
-    registry.masters().forEach(master -> announceMonitored(ctx, master));
+    registry.masters().forEach(OperatorCommands::announceMonitored);
   }
 
   /** Restarts all down-after timers, so that startup time does not count against the nodes. */
@@ -93,12 +131,7 @@ final class OperatorCommands {
     }
   }
 
-  static void announceMonitored(EngineContext ctx, MonitoredMaster master) {
-    String quorum = " quorum " + master.settings().quorum();
-    master.events.publish(EventName.MONITOR, quorum);
-  }
-
-  void remove(Event.Remove command) {
+  private void remove(Event.Remove command) {
     Optional<MonitoredMaster> master = find(command.requestId(), command.name());
     master.ifPresent(
         p -> {
@@ -111,7 +144,7 @@ final class OperatorCommands {
         });
   }
 
-  void set(Event.Set command) {
+  private void set(Event.Set command) {
     Optional<MonitoredMaster> found = find(command.requestId(), command.name());
     if (found.isEmpty()) {
       return;
@@ -139,7 +172,7 @@ final class OperatorCommands {
     master.scheduleEvaluation();
   }
 
-  void refresh(Event.Refresh request) {
+  private void refresh(Event.Refresh request) {
     registry
         .master(request.name())
         .ifPresent(
@@ -151,7 +184,7 @@ final class OperatorCommands {
             });
   }
 
-  void reset(Event.Reset command) {
+  private void reset(Event.Reset command) {
     long count = 0;
     for (String name : command.names()) {
       Optional<MonitoredMaster> master = registry.master(name);
@@ -171,46 +204,6 @@ final class OperatorCommands {
     }
   }
 
-  void forceFailover(long requestId, String name, boolean isCoordinated) {
-    findIdle(requestId, name)
-        .ifPresent(master -> new ForcedFailover(ctx, master).begin(requestId, isCoordinated));
-  }
-
-  void switchover(Event.Switchover command) {
-    findIdle(command.requestId(), command.name())
-        .ifPresent(master -> new Switchover(ctx, master).begin(command));
-  }
-
-  /** Starts a switchover that a master requested because it is shutting down. */
-  void handOver(MonitoredMaster master, DataNode node, HandoverRequest farewell) {
-    boolean isAddressed =
-        farewell.supervisor().equals(ctx.myId)
-            && farewell.primaryName().equals(master.name)
-            && node == master.node();
-    if (isAddressed && ctx.mayLead() && !isBusy(master)) {
-      new Switchover(ctx, master).handOver();
-    }
-  }
-
-  private static boolean isBusy(MonitoredMaster master) {
-    return !master.failover().equals(Failover.idle()); // An interrupted attempt is reported first.
-  }
-
-  void pauseFailovers(Event.PauseFailovers command) {
-    find(command.requestId(), command.name())
-        .ifPresent(master -> new FailoverPauses(ctx, master).apply(command));
-  }
-
-  void removeNode(Event.RemoveNode command) {
-    find(command.requestId(), command.name())
-        .ifPresent(master -> new RemovalHandler(ctx, master).execute(command));
-  }
-
-  void removalsTold(Event.RemovalsTold event) {
-    find(event.requestId(), event.name())
-        .ifPresent(master -> new RemovalTracker(ctx, master).merge(event));
-  }
-
   /** Finds a master that can be failed over now, or replies with an error. */
   private Optional<MonitoredMaster> findIdle(long requestId, String name) {
     Optional<MonitoredMaster> found = find(requestId, name);
@@ -222,18 +215,14 @@ final class OperatorCommands {
                   + " or the member list is changing. See 'sentinel cluster status'"));
       return Optional.empty();
     }
-    if (found.filter(OperatorCommands::isBusy).isPresent()) {
+    if (found.filter(MonitoredMaster::isBusy).isPresent()) {
       ctx.answer(requestId, new EngineReply.Refused("INPROG Failover already in progress"));
       return Optional.empty();
     }
     return found;
   }
 
-  void flushConfig(Event.FlushConfig command) {
-    ctx.answerWhenSaved(command.requestId());
-  }
-
-  void changeIdentity(Event.ChangeIdentity command) {
+  private void changeIdentity(Event.ChangeIdentity command) {
     DurableState.Identity me = ctx.identity;
     Credentials auth = command.peerUser().map(me.peerAuth()::withUser).orElse(me.peerAuth());
     auth = command.peerPassword().map(auth::withPassword).orElse(auth);
@@ -257,7 +246,7 @@ final class OperatorCommands {
   }
 
   /** Stores a lookup result, and polls the masters whose INFO or hellos contained the name. */
-  void lookedUp(Event.LookedUp result) {
+  private void lookedUp(Event.LookedUp result) {
     Optional<String> address = result.address();
     ctx.names.found(result.name(), address.isPresent());
     Endpoint former = ctx.names.resolve(new Endpoint(result.name(), 0));
@@ -293,7 +282,7 @@ final class OperatorCommands {
   }
 
   /** Applies a new member list. Earlier members may have held elections up to its floor epoch. */
-  void voters(Electorate electorate) {
+  private void voters(Electorate electorate) {
     Optional<Electorate> before = ctx.electorate;
     boolean others = Electorate.versionOf(before) != electorate.version();
     ctx.electorate = Optional.of(electorate);
@@ -318,23 +307,15 @@ final class OperatorCommands {
     former.forEach(registry::removePeerEverywhere);
   }
 
-  void retune(Event.Retune command) {
-    command.periods().forEach(ctx.tuning::set);
-    registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
-    ctx.answer(command.requestId(), EngineReply.OK);
-  }
-
-  void simulateFailure(Event.SimulateFailure command) {
-    ctx.crashAfterElection = command.afterElection();
-    ctx.crashAfterPromotion = command.afterPromotion();
-    ctx.answer(command.requestId(), EngineReply.OK);
-  }
-
   private Optional<MonitoredMaster> find(long requestId, String name) {
     Optional<MonitoredMaster> master = registry.master(name);
     if (master.isEmpty()) {
       ctx.answer(requestId, new EngineReply.Refused(NO_SUCH_MASTER));
     }
     return master;
+  }
+
+  private static void announceMonitored(MonitoredMaster master) {
+    master.events.publish(EventName.MONITOR, " quorum " + master.settings().quorum());
   }
 }

@@ -28,23 +28,11 @@ import io.sentinelha.core.engine.watch.Heartbeats;
 import io.sentinelha.core.engine.watch.HelloHandler;
 
 /** Runs the rules, in a fixed order, for a master or a peer whose timer has fired. */
-final class RuleRunner {
-
-  private final EngineContext ctx;
-  private final MasterRegistry registry;
-  private final Heartbeats heartbeats;
-  private final HelloHandler hellos;
-
-  RuleRunner(EngineContext ctx, MasterRegistry registry) {
-    this.ctx = ctx;
-    this.registry = registry;
-    this.hellos = new HelloHandler(ctx, registry);
-    this.heartbeats = new Heartbeats(ctx, registry.nodes());
-  }
+record RuleRunner(EngineContext ctx, MasterRegistry registry) {
 
   void evaluate(Schedulable scheduled) {
     if (scheduled instanceof PeerSupervisor peer) {
-      heartbeats.run(peer, registry.mastersOf(peer));
+      new Heartbeats(ctx, registry.nodes()).run(peer, registry.mastersOf(peer));
     } else {
       evaluate((MonitoredMaster) scheduled);
     }
@@ -52,7 +40,7 @@ final class RuleRunner {
 
   private void evaluate(MonitoredMaster master) {
     master.evaluated();
-    hellos.review(master);
+    new HelloHandler(ctx, registry).review(master);
     new FailoverAbort(ctx, master).reportInterruption();
     new RemovalTracker(ctx, master).run(registry);
     new RemovalHandler(ctx, master).run();
@@ -78,6 +66,6 @@ final class RuleRunner {
     }
     new ProxyCoordinator(ctx, master).afterFailover();
     // Last, because the rules above may have made an INFO or a hello due.
-    heartbeats.run(master);
+    new Heartbeats(ctx, registry.nodes()).run(master);
   }
 }

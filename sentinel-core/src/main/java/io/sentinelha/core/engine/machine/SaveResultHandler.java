@@ -18,15 +18,7 @@ import java.util.Optional;
 /**
  * Handles the result of a save: releases the effects that waited for it, or reports the failure.
  */
-final class SaveResultHandler {
-
-  private final EngineContext ctx;
-  private final MasterRegistry registry;
-
-  SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
-    this.ctx = ctx;
-    this.registry = registry;
-  }
+record SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
 
   /**
    * Logs only the first failure. The save is retried every second, and no vote is given meanwhile.

@@ -33,13 +33,6 @@ public final class SupervisorEngine {
 
   private final EngineContext ctx;
   private final MasterRegistry registry;
-  private final HelloHandler hellos;
-  private final VoteHandler voting;
-  private final OperatorCommands operations;
-  private final SaveResultHandler saves;
-  private final LinkEvents links;
-  private final RuleRunner rules;
-  private final SupervisorViewBuilder views;
 
   /**
    * Creates an engine from the saved state.
@@ -52,13 +45,6 @@ public final class SupervisorEngine {
     this.ctx = new EngineContext(loaded, listenPort, random);
     this.ctx.now = now;
     this.registry = new MasterRegistry(ctx);
-    this.hellos = new HelloHandler(ctx, registry);
-    this.voting = new VoteHandler(ctx, registry);
-    this.operations = new OperatorCommands(ctx, registry);
-    this.saves = new SaveResultHandler(ctx, registry);
-    this.links = new LinkEvents(ctx, registry, hellos, voting, operations);
-    this.rules = new RuleRunner(ctx, registry);
-    this.views = new SupervisorViewBuilder(ctx, registry);
     loaded.primaries().forEach(master -> registry.add(master, FailoverRecorder::new));
     ctx.durability.forgetChanges(); // Loading is not a change.
   }
@@ -73,12 +59,12 @@ public final class SupervisorEngine {
     ctx.now = Math.max(ctx.now, now);
     switch (ctx.tilt.observe(ctx.now, ctx.tuning, ctx::announce)) {
       case ENDED -> registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
-      case SLOW_START -> operations.resetDownTimers();
+      case SLOW_START -> new OperatorCommands(ctx, registry).resetDownTimers();
       case NOTHING -> {}
     }
     ctx.throttle.update(ctx.now, registry.masters().size(), registry::countDown);
     dispatch(event);
-    ctx.runTimers(rules::evaluate);
+    ctx.runTimers(new RuleRunner(ctx, registry)::evaluate);
     ctx.durability.flush(ctx.now, this::durable, ctx.pending());
     return ctx.drain();
   }
@@ -108,7 +94,7 @@ public final class SupervisorEngine {
 
   /** A snapshot of the state. Cheap if little has changed since the last call. */
   public SupervisorView view() {
-    return views.build();
+    return new SupervisorViewBuilder(ctx, registry).build();
   }
 
   /** Runs replica selection now, without acting on it; empty if the master is unknown. */
@@ -130,78 +116,38 @@ public final class SupervisorEngine {
   }
 
   private void dispatch(Event event) {
-    if (event instanceof Event.Tick) {
-      return;
-    }
-    if (event instanceof Event.Heard e) {
+    if (event instanceof Event.OfConnection e) {
+      dispatchToLink(e);
+    } else if (event instanceof Event.Heard e) {
       ctx.loopLag.caughtUpTo(e.until());
-      return;
-    }
-    boolean handled = links.dispatch(event) || dispatchPeer(event) || dispatchCommand(event);
-    if (!handled) {
-      throw new AssertionError("no handler for " + event);
-    }
-  }
-
-  private boolean dispatchPeer(Event event) {
-    if (event instanceof Event.HelloTold e) {
-      hellos.receive(e.payload(), true);
+    } else if (event instanceof Event.HelloTold e) {
+      new HelloHandler(ctx, registry).receive(e.payload(), true);
     } else if (event instanceof Event.IsDownAsked e) {
-      voting.asked(e);
+      new VoteHandler(ctx, registry).asked(e);
     } else if (event instanceof Event.ProxyReported e) {
       registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).reported(e));
     } else if (event instanceof Event.ProxyLeft e) {
       registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).left(e.id()));
     } else if (event instanceof Event.Saved e) {
-      saves.done(e);
+      new SaveResultHandler(ctx, registry).done(e);
     } else if (event instanceof Event.SaveFailed e) {
-      saves.failed(e);
-    } else {
-      return false;
+      new SaveResultHandler(ctx, registry).failed(e);
+    } else if (!(event instanceof Event.Tick)) {
+      new OperatorCommands(ctx, registry).execute(event);
     }
-    return true;
   }
 
-  private boolean dispatchCommand(Event event) {
-    if (event instanceof Event.Started) {
-      operations.start();
-    } else if (event instanceof Event.Monitor e) {
-      operations.monitor(e);
-    } else if (event instanceof Event.Remove e) {
-      operations.remove(e);
-    } else if (event instanceof Event.Set e) {
-      operations.set(e);
-    } else if (event instanceof Event.Reset e) {
-      operations.reset(e);
-    } else if (event instanceof Event.ForceFailover e) {
-      operations.forceFailover(e.requestId(), e.name(), false);
-    } else if (event instanceof Event.HandOver e) {
-      operations.forceFailover(e.requestId(), e.name(), true);
-    } else if (event instanceof Event.Switchover e) {
-      operations.switchover(e);
-    } else if (event instanceof Event.PauseFailovers e) {
-      operations.pauseFailovers(e);
-    } else if (event instanceof Event.RemoveNode e) {
-      operations.removeNode(e);
-    } else if (event instanceof Event.RemovalsTold e) {
-      operations.removalsTold(e);
-    } else if (event instanceof Event.FlushConfig e) {
-      operations.flushConfig(e);
-    } else if (event instanceof Event.ChangeIdentity e) {
-      operations.changeIdentity(e);
-    } else if (event instanceof Event.Retune e) {
-      operations.retune(e);
-    } else if (event instanceof Event.SimulateFailure e) {
-      operations.simulateFailure(e);
-    } else if (event instanceof Event.LookedUp e) {
-      operations.lookedUp(e);
-    } else if (event instanceof Event.Refresh e) {
-      operations.refresh(e);
-    } else if (event instanceof Event.Voters e) {
-      operations.voters(e.electorate());
-    } else {
-      return false;
-    }
-    return true;
+  /** Drops the events of an earlier connection or a removed node. */
+  private void dispatchToLink(Event.OfConnection event) {
+    registry
+        .nodes()
+        .find(event.link())
+        .filter(node -> node.link.isCurrent(event))
+        .ifPresent(
+            node -> new NodeEvents(ctx, registry, registry.masterOf(node), node).handle(event));
+    registry
+        .peerOf(event.link())
+        .filter(peer -> peer.link.isCurrent(event))
+        .ifPresent(peer -> new PeerEvents(ctx, registry, peer).handle(event));
   }
 }

@@ -30,15 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Builds {@link SupervisorView} snapshots, reusing the views of unchanged masters. */
-final class SupervisorViewBuilder {
-
-  private final EngineContext ctx;
-  private final MasterRegistry registry;
-
-  SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
-    this.ctx = ctx;
-    this.registry = registry;
-  }
+record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
 
   SupervisorView build() {
     Map<String, PrimaryView> masters = new LinkedHashMap<>();

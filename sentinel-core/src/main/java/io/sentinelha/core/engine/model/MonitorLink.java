@@ -198,9 +198,17 @@ public final class MonitorLink {
     pubsub.ifPresent(this::close);
   }
 
-  /** Whether an event with this attempt number concerns the current connection. */
-  public boolean isCurrent(ChannelKind kind, long attempt) {
-    return channel(kind).map(c -> c.isCurrent(attempt)).orElse(false);
+  /** Whether an event concerns one of the current connections. */
+  public boolean isCurrent(Event.OfConnection event) {
+    ChannelKind kind = ChannelKind.COMMAND;
+    if (event instanceof Event.ChannelOpened e) {
+      kind = e.kind();
+    } else if (event instanceof Event.ChannelClosed e) {
+      kind = e.kind();
+    } else if (event instanceof Event.HelloHeard || event instanceof Event.PrimaryLeaves) {
+      kind = ChannelKind.PUBSUB;
+    }
+    return channel(kind).filter(c -> c.isCurrent(event.attempt())).isPresent();
   }
 
   private Optional<ConnectionState> channel(ChannelKind kind) {

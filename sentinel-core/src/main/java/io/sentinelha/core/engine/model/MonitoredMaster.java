@@ -177,6 +177,11 @@ public final class MonitoredMaster extends Schedulable {
     return failover;
   }
 
+  /** Whether an attempt is in progress, or an interrupted one has yet to be reported. */
+  public boolean isBusy() {
+    return !failover.equals(Failover.idle());
+  }
+
   public boolean isIdle() {
     return failover instanceof Failover.Idle;
   }
@@ -470,6 +475,19 @@ public final class MonitoredMaster extends Schedulable {
    */
   public void scheduleEvaluation() {
     ctx.timers.setBy(this, Math.max(ctx.now, evaluatedAt + batchMillis()));
+  }
+
+  /**
+   * Most replies to pings and hellos change nothing, and evaluating the rules for each would be
+   * most of the work. Timers that are already set still fire. On a backlogged link, a request may
+   * be waiting.
+   */
+  public void heartbeatAnswered(MonitorLink link, boolean wasDown) {
+    if (wasDown || isDown() || !isIdle() || link.isBacklogged()) {
+      scheduleEvaluation();
+    } else {
+      viewChanged();
+    }
   }
 
   /** The minimum time between evaluations that events trigger. */

@@ -94,7 +94,7 @@ public final class PeerState {
     return isAboutPresent;
   }
 
-  private void queryEnded() {
+  public void queryEnded() {
     queryInFlight = false;
     queryIsStale = false;
   }
@@ -102,10 +102,6 @@ public final class PeerState {
   public void voted(String leader, Epoch epoch) {
     votedFor = Optional.of(leader);
     votedIn = epoch;
-  }
-
-  public void queryFailed() {
-    queryEnded();
   }
 
   /** Whether to send the query now: once per period, but an epoch's first vote request at once. */

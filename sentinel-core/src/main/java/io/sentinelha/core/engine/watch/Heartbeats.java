@@ -20,15 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Maintains the connections to nodes and peers, and sends the periodic PING, INFO and hellos. */
-public final class Heartbeats {
-
-  private final EngineContext ctx;
-  private final NodeIndex nodes;
-
-  public Heartbeats(EngineContext ctx, NodeIndex nodes) {
-    this.ctx = ctx;
-    this.nodes = nodes;
-  }
+public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
 
   /** Connects to and pings a peer. */
   public void run(PeerSupervisor peer, List<MonitoredMaster> masters) {

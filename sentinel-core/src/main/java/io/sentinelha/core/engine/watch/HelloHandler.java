@@ -26,21 +26,13 @@ import java.util.Optional;
  *
  * @see "Redis Sentinel's rules: sentinelProcessHelloMessage"
  */
-public final class HelloHandler {
+public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
 
   /** A limit is needed because any client that may publish can make up senders. */
   private static final int MAX_IGNORED = 16;
 
   /** How long the status shows an ignored hello. */
   private static final long SHOWN_MILLIS = 300_000;
-
-  private final EngineContext ctx;
-  private final MasterRegistry registry;
-
-  public HelloHandler(EngineContext ctx, MasterRegistry registry) {
-    this.ctx = ctx;
-    this.registry = registry;
-  }
 
   /** Processes a hello, sent directly by a peer or received through a node's channel. */
   public void receive(String payload, boolean isDirect) {

@@ -1,0 +1,105 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.MasterDrain;
+import io.sentinelha.core.engine.failover.PromiseRound;
+import io.sentinelha.core.engine.failover.RemovalHandler;
+import io.sentinelha.core.engine.failover.ReplicaPromotion;
+import io.sentinelha.core.engine.failover.Switchover;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.PollIntervals;
+import io.sentinelha.core.engine.watch.GuardEnforcer;
+import io.sentinelha.core.engine.watch.HelloHandler;
+import io.sentinelha.core.engine.watch.InfoReplyHandler;
+
+/** Handles the events of the current connections to one data node. */
+record NodeEvents(
+    EngineContext ctx, MasterRegistry registry, MonitoredMaster master, DataNode node) {
+
+  /** How long the first hello waits for the subscription, on which the peers' hellos arrive. */
+  private static final long SUBSCRIBING_MILLIS = 500;
+
+  /** A node that refuses a hello may be loading, or its ACL may be fixed any moment. */
+  private static final long REFUSED_HELLO_MILLIS = 500;
+
+  void handle(Event.OfConnection event) {
+    if (event instanceof Event.ChannelOpened e) {
+      opened(e);
+    } else if (event instanceof Event.ChannelClosed e) {
+      node.link.closed(e.kind(), e.cause());
+      master.scheduleEvaluation();
+    } else if (event instanceof Event.HelloHeard e) {
+      node.link.receivedOnPubsub(ctx.now);
+      new HelloHandler(ctx, registry).receive(e.payload(), false);
+    } else if (event instanceof Event.PrimaryLeaves e) {
+      node.link.receivedOnPubsub(ctx.now);
+      new Switchover(ctx, master).handOver(node, e.farewell());
+    } else {
+      node.link.answered();
+      replied(event);
+    }
+  }
+
+  private void opened(Event.ChannelOpened e) {
+    node.link.opened(e.kind(), e.localHost());
+    if (e.kind() == ChannelKind.COMMAND) {
+      node.connectionRenewed();
+      node.hello.scheduleAt(ctx.now + SUBSCRIBING_MILLIS);
+    } else {
+      node.hello.sendNow(); // The peers reply to a new sender's hello at once.
+    }
+    master.scheduleEvaluation();
+  }
+
+  private void replied(Event.OfConnection event) {
+    if (event instanceof Event.PingAnswered e) {
+      pingAnswered(e.reply());
+    } else if (event instanceof Event.HelloAnswered e) {
+      node.link.pingSubstituteAnswered(e.accepted());
+      long period = PollIntervals.hello(ctx, registry.nodes().count());
+      master.heartbeatAnswered(node.link, node.isDown());
+      master.wakeBy(
+          node.hello.answered(ctx, e.accepted() ? period : Math.min(period, REFUSED_HELLO_MILLIS)));
+    } else if (event instanceof Event.InfoAnswered e) {
+      node.infoAnswered();
+      e.info().ifPresent(info -> new InfoReplyHandler(ctx, master).process(node, info));
+      new MasterDrain(ctx, master).infoReceived(node);
+      master.scheduleEvaluation();
+    } else if (event instanceof Event.GuardRead e) {
+      node.guardPoll.inFlight = false;
+      e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
+      master.scheduleEvaluation();
+    } else if (event instanceof Event.RoleChangeAnswered e) {
+      e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why));
+    } else if (event instanceof Event.WritesPaused e) {
+      node.pause.answered(e.error(), ctx.now);
+      new MasterDrain(ctx, master).answered(node, e.error());
+    } else if (event instanceof Event.MemberRemoved e) {
+      new RemovalHandler(ctx, master).answered(e.error());
+    } else if (event instanceof Event.ProtocolAnswered e) {
+      PromiseRound.answered(ctx, master, node, e);
+    }
+  }
+
+  private void pingAnswered(Event.PingReply reply) {
+    node.link.pingAnswered(ctx.now, reply);
+    if (reply == Event.PingReply.PONG) {
+      node.health.restartedAt = EngineTime.NEVER;
+    }
+    // A node that is down because a script blocks it is sent SCRIPT KILL once.
+    if (reply == Event.PingReply.BUSY
+        && node.isDown()
+        && !node.health.scriptKillSent
+        && node.link.canSend(1)) {
+      node.health.scriptKillSent = true;
+      node.send(new LinkRequest.KillScript());
+    }
+    master.heartbeatAnswered(node.link, node.isDown());
+  }
+}

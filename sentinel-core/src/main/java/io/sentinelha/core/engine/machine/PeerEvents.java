@@ -1,0 +1,78 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.VoteHandler;
+import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.PeerSupervisor;
+import io.sentinelha.core.engine.model.PollIntervals;
+
+/** Handles the events of the current connection to one peer. */
+record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor peer) {
+
+  void handle(Event.OfConnection event) {
+    if (event instanceof Event.ChannelOpened e) {
+      peer.link.opened(e.kind(), e.localHost());
+      peer.connectionRenewed();
+      registry
+          .mastersOf(peer)
+          .forEach(m -> m.stateOf(peer).ifPresent(PeerState::connectionRenewed));
+      scheduleEvaluations();
+    } else if (event instanceof Event.ChannelClosed e) {
+      peer.link.closed(e.kind(), e.cause());
+      scheduleEvaluations();
+    } else {
+      peer.link.answered();
+      replied(event);
+    }
+  }
+
+  private void replied(Event.OfConnection event) {
+    if (event instanceof Event.PingAnswered e) {
+      peer.link.pingAnswered(ctx.now, e.reply());
+      for (MonitoredMaster master : registry.mastersOf(peer)) {
+        master.heartbeatAnswered(
+            peer.link, master.stateOf(peer).filter(PeerState::isDown).isPresent());
+      }
+      if (peer.link.isBacklogged()) {
+        scheduleEvaluations();
+      }
+    } else if (event instanceof Event.InfoAnswered e) {
+      peer.isSentinelHa = e.info().map(NodeInfo::isOurKind).orElse(false);
+      peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
+      peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
+      peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
+      registry.mastersOf(peer).forEach(MonitoredMaster::viewChanged);
+    } else if (event instanceof Event.OfMaster e) {
+      // The master may have been removed since the request.
+      registry
+          .master(e.masterId())
+          .ifPresent(m -> m.stateOf(peer).ifPresent(s -> replied(m, s, e)));
+    }
+  }
+
+  private void replied(MonitoredMaster master, PeerState state, Event.OfMaster event) {
+    if (event instanceof Event.HelloAnswered) {
+      master.heartbeatAnswered(peer.link, false);
+      master.wakeBy(state.hello.answered(ctx, PollIntervals.helloToPeer(ctx, peer.references())));
+    } else if (event instanceof Event.IsDownAnswered e) {
+      new VoteHandler(ctx, registry).answered(master, state, e);
+    } else if (event instanceof Event.IsDownFailed) {
+      state.queryEnded();
+    } else if (event instanceof Event.FailoversPaused e && e.accepted()) {
+      state.pause.confirmed(e.stamp());
+      master.scheduleEvaluation();
+    } else if (event instanceof Event.RemovalsAnswered e && e.accepted()) {
+      state.removals.confirmed(e.revision());
+      master.scheduleEvaluation();
+    }
+  }
+
+  private void scheduleEvaluations() {
+    ctx.timers.set(peer, ctx.now);
+    registry.mastersOf(peer).forEach(MonitoredMaster::scheduleEvaluation);
+  }
+}
