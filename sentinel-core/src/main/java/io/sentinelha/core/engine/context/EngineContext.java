@@ -164,6 +164,10 @@ public final class EngineContext {
     out.add(new Effect.Answer(requestId, reply));
   }
 
+  public void refuse(long requestId, String error) {
+    answer(requestId, new EngineReply.Refused(error));
+  }
+
   /** Replies OK once this step's changes are saved, or with an error if the save fails. */
   public void answerWhenSaved(long requestId) {
     answerWhenSaved(requestId, EngineReply.OK);

@@ -7,8 +7,8 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.FailoverPause;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.PauseRequest;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.PendingReply;
 import java.util.Optional;
 
 /**
@@ -49,8 +49,8 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
     long version = master.scheduleSave();
     answer(); // Replies to a previous command that is still waiting.
     if (isNew) {
-      master.pauseRequest =
-          Optional.of(new PauseRequest(command.requestId(), version, ctx.now + ANSWER_MILLIS));
+      master.pauseReply =
+          Optional.of(new PendingReply(command.requestId(), version, ctx.now + ANSWER_MILLIS));
     } else {
       ctx.answerWhenSaved(command.requestId());
     }
@@ -81,65 +81,40 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
         .restraint()
         .ifPresent(restraint -> ctx.wakeAt(restraint.until()));
     if (ctx.now < master.pause.until()) {
-      master.peerStates().forEach(peerState -> forward(peerState));
+      master.peerStates().forEach(this::forward);
     }
-    if (master.pauseRequest.isPresent()) {
-      PauseRequest command = master.pauseRequest.get();
-      boolean isKnown = master.peerStates().stream().noneMatch(o -> isAwaited(o));
-      boolean isSafe = ctx.durability.isSaved(command.version());
-      // The deadline is for the peers. A slow save is not a failed one.
-      boolean isSettled = isSafe || ctx.durability.isFailing();
-      if ((isSafe && isKnown) || (ctx.isDue(command.answerBy()) && isSettled)) {
-        answer();
-      }
+    if (master
+        .pauseReply
+        .filter(r -> r.isDue(ctx, master.awaitsPeer(this::hasConfirmed)))
+        .isPresent()) {
+      answer();
     }
   }
 
   private void forward(PeerState peerState) {
     FailoverPause pause = master.pause;
-    boolean wants = peerState.peer.isSentinelHa && !peerState.pause.hasConfirmed(pause.stamp());
-    if (wants
-        && peerState.peer.link.canSend(peerState.peer.references())
-        && ctx.isDue(peerState.pause.dueAt(pause.stamp()))) {
-      peerState.pause.sent(pause.stamp(), ctx.now);
+    if (peerState.pause.begin(ctx, peerState.peer, pause.stamp())) {
       long left = pause.lifted() ? 0 : pause.until() - ctx.now;
       peerState.peer.link.send(
           new LinkRequest.PauseFailovers(
               master.id, master.name, left, pause.stamp(), pause.reason()),
           master.settings().renamedCommands());
-      ctx.wakeAt(peerState.pause.dueAt(pause.stamp()));
     }
   }
 
-  private boolean isAwaited(PeerState peerState) {
-    return peerState.peer.isSentinelHa
-        && peerState.peer.link.isOpen()
-        && !peerState.isDown()
-        && !peerState.pause.hasConfirmed(master.pause.stamp());
+  private boolean hasConfirmed(PeerState peerState) {
+    return peerState.pause.hasConfirmed(master.pause.stamp());
   }
 
   /** Replies to the waiting operator, if any, with the number of confirmations. */
   public void answer() {
-    if (master.pauseRequest.isEmpty()) {
-      return;
-    }
-    PauseRequest command = master.pauseRequest.get();
-    master.pauseRequest = Optional.empty();
-    ctx.answer(
-        command.requestId(),
-        ctx.durability.isSaved(command.version())
-            ? new EngineReply.OkWithMessage(message())
-            : new EngineReply.Refused(EngineContext.NOT_SAVED));
+    master.pauseReply.ifPresent(reply -> reply.send(ctx, message()));
+    master.pauseReply = Optional.empty();
   }
 
   private String message() {
-    long stamp = master.pause.stamp();
     long sentinelHa = 1 + master.peerStates().stream().filter(o -> o.peer.isSentinelHa).count();
-    long confirmed =
-        1
-            + master.peerStates().stream()
-                .filter(o -> o.peer.isSentinelHa && o.pause.hasConfirmed(stamp))
-                .count();
+    long confirmed = 1 + master.peerStates().stream().filter(this::hasConfirmed).count();
     long others = master.peerStates().size() + 1 - sentinelHa;
     return (master.pause.lifted() ? "Resumed" : "Paused")
         + " at "

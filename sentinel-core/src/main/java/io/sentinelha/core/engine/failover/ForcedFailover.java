@@ -15,7 +15,7 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
     boolean isRestorable =
         !Fencing.changesViews(master) && new DemotedMaster(ctx, master).runsAsReplica();
     if (new SelectionContextFactory(ctx, master).bestIfForced().isEmpty() && !isRestorable) {
-      ctx.answer(requestId, new EngineReply.Refused("NOGOODSLAVE No suitable replica to promote"));
+      ctx.refuse(requestId, "NOGOODSLAVE No suitable replica to promote");
     } else if (!isCoordinated) {
       new Candidacy(ctx, master).start(new FailoverReason.Forced());
       ctx.answer(requestId, EngineReply.OK);

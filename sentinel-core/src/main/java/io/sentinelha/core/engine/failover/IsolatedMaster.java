@@ -27,7 +27,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
       master.replicas().forEach(r -> r.pollInfo(Timings.WATCH_POLL));
       isIsolated =
           isResponsive(master.node())
-              && master.replicas().stream().noneMatch(r -> isSynchronizing(r))
+              && master.replicas().stream().noneMatch(this::isSynchronizing)
               && !healthyReplicas().isEmpty();
     }
     if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {

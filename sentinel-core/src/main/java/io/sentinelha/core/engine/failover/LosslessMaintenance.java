@@ -33,7 +33,7 @@ public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
     if (!Fencing.changesViews(master) || !master.isIdle()) {
       return;
     }
-    if (master.nodes().stream().allMatch(node -> isInPlace(node)) && !master.isDown()) {
+    if (master.nodes().stream().allMatch(this::isInPlace) && !master.isDown()) {
       master.candidacy.cancel();
       master.replicas().forEach(replica -> replica.roleRetry.reset());
       return;

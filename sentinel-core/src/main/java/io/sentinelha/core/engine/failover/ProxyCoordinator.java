@@ -98,7 +98,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
         left(proxy.status().id());
       }
     }
-    master.proxyHold.filter(hold -> hold.stage() == Stage.DRAINING).ifPresent(hold -> drain(hold));
+    master.proxyHold.filter(hold -> hold.stage() == Stage.DRAINING).ifPresent(this::drain);
   }
 
   private void drain(ProxyHold hold) {

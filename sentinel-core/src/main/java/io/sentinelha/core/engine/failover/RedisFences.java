@@ -73,7 +73,7 @@ public record RedisFences(EngineContext ctx, MonitoredMaster master) {
     if (Fencing.of(master) != Fencing.REDIS || !master.isIdle() || master.isDown()) {
       return;
     }
-    if (RedisQuorum.answering(master).stream().noneMatch(r -> isLeftBehind(r))) {
+    if (RedisQuorum.answering(master).stream().noneMatch(this::isLeftBehind)) {
       master.candidacy.cancel();
     } else if (master.node().role.reported == Role.PRIMARY
         && ctx.mayLead()

@@ -24,10 +24,7 @@ class RedisPromotion implements PromotionStrategy {
   @Override
   public boolean isPossible() {
     return new DemotedMaster(ctx, master).canBeRestored()
-        || new SelectionContextFactory(ctx, master)
-            .bestReplica()
-            .filter(best -> isSafe(best))
-            .isPresent();
+        || new SelectionContextFactory(ctx, master).bestReplica().filter(this::isSafe).isPresent();
   }
 
   /** Whether promoting this replica would keep the guarantee of the group's write-safety. */

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Removal;
@@ -9,14 +8,12 @@ import io.sentinelha.core.engine.Removal.Kind;
 import io.sentinelha.core.engine.Removal.State;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.MemberRemoval;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.RemovalRequest;
-import io.sentinelha.core.engine.model.RemovalRequest.LeavingReplicaSet;
-import io.sentinelha.core.engine.model.RemovalRequest.Propagating;
+import io.sentinelha.core.engine.model.PendingReply;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.View;
-import java.util.List;
 import java.util.Optional;
 
 /** Executes SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, from the checks to the reply. */
@@ -29,14 +26,14 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
 
   public void execute(Event.RemoveNode command) {
     Optional<String> refusal;
-    if (master.removalRequest.isPresent()) {
+    if (master.memberRemoval.isPresent() || master.removalReply.isPresent()) {
       refusal = Optional.of("INPROG Another removal is in progress: try again in a few seconds");
     } else if (command.kind() == Kind.REPLICA) {
       refusal = removeReplica(command);
     } else {
       refusal = removeSupervisor(command);
     }
-    refusal.ifPresent(text -> ctx.answer(command.requestId(), new EngineReply.Refused(text)));
+    refusal.ifPresent(text -> ctx.refuse(command.requestId(), text));
     master.scheduleEvaluation();
   }
 
@@ -81,9 +78,8 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
       // First the replica set: as long as the server is a member, a view change may need it.
       String id = member.get().id();
       master.node().send(new LinkRequest.RemoveMember(id));
-      master.removalRequest =
-          Optional.of(
-              new LeavingReplicaSet(command.requestId(), removal, id, ctx.now + WAIT_MILLIS));
+      master.memberRemoval =
+          Optional.of(new MemberRemoval(command.requestId(), removal, id, ctx.now + WAIT_MILLIS));
     }
     return Optional.empty();
   }
@@ -133,65 +129,64 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
   private void propagate(long requestId, Removal removal) {
     new RemovalTracker(ctx, master).add(removal);
     master.node().scheduleInfo();
-    master.removalRequest =
-        Optional.of(new Propagating(requestId, master.scheduleSave(), ctx.now + WAIT_MILLIS));
+    master.memberRemoval = Optional.empty();
+    master.removalReply =
+        Optional.of(new PendingReply(requestId, master.scheduleSave(), ctx.now + WAIT_MILLIS));
   }
 
   /** The master has answered REPLICATION REMOVE. */
   public void answered(Optional<String> error) {
-    if (error.isPresent() && master.removalRequest.orElse(null) instanceof LeavingReplicaSet) {
-      answer(new EngineReply.Refused(error.get()));
+    if (error.isPresent() && master.memberRemoval.isPresent()) {
+      refuse(error.get());
     }
   }
 
   public void run() {
-    if (master.removalRequest.orElse(null) instanceof LeavingReplicaSet request) {
-      if (ServerViews.ledBy(master, master.node())
-          .filter(v -> !v.hasMember(request.memberId()))
-          .isPresent()) {
-        propagate(request.requestId(), request.removal());
-      } else if (ctx.isDue(request.until())) {
-        answer(
-            new EngineReply.Refused(
-                "NOREPLICAS The master has not committed the smaller replica set: start the other"
-                    + " replicas and repeat the command"));
-      } else {
-        master.node().pollInfo(POLL_MILLIS);
-      }
+    master.memberRemoval.ifPresent(this::awaitMaster);
+    master.removalReply.ifPresent(this::awaitPeers);
+  }
+
+  private void awaitMaster(MemberRemoval request) {
+    if (ServerViews.ledBy(master, master.node())
+        .filter(v -> !v.hasMember(request.memberId()))
+        .isPresent()) {
+      propagate(request.requestId(), request.removal());
+    } else if (ctx.isDue(request.until())) {
+      refuse(
+          "NOREPLICAS The master has not committed the smaller replica set: start the other"
+              + " replicas and repeat the command");
+    } else {
+      master.node().pollInfo(POLL_MILLIS);
     }
-    if (master.removalRequest.orElse(null) instanceof Propagating request) {
-      boolean isSafe = ctx.durability.isSaved(request.version());
-      boolean isKnown =
-          sentinelHaPeers().stream()
-              .allMatch(p -> hasConfirmed(p) || p.isDown() || !p.peer.link.isOpen());
-      boolean isSettled = isSafe || ctx.durability.isFailing();
-      if ((isSafe && isKnown) || (ctx.isDue(request.until()) && isSettled)) {
-        answer(
-            isSafe
-                ? new EngineReply.OkWithMessage(outcome())
-                : new EngineReply.Refused(EngineContext.NOT_SAVED));
-      } else {
-        ctx.wakeAt(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
-      }
+  }
+
+  private void awaitPeers(PendingReply reply) {
+    if (reply.isDue(ctx, master.awaitsPeer(this::hasConfirmed))) {
+      reply.send(ctx, outcome());
+      master.removalReply = Optional.empty();
+    } else {
+      ctx.wakeAt(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
     }
   }
 
   /** Replies to the waiting operator, if any. */
-  public void answer(EngineReply reply) {
-    master.removalRequest.map(RemovalRequest::requestId).ifPresent(id -> ctx.answer(id, reply));
-    master.removalRequest = Optional.empty();
-  }
-
-  private List<PeerState> sentinelHaPeers() {
-    return master.peerStates().stream().filter(p -> p.peer.isSentinelHa).toList();
+  public void refuse(String error) {
+    master
+        .memberRemoval
+        .map(MemberRemoval::requestId)
+        .or(() -> master.removalReply.map(PendingReply::requestId))
+        .ifPresent(id -> ctx.refuse(id, error));
+    master.memberRemoval = Optional.empty();
+    master.removalReply = Optional.empty();
   }
 
   private boolean hasConfirmed(PeerState peerState) {
-    return peerState.removals.hasConfirmed(master.removals.revision());
+    return peerState.peer.isSentinelHa
+        && peerState.removals.hasConfirmed(master.removals.revision());
   }
 
   private String outcome() {
-    long confirmed = 1 + sentinelHaPeers().stream().filter(p -> hasConfirmed(p)).count();
+    long confirmed = 1 + master.peerStates().stream().filter(this::hasConfirmed).count();
     long all = 1L + master.peerStates().size();
     return "Removed at "
         + confirmed

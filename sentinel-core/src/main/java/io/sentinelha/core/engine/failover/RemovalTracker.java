@@ -84,8 +84,11 @@ public record RemovalTracker(EngineContext ctx, MonitoredMaster master) {
       if (master.removals.find(Kind.SUPERVISOR, id).filter(Removal::isInEffect).isPresent()) {
         master.events.publish(EventName.SENTINEL_REMOVED, peerState.peer);
         registry.removePeer(master, peerState);
-      } else {
-        forward(peerState);
+      } else if (peerState.removals.begin(ctx, peerState.peer, master.removals.revision())) {
+        peerState.peer.link.send(
+            new LinkRequest.SendRemovals(
+                master.id, master.name, master.removals.revision(), master.removals.all()),
+            master.settings().renamedCommands());
       }
     }
     // A failover may be about to promote the replica, or to copy from it.
@@ -96,20 +99,6 @@ public record RemovalTracker(EngineContext ctx, MonitoredMaster master) {
           master.removeReplica(replica);
         }
       }
-    }
-  }
-
-  private void forward(PeerState peerState) {
-    long revision = master.removals.revision();
-    if (peerState.peer.isSentinelHa
-        && !peerState.removals.hasConfirmed(revision)
-        && peerState.peer.link.canSend(peerState.peer.references())
-        && ctx.isDue(peerState.removals.dueAt(revision))) {
-      peerState.removals.sent(revision, ctx.now);
-      peerState.peer.link.send(
-          new LinkRequest.SendRemovals(master.id, master.name, revision, master.removals.all()),
-          master.settings().renamedCommands());
-      ctx.wakeAt(peerState.removals.dueAt(revision));
     }
   }
 }

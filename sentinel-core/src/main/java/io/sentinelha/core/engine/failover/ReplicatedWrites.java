@@ -39,7 +39,7 @@ public record ReplicatedWrites(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether clients have written to the master since it fell silent. */
   boolean areArriving() {
-    return applies() && connectedReplicas().stream().anyMatch(r -> receivesWrites(r));
+    return applies() && connectedReplicas().stream().anyMatch(this::receivesWrites);
   }
 
   /** A master that answers with an error gives it to its clients too. */

@@ -139,7 +139,7 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
             : master.replicas().stream()
                 .filter(r -> r.isReachable() && r.info().isReplica())
                 .toList();
-    List<Optional<DataNode>> roots = followers.stream().map(node -> root(node)).distinct().toList();
+    List<Optional<DataNode>> roots = followers.stream().map(this::root).distinct().toList();
     return (roots.size() == 1 ? roots.get(0) : Optional.<DataNode>empty())
         .filter(root -> root != master.node() && root.isReachable())
         .filter(root -> followers.stream().noneMatch(node -> node.hasKeysUnlike(root)));

@@ -30,7 +30,7 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
     Optional<Endpoint> to = request.to().map(master.topology::canonicalAddress);
     Optional<String> refusal = refusal(to);
     if (refusal.isPresent()) {
-      ctx.answer(request.requestId(), new EngineReply.Refused(refusal.get()));
+      ctx.refuse(request.requestId(), refusal.get());
       return;
     }
     String wanted = to.map(t -> " to " + master.events.words(t)).orElse("");

@@ -51,7 +51,7 @@ public record WritePause(EngineContext ctx, MonitoredMaster master) {
   /** Resumes writes, also on a node that a peer has replaced meanwhile. */
   void lift() {
     lift(master.node());
-    master.replicas().forEach(replica -> lift(replica));
+    master.replicas().forEach(this::lift);
   }
 
   private void lift(DataNode node) {

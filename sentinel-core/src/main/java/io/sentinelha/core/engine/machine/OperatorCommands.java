@@ -89,13 +89,13 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
 
   private void monitor(Event.Monitor command) {
     if (registry.master(command.name()).isPresent()) {
-      ctx.answer(command.requestId(), new EngineReply.Refused("ERR Duplicate master name."));
+      ctx.refuse(command.requestId(), "ERR Duplicate master name.");
       return;
     }
     Optional<String> error = TextValidator.masterNameError(command.name());
     if (error.isPresent()) {
       String text = "ERR Invalid master name: " + error.get();
-      ctx.answer(command.requestId(), new EngineReply.Refused(text));
+      ctx.refuse(command.requestId(), text);
       return;
     }
     PrimarySettings settings =
@@ -138,7 +138,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
           p.events.publish(EventName.UNMONITOR);
           new FailoverAbort(ctx, p).cancel();
           new FailoverPauses(ctx, p).answer();
-          new RemovalHandler(ctx, p).answer(new EngineReply.Refused(NO_SUCH_MASTER));
+          new RemovalHandler(ctx, p).refuse(NO_SUCH_MASTER);
           registry.remove(p);
           ctx.answerWhenSaved(command.requestId());
         });
@@ -167,7 +167,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       }
       ctx.answerWhenSaved(command.requestId());
     } catch (SettingOptions.BadOption e) {
-      ctx.answer(command.requestId(), new EngineReply.Refused(e.text()));
+      ctx.refuse(command.requestId(), e.text());
     }
     master.scheduleEvaluation();
   }
@@ -208,15 +208,14 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   private Optional<MonitoredMaster> findIdle(long requestId, String name) {
     Optional<MonitoredMaster> found = find(requestId, name);
     if (found.isPresent() && !ctx.mayLead()) {
-      ctx.answer(
+      ctx.refuse(
           requestId,
-          new EngineReply.Refused(
-              "NOQUORUM This supervisor cannot lead a failover: it is not a cluster member,"
-                  + " or the member list is changing. See 'sentinel cluster status'"));
+          "NOQUORUM This supervisor cannot lead a failover: it is not a cluster member,"
+              + " or the member list is changing. See 'sentinel cluster status'");
       return Optional.empty();
     }
     if (found.filter(MonitoredMaster::isBusy).isPresent()) {
-      ctx.answer(requestId, new EngineReply.Refused("INPROG Failover already in progress"));
+      ctx.refuse(requestId, "INPROG Failover already in progress");
       return Optional.empty();
     }
     return found;
@@ -310,7 +309,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   private Optional<MonitoredMaster> find(long requestId, String name) {
     Optional<MonitoredMaster> master = registry.master(name);
     if (master.isEmpty()) {
-      ctx.answer(requestId, new EngineReply.Refused(NO_SUCH_MASTER));
+      ctx.refuse(requestId, NO_SUCH_MASTER);
     }
     return master;
   }

@@ -63,7 +63,7 @@ public final class MonitoredMaster extends Schedulable {
 
   public FailoverPause pause = FailoverPause.NONE;
 
-  public Optional<PauseRequest> pauseRequest = Optional.empty();
+  public Optional<PendingReply> pauseReply = Optional.empty();
 
   public FailbackState failback = FailbackState.NONE;
 
@@ -76,7 +76,8 @@ public final class MonitoredMaster extends Schedulable {
   public Optional<ProxyHold> proxyHold = Optional.empty();
 
   public final RemovalLog removals;
-  public Optional<RemovalRequest> removalRequest = Optional.empty();
+  public Optional<MemberRemoval> memberRemoval = Optional.empty();
+  public Optional<PendingReply> removalReply = Optional.empty();
 
   /** By the sender's id. */
   public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
@@ -220,6 +221,13 @@ public final class MonitoredMaster extends Schedulable {
             .filter(o -> ctx.isVoter(o.peer.runId) && condition.test(o))
             .count();
     return (ctx.isVoter(ctx.myId) ? 1 : 0) + peers >= Ballot.majority(voters());
+  }
+
+  /** Whether a Sentinel HA peer that is up has yet to confirm something. */
+  public boolean awaitsPeer(Predicate<PeerState> hasConfirmed) {
+    return peerStates.values().stream()
+        .filter(o -> o.peer.isSentinelHa && o.peer.link.isOpen() && !o.isDown())
+        .anyMatch(hasConfirmed.negate());
   }
 
   public boolean isDown() {

@@ -1,37 +1,42 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 
-/** Tracks whether a peer has confirmed the latest pause or list of removals, and when to resend. */
+/** Delivers the latest pause or list of removals to one Sentinel HA peer, once per connection. */
 public final class PeerDelivery {
 
   private static final long RETRY_MILLIS = 5_000;
 
   private long confirmed;
   private long sent;
-  private long sentAt = EngineTime.NEVER;
+  private long retryAt = EngineTime.NEVER;
 
-  public boolean hasConfirmed(long stamp) {
-    return confirmed >= stamp;
+  public boolean hasConfirmed(long version) {
+    return confirmed >= version;
   }
 
-  /** When to send this version. */
-  public long dueAt(long stamp) {
-    return sent == stamp && sentAt != EngineTime.NEVER ? sentAt + RETRY_MILLIS : EngineTime.NEVER;
+  /** Whether to send this version now; it then counts as sent. */
+  public boolean begin(EngineContext ctx, PeerSupervisor peer, long version) {
+    if (!peer.isSentinelHa
+        || hasConfirmed(version)
+        || !peer.link.canSend(peer.references())
+        || (sent == version && !ctx.isDue(retryAt))) {
+      return false;
+    }
+    sent = version;
+    retryAt = ctx.now + RETRY_MILLIS;
+    ctx.wakeAt(retryAt);
+    return true;
   }
 
-  public void sent(long stamp, long now) {
-    sent = stamp;
-    sentAt = now;
-  }
-
-  public void confirmed(long stamp) {
-    confirmed = Math.max(confirmed, stamp);
+  public void confirmed(long version) {
+    confirmed = Math.max(confirmed, version);
   }
 
   /** The peer may have restarted, so everything is sent again. */
   void connectionRenewed() {
     confirmed = 0;
-    sentAt = EngineTime.NEVER;
+    retryAt = EngineTime.NEVER;
   }
 }

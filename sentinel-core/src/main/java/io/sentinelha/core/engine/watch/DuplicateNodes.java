@@ -54,7 +54,7 @@ record DuplicateNodes(EngineContext ctx, MonitoredMaster master) {
         Stream.of(reporting, other)
             .filter(one -> one != current && !current.info().attached().contains(one.address))
             .findFirst()
-            .ifPresent(one -> remove(one));
+            .ifPresent(this::remove);
         return;
       }
     }

@@ -112,7 +112,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
     for (Member member : ServerViews.members(master)) {
       Endpoint.parse(member.address())
           .map(master.topology::canonicalAddress)
-          .ifPresent(address -> addReplica(address));
+          .ifPresent(this::addReplica);
     }
   }
 
