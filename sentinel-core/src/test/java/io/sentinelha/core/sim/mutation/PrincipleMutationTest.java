@@ -58,7 +58,7 @@ final class PrincipleMutationTest {
         mutation(
             "proof: no pause before the decision",
             "failover.RoleReconciler",
-            "pause(ctx, master, current);",
+            "pause(current);",
             "",
             "AnsweringMasterTest.aMasterThatLostItsDataAcknowledgesNothingWhileTheLeaderIsSlow"),
         mutation(

@@ -207,19 +207,19 @@ record SourceMutation(
               "servers are not reattached",
               "a lossless group becomes writable again",
               "failover.LosslessMaintenance",
-              "reattach(ctx, master, node, deadline);",
+              "reattach(node);",
               ""),
           engine(
               "a pause is not ended",
               "a switchover that is given up ends its pause",
               "failover.WritePause",
-              "master.send(node, new LinkRequest.PauseWrites(0, false));",
+              "node.send(new LinkRequest.PauseWrites(0, false));",
               ""),
           engine(
               "a pause outlives its switchover",
               "a switchover that is given up ends its pause",
               "failover.FailoverAbort",
-              "WritePause.lift(master);",
+              "new WritePause(ctx, master).lift();",
               ""),
           engine(
               "dead voters ignored",
@@ -280,7 +280,7 @@ record SourceMutation(
               "no abort on timeout",
               "a leader does not wait for ever",
               "failover.ReplicaPromotion",
-              "return isLate(ctx, master, since, deadline) || (chosen.isDown() && chosen.link.isSilent());",
+              "return isLate(since) || (chosen.isDown() && chosen.link.isSilent());",
               "return false;"),
           engine(
               "no wait for the master",
@@ -304,8 +304,8 @@ record SourceMutation(
               "the deadline keeps moving",
               FailoverDelayChecker.DEADLINE,
               "failover.FailoverDelay",
-              "master.heldBackSince == EngineTime.NEVER && reason(ctx, master).isPresent()",
-              "reason(ctx, master).isPresent()"),
+              "master.heldBackSince == EngineTime.NEVER && reason().isPresent()",
+              "reason().isPresent()"),
           engine(
               "the only copy is erased",
               LossWindowChecker.RULE,
