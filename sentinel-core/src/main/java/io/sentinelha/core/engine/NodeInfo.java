@@ -37,6 +37,7 @@ import java.util.OptionalLong;
  * @param text the raw reply
  * @param changes writes since the last snapshot; replication pings and PUBLISH do not count
  * @param isFailingOver whether a FAILOVER command is pending, so that it refuses REPLICAOF
+ * @param synchronizing those of the replicas that await or receive a full sync
  */
 public record NodeInfo(
     Optional<String> runId,
@@ -66,7 +67,8 @@ public record NodeInfo(
     Optional<Report> report,
     long changes,
     boolean isFailingOver,
-    KeyStats keyStats) {
+    KeyStats keyStats,
+    List<Endpoint> synchronizing) {
 
   /** After this uptime, a master's new writes outweigh the data that it lost in a restart. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -75,6 +77,7 @@ public record NodeInfo(
 
   public NodeInfo {
     replicas = List.copyOf(replicas);
+    synchronizing = List.copyOf(synchronizing);
   }
 
   /** A copy without the raw text, on which no decision depends. */
@@ -107,7 +110,8 @@ public record NodeInfo(
         report,
         changes,
         isFailingOver,
-        keyStats);
+        keyStats,
+        synchronizing);
   }
 
   /** Parses an INFO reply and skips malformed lines. */
@@ -119,6 +123,7 @@ public record NodeInfo(
 
   private static final class Parser {
     private final List<Endpoint> replicas = new ArrayList<>();
+    private final List<Endpoint> synchronizing = new ArrayList<>();
     private final Map<String, String> fields = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
     private long expiring;
@@ -172,9 +177,12 @@ public record NodeInfo(
       Optional<String> host = named ? field(parts, "ip") : part(parts, 0);
       Optional<String> port = named ? field(parts, "port") : part(parts, 1);
       if (host.isPresent() && port.isPresent()) {
-        endpoint(host.get(), integer(port.get()))
-            .filter(Endpoint::isReachable)
-            .ifPresent(replicas::add);
+        Optional<Endpoint> replica =
+            endpoint(host.get(), integer(port.get())).filter(Endpoint::isReachable);
+        replica.ifPresent(replicas::add);
+        replica
+            .filter(any -> !field(parts, "state").orElse("online").equals("online"))
+            .ifPresent(synchronizing::add);
       }
     }
 
@@ -256,7 +264,8 @@ public record NodeInfo(
           isBundled ? Optional.of(report(offset)) : Optional.empty(),
           number(text("rdb_changes_since_last_save")).orElse(0),
           find("master_failover_state").filter(state -> !state.equals("no-failover")).isPresent(),
-          keyStats(isBundled));
+          keyStats(isBundled),
+          synchronizing);
     }
 
     private KeyStats keyStats(boolean isBundled) {

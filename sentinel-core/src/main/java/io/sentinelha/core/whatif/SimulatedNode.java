@@ -167,7 +167,8 @@ final class SimulatedNode implements SimulatedParty {
         parsed.report(),
         0,
         false,
-        parsed.keyStats());
+        parsed.keyStats(),
+        List.of());
   }
 
   @Override
@@ -300,7 +301,8 @@ final class SimulatedNode implements SimulatedParty {
         info.report().map(last -> advance(last, info)),
         0,
         false,
-        info.keyStats());
+        info.keyStats(),
+        List.of());
   }
 
   private OptionalLong offset(NodeInfo info) {

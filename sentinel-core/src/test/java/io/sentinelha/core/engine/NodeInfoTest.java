@@ -50,6 +50,16 @@ final class NodeInfoTest {
   }
 
   @Test
+  void findsTheReplicasInAFullSync() {
+    NodeInfo info =
+        parse(
+            "slave0:ip=10.0.0.2,port=1,state=online",
+            "slave1:ip=10.0.0.3,port=1,state=wait_bgsave");
+
+    assertThat(info.synchronizing()).containsExactly(new Endpoint("10.0.0.3", 1));
+  }
+
+  @Test
   void parsesTheMasterOfAFencedReplica() {
     NodeInfo info = parse("role:slave", "master_host:127.0.0.1", "master_port:0");
 

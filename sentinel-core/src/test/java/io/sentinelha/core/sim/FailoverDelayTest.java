@@ -36,6 +36,40 @@ final class FailoverDelayTest extends StockScenario {
   }
 
   @Test
+  void aMasterThatAnswersWithAnErrorIsAwaitedWhileItSynchronizesTheReplica() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer replica = world.data(2);
+    replica.failSyncs(SimulatedDataServer.SyncFault.ENDLESS);
+    world.run(3_000);
+    int write = world.newWrite();
+    master.write(write);
+
+    master.cannotSave = true;
+    world.run(DELAY_MILLIS / 2);
+    assertThat(replica.isMaster()).isFalse();
+
+    replica.failSyncs(SimulatedDataServer.SyncFault.NONE);
+    replica.kill();
+    replica.restart();
+    awaitMaster(replica, 3 * FAILOVER_MILLIS);
+    assertThat(replica.data().contains(write)).isTrue();
+  }
+
+  @Test
+  void aPartitionedReplicaThatStillReportsItsLinkAsUpDoesNotEndTheWait() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.network.cut(master, world.data(2));
+    world.run(15_000);
+    world.data(3).failSyncs(SimulatedDataServer.SyncFault.ENDLESS);
+    world.run(7_000);
+
+    master.kill();
+    world.run(DELAY_MILLIS / 2);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+  }
+
+  @Test
   void aMasterThatCannotSaveIsDemotedOnlyOnceItCan() {
     SimulatedDataServer master = start(2, SETTINGS);
     master.cannotSave = true;

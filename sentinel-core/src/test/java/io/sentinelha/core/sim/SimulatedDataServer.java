@@ -668,6 +668,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             data.expiring(),
             expired,
             hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
-            isAppendOnly));
+            isAppendOnly),
+        replication.synchronizing());
   }
 }

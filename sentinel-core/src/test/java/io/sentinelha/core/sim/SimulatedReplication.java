@@ -545,4 +545,12 @@ final class SimulatedReplication {
     followers.keySet().forEach(replica -> all.add(replica.address));
     return all;
   }
+
+  /** The attached replicas whose full sync is under way. */
+  List<Endpoint> synchronizing() {
+    return followers.keySet().stream()
+        .filter(r -> r.replication().isLoading())
+        .map(r -> r.address)
+        .toList();
+  }
 }

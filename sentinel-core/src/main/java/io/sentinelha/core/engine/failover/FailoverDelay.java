@@ -49,23 +49,18 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
     if (new ReplicatedWrites(ctx, master).areArriving()) {
       return Optional.of(Restraint.REPLICAS_RECEIVE_WRITES);
     }
-    DataNode node = master.node();
-    if (node.info().isReplica() && master.answers()) {
+    if (master.node().info().isReplica() && master.answers()) {
       return master
           .topology
           .importer()
           .filter(n -> n.info().replicationUp() || n.info().inFullSync())
           .map(any -> Restraint.IMPORTING);
     }
-    if (node.link.view().isRefusing(ctx.now) && !node.link.isAuthRejected()) {
-      return Optional
-          .empty(); // It is not absent, and serves its replicas no more than its clients.
-    }
     SelectionContext c = new SelectionContextFactory(ctx, master).atFailover();
     List<NodeSnapshot> eligible =
         c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
     return ReplicaSelection.best(eligible, c)
-        .filter(best -> !master.topology.hasLostData() && isDoubtful(best, eligible, c))
+        .filter(best -> mayDeliverTo(best) && isDoubtful(best, eligible, c))
         .map(
             best ->
                 "%s (%s: %s)"
@@ -76,13 +71,27 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * A replica in sync vouches for the best one if their data can be compared. A promoted node
-   * vouches only for itself.
+   * An absent master may return. One that answers with an error helps only a replica that it is
+   * synchronizing.
+   */
+  private boolean mayDeliverTo(NodeSnapshot replica) {
+    DataNode node = master.node();
+    boolean answersWithError = node.link.view().isRefusing(ctx.now) && !node.link.isAuthRejected();
+    return !master.topology.hasLostData()
+        && (!answersWithError || node.info().synchronizing().contains(replica.address()));
+  }
+
+  /**
+   * Another replica vouches for the best one if it is in sync, their data can be compared, and it
+   * has what the master last reported: a partitioned replica still reports its link as up.
    */
   private static boolean isDoubtful(
       NodeSnapshot best, List<NodeSnapshot> eligible, SelectionContext c) {
     return eligible.stream()
-        .filter(r -> r.isReplica() || r.equals(best))
+        .filter(
+            r ->
+                r.equals(best)
+                    || (r.isReplica() && ReplicaData.progress(r, c) >= c.groupData().offset()))
         .filter(r -> ReplicaData.lineage(r, c) == ReplicaData.lineage(best, c))
         .noneMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE);
   }

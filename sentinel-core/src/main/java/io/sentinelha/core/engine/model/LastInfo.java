@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
  * @param data as in the last reply that did not come while the node was loading
  * @param promotedAt when this process was seen to change from replica to master; {@link
  *     EngineTime#NEVER} if it was not
+ * @param synchronizing the attached replicas that await or receive a full sync
  */
 public record LastInfo(
     long receivedAt,
@@ -58,7 +59,8 @@ public record LastInfo(
     boolean isFailingOver,
     boolean isReplica,
     NodeData data,
-    long promotedAt) {
+    long promotedAt,
+    List<Endpoint> synchronizing) {
 
   /**
    * The state of a full sync that a replica has not finished. The replica's INFO is not enough to
@@ -103,7 +105,8 @@ public record LastInfo(
           false,
           false,
           NodeData.UNKNOWN,
-          EngineTime.NEVER);
+          EngineTime.NEVER,
+          List.of());
 
   LastInfo updatedBy(
       NodeInfo reply,
@@ -150,7 +153,8 @@ public record LastInfo(
         reply.isFailingOver(),
         reply.role().equals(Optional.of(Role.REPLICA)),
         data.updatedBy(reply, isSameProcess),
-        isMaster && isSameProcess ? promoted : EngineTime.NEVER);
+        isMaster && isSameProcess ? promoted : EngineTime.NEVER,
+        reply.synchronizing().stream().map(canonical).toList());
   }
 
   private FullSync fullSyncAfter(NodeInfo reply, Endpoint address, LastInfo master) {
@@ -220,6 +224,7 @@ public record LastInfo(
         isFailingOver,
         isReplica,
         data,
-        promotedAt);
+        promotedAt,
+        synchronizing);
   }
 }

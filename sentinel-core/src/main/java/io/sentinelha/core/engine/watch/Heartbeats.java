@@ -124,7 +124,8 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
       boolean urgent =
           master.settings().enforcedGuard().isOn()
               || node.role.reported == Role.REPLICA
-              || node.info().isLoading();
+              || node.info().isLoading()
+              || node.link.view().isRefusing(ctx.now);
       return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
     }
     if (node.task.reconfiguration.isUnderWay() || node.pause.until > ctx.now) {

@@ -145,7 +145,8 @@ final class ReplicaSelectionTest {
           Optional.empty(),
           0,
           false,
-          KeyStats.UNKNOWN);
+          KeyStats.UNKNOWN,
+          List.of());
     }
   }
 
