@@ -140,6 +140,55 @@ final class LeftAloneTest extends StockScenario {
   }
 
   @Test
+  void aNodeThatAFailedLeaderPromotedIsStillAMemberAfterEverythingRestarts() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    SimulatedDataServer replica = world.data(2);
+    master.kill();
+    while (!replica.isMaster()) {
+      world.run(1);
+    }
+    world.supervisors().forEach(SimulatedHost::kill);
+
+    // The second restart replaces the last replication ID that the two have in common.
+    master.restart();
+    master.kill();
+    master.restart();
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    world.runUntil("it is a replica again", replica::isLinked, 30_000);
+  }
+
+  @Test
+  void theOnlyCopyIsNoLongerSparedOnceAnotherCopyIsTheMaster() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer spared = world.data(2);
+    SimulatedDataServer restored = world.data(3);
+    world.network.cut(master, spared);
+    spared.setPriority(0);
+    world.run(11_000);
+    restored.setPriority(0);
+    master.kill();
+    master.restart(StartupData.EMPTY);
+    world.runUntil(
+        "one replica has copied it",
+        () -> restored.isLinked() && !restored.data().contains(1),
+        5_000);
+    world.run(1_200); // The supervisors see that, and the replica has not saved yet.
+
+    world.network.cut(master, restored);
+    restored.kill();
+    restored.restart(StartupData.OLD);
+    restored.setPriority(1);
+    world.run(3_000);
+
+    master.kill();
+    awaitMaster(restored, DELAY_MILLIS + 2 * FAILOVER_MILLIS);
+
+    world.runUntil(
+        "it replicates", () -> spared.follows().equals(Optional.of(restored.address)), 5_000);
+  }
+
+  @Test
   void aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted() {
     SimulatedDataServer former = start(1, SETTINGS);
     former.isAppendOnly = true;

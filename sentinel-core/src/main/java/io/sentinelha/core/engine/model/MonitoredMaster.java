@@ -339,7 +339,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Adds a replica unless it is known. */
   public void addReplica(Endpoint address) {
     if (!topology.has(address)) {
-      topology.addReplica(address, configEpoch.isAfter(Epoch.ZERO));
+      topology.addReplica(address, configEpoch.max(votes.epoch()).isAfter(Epoch.ZERO));
       changed();
     }
   }

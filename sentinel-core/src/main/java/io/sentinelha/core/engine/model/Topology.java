@@ -224,7 +224,10 @@ public final class Topology {
             || (hasJustLoaded && reporting.affiliation.isNew() && data.startedEmpty());
     reporting.holdsOnlyCopy &= !hasNewData;
     for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {
-      boolean isLost = current == master && provesLoss(node) && node.hasKeysUnlike(master);
+      boolean isLost =
+          current == master
+              && node.hasKeysUnlike(master)
+              && (provesLoss(node) || replicas().stream().anyMatch(r -> r.holdsOnlyCopy));
       node.holdsOnlyCopy |= node != current && (isLost || node.holdsOnlyCopyFor(current));
     }
   }
@@ -257,10 +260,13 @@ public final class Topology {
     return linked.anyMatch(at -> !has(at));
   }
 
-  /** Before a group's first failover, no replica's address has been the master's. */
-  void addReplica(Endpoint address, boolean hasFailedOver) {
+  /**
+   * Before a group's first election, no leader has promoted a replica, not even in an attempt that
+   * failed.
+   */
+  void addReplica(Endpoint address, boolean hadElection) {
     DataNode replica = create(address, Role.REPLICA);
-    replica.affiliation = hasFailedOver ? Affiliation.UNKNOWN : Affiliation.NEWCOMER;
+    replica.affiliation = hadElection ? Affiliation.UNKNOWN : Affiliation.NEWCOMER;
     replicas.put(address, replica);
   }
 
