@@ -158,7 +158,7 @@ final class ComparisonVerdict {
     long unnoticed = Math.min(INFO_PERIOD_MILLIS, outage.millis() - outage.absentMillis());
     long margin = MARGIN_MILLIS + (hasRoleCommand ? unnoticed : 0);
     long excess = outage.millis() - reference.outageMillis() - margin;
-    if (excess > Math.min(DEADLINE_MILLIS, outage.absentMillis())) {
+    if (excess > Math.min(DEADLINE_MILLIS, outage.absentMillis() + outage.transferMillis())) {
       violations.add(
           "delay: writes resume after %d ms instead of %d ms; a server was absent for %d ms"
               .formatted(outage.millis(), reference.outageMillis(), outage.absentMillis()));

@@ -147,18 +147,21 @@ final class ComparisonVerdictTest {
   }
 
   @Test
-  void aWaitIsIntendedUpToTheDeadlineAndOnlyWhileAServerIsAbsent() {
-    reference.outages = List.of(new Outage(3_000, 3_000));
+  void aWaitIsIntendedUpToTheDeadlineAndOnlyWhileDataCanArrive() {
+    reference.outages = List.of(new Outage(3_000, 3_000, 0));
     long longest = 3_000 + MARGIN_MILLIS + DEADLINE_MILLIS;
 
-    product.outages = List.of(new Outage(longest, longest));
+    product.outages = List.of(new Outage(longest, longest, 0));
     assertIntended(IntendedDifference.PROTECTIVE_WAIT);
 
-    product.outages = List.of(new Outage(longest + 1, longest + 1));
+    product.outages = List.of(new Outage(longest + 1, longest + 1, 0));
     assertWorse("delay");
 
-    product.outages = List.of(new Outage(longest, 0));
+    product.outages = List.of(new Outage(longest, 0, 0));
     assertWorse("delay");
+
+    product.outages = List.of(new Outage(longest, 0, longest));
+    assertIntended(IntendedDifference.PROTECTIVE_WAIT);
   }
 
   @Test
@@ -194,7 +197,7 @@ final class ComparisonVerdictTest {
     assertThat(verdict().grade()).isEqualTo(Grade.INCOMPARABLE);
 
     product.course = List.of(ScenarioRun.STAGE_MISSED_IN_OUTAGE);
-    product.outages = List.of(new Outage(35_000, 35_000));
+    product.outages = List.of(new Outage(35_000, 35_000, 0));
     assertWorse("delay");
   }
 }

@@ -46,7 +46,7 @@ final class GroupObserver {
               && server.upstream().filter(source -> !observerOf(source).hasInitialKeys).isPresent();
     }
     String reply = group.probe(master.server);
-    recordOutage(reply.equals("0"), now - polledMillis);
+    recordOutage(reply, now - polledMillis);
     polledMillis = now;
     String seen =
         "%s is named and %s; %s"
@@ -79,12 +79,21 @@ final class GroupObserver {
     named.promoted();
   }
 
-  private void recordOutage(boolean accepts, long millis) {
+  private void recordOutage(String reply, long millis) {
+    boolean accepts = reply.equals("0");
     if (!accepts) {
-      Outage sofar = isWritable ? new Outage(0, 0) : outages.remove(outages.size() - 1);
+      Outage sofar = isWritable ? new Outage(0, 0, 0) : outages.remove(outages.size() - 1);
       boolean isAnyAbsent = group.servers.stream().anyMatch(server -> !server.isRunning());
+      boolean isTransferring =
+          reply.startsWith("MISCONF")
+              ? master.servesFullSync()
+              : master.imports()
+                  || master.upstream().filter(s -> observerOf(s).imports()).isPresent();
       outages.add(
-          new Outage(sofar.millis() + millis, sofar.absentMillis() + (isAnyAbsent ? millis : 0)));
+          new Outage(
+              sofar.millis() + millis,
+              sofar.absentMillis() + (isAnyAbsent ? millis : 0),
+              sofar.transferMillis() + (isTransferring ? millis : 0)));
     }
     isWritable = accepts;
   }

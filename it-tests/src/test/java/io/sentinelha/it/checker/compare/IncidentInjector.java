@@ -31,6 +31,9 @@ final class IncidentInjector {
 
   private boolean hasAnyEnded;
 
+  /** When the master was told to replace its data by an import, by System.nanoTime. */
+  Optional<Long> importNanos = Optional.empty();
+
   IncidentInjector(ComparedGroup group, ScenarioClock clock) {
     this.group = group;
     this.clients = group.clients;
@@ -228,7 +231,11 @@ final class IncidentInjector {
           () -> GroupKeys.OUTSIDE_LATE.writeTo(clients, outsider));
     }
     atEnd(incident, () -> replicaOf(target, "NO", "ONE"));
-    return replicaOf(target, HOST, "" + outsider);
+    boolean isAccepted = replicaOf(target, HOST, "" + outsider);
+    if (isAccepted && incident.target() == Target.MASTER) {
+      importNanos = Optional.of(System.nanoTime());
+    }
+    return isAccepted;
   }
 
   private boolean switchByHand(ComparedServer successor) {

@@ -5,7 +5,10 @@ package io.sentinelha.it.checker.compare;
  * more, for supervisors that cannot save their state, which no scenario draws.
  */
 enum IntendedDifference {
-  /** While a server that may have more data is absent, a failover waits up to the deadline. */
+  /**
+   * While a server that may have more data is absent, or is transferring it, a failover waits up to
+   * the deadline.
+   */
   PROTECTIVE_WAIT,
   /** A master that restarted without its data is replaced by a replica that has it. */
   EMPTIED_MASTER_REPLACED,

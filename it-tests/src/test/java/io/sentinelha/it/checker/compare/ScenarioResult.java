@@ -47,8 +47,10 @@ record ScenarioResult(
    * A period without a writable master.
    *
    * @param absentMillis the part of it in which a server was stopped or hung
+   * @param transferMillis the part in which the master was importing, or served a full sync though
+   *     it could not save
    */
-  record Outage(long millis, long absentMillis) {}
+  record Outage(long millis, long absentMillis, long transferMillis) {}
 
   enum Ending {
     WRITABLE,

@@ -229,8 +229,18 @@ final class ScenarioRun {
 
   private List<Writes> writesByPhase(SentinelWriter writer, Optional<ComparedServer> holder)
       throws IOException {
+    // An import that succeeds discards the earlier writes, as the operator asked.
+    Optional<Long> imported =
+        injector.importNanos.filter(
+            any ->
+                holder
+                    .filter(h -> GroupKeys.OUTSIDE.countOn(group.clients, h.port) > 0)
+                    .isPresent());
     List<Acknowledged> all =
-        writer.acknowledged().stream().filter(write -> clock.wasRunningAt(write.nanos())).toList();
+        writer.acknowledged().stream()
+            .filter(write -> clock.wasRunningAt(write.nanos()))
+            .filter(write -> imported.map(at -> write.nanos() > at).orElse(true))
+            .toList();
     Set<Acknowledged> lost =
         new HashSet<>(holder.isPresent() ? writer.missingOn(holder.get().port) : all);
     List<Writes> phases = new ArrayList<>();

@@ -97,6 +97,11 @@ final class ServerObserver {
     return upstream().equals(Optional.of(master)) && "up".equals(info.get("master_link_status"));
   }
 
+  /** Whether it is connected to a master outside the group. */
+  boolean imports() {
+    return upstream().isEmpty() && "up".equals(info.get("master_link_status"));
+  }
+
   boolean servesFullSync() {
     return info.entrySet().stream()
         .anyMatch(e -> e.getKey().matches("slave\\d+") && !e.getValue().contains("state=online"));
