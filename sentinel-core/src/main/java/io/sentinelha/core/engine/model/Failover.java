@@ -33,8 +33,6 @@ import java.util.stream.Stream;
  *
  * <p>A confirmed promotion cannot be aborted. A newer configuration or a reset interrupts any
  * stage.
- *
- * <p>Checkpoints number the stages in the order of the {@code permits} clauses.
  */
 public sealed interface Failover permits Failover.Active, Failover.Idle {
 

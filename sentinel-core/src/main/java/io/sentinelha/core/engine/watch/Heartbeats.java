@@ -72,15 +72,14 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
       node.pollInfo(infoPeriod(master, node));
       boolean blocksHellos = node.isDrained() || node.pause.until > ctx.now || node.blocksHellos();
       if (!isQuiet && !blocksHellos) {
-        hello.ifPresent(h -> sendHello(master, node, h, pingPeriod));
+        hello.ifPresent(h -> sendHello(node, h, pingPeriod));
       }
       node.link.ping(pingPeriod, 1);
     }
   }
 
   /** Publishes a hello if it is due, or slightly early in place of a ping, saving a request. */
-  private void sendHello(
-      MonitoredMaster master, DataNode node, HelloWriter hello, long pingPeriod) {
+  private void sendHello(DataNode node, HelloWriter hello, long pingPeriod) {
     if (!node.hello.isIdle() || !node.link.canSend(1)) {
       return;
     }
