@@ -89,7 +89,7 @@ public final class CheckerCommand {
       @Option(
               names = "--level",
               defaultValue = "lossless",
-              description = "lossless or linearizable.")
+              description = "lossless, linearizable, or none for sync-replicas 1 alone.")
           ConsistencyLevel level,
       @Option(
               names = "--schedule",
@@ -128,11 +128,11 @@ public final class CheckerCommand {
         "choose one of --redis, --guarded and --proxies");
     requireUsage(
         !proxies || level == ConsistencyLevel.LOSSLESS,
-        "--proxies cannot be combined with --level linearizable");
+        "--proxies cannot be combined with --level " + level.configValue());
     requireUsage(
         name != ScheduleName.MEMBER_FAULTS || !(redis || guarded || proxies),
         "--schedule member-faults needs bundled servers: omit --redis, --guarded and --proxies");
-    Implementation ours = guarded ? new SupervisedRedis(launcher) : release(launcher);
+    Implementation ours = guarded ? new SupervisedRedis(launcher, "guarded") : release(launcher);
     Implementation direct = redis ? new StockRedis() : ours;
     Duration length = Duration.ofMillis((long) (minutes * 60_000));
     GroupSpec spec =

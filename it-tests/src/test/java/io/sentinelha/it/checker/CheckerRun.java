@@ -86,7 +86,7 @@ final class CheckerRun {
   }
 
   private void runWorkload(FaultSchedule schedule) throws IOException, InterruptedException {
-    try (ClientWorkload workload = new ClientWorkload(log, spec.deployment().clientInterval())) {
+    try (ClientWorkload workload = new ClientWorkload(log, spec.deployment())) {
       workload.start(group);
       try {
         awaitWrites(WARM_UP_WRITES);

@@ -27,19 +27,25 @@ final class ClientWorkload implements AutoCloseable {
   }
 
   private final OperationLog log;
+  private final Deployment deployment;
   private final Duration interval;
   private final Duration retryInterval;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean stopped;
 
-  ClientWorkload(OperationLog log, Duration interval) {
+  ClientWorkload(OperationLog log, Deployment deployment) {
     this.log = log;
-    this.interval = interval;
+    this.deployment = deployment;
+    this.interval = deployment.clientInterval();
     this.retryInterval = interval.multipliedBy(2);
   }
 
   void start(NamespaceGroup group) {
+    if (deployment.hasOnlySentinelWriters()) {
+      startSentinelClients(group, ListClient::append);
+      return;
+    }
     for (GroupProcess server : group.servers()) {
       startClient(
           () -> Optional.of(server),
@@ -55,11 +61,14 @@ final class ClientWorkload implements AutoCloseable {
       }
       return;
     }
+    startSentinelClients(
+        group,
+        client -> ThreadLocalRandom.current().nextBoolean() ? client.append() : client.read());
+  }
+
+  private void startSentinelClients(NamespaceGroup group, ClientStep step) {
     for (GroupProcess supervisor : group.supervisors()) {
-      startClient(
-          () -> group.masterAccordingTo(supervisor),
-          false,
-          client -> ThreadLocalRandom.current().nextBoolean() ? client.append() : client.read());
+      startClient(() -> group.masterAccordingTo(supervisor), false, step);
     }
   }
 

@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** The {@code write-safety} level that a group is configured with and checked against. */
 enum ConsistencyLevel {
+  /** Bundled servers still have {@code sync-replicas 1}. */
+  NONE,
   LOSSLESS,
   LINEARIZABLE;
 

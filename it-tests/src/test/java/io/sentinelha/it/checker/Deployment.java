@@ -37,4 +37,14 @@ interface Deployment {
   default Duration clientInterval() {
     return Duration.ofMillis(60);
   }
+
+  /** Whether the only clients are writers that ask the supervisors for the master. */
+  default boolean hasOnlySentinelWriters() {
+    return false;
+  }
+
+  /** Whether a server keeps its data when it is killed. */
+  default boolean isAppendOnly() {
+    return true;
+  }
 }

@@ -13,7 +13,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Subscribes to the failover events of all supervisors, and subscribes again after a restart. */
+/**
+ * Subscribes to the failover events of all supervisors, and subscribes again after a restart. It
+ * ignores down events that are not about the master.
+ */
 final class FailoverEventFeed implements AutoCloseable {
 
   static final List<String> CHANNELS =
@@ -37,10 +40,16 @@ final class FailoverEventFeed implements AutoCloseable {
 
   private final CheckerRun run;
   private final NamespaceGroup group;
+  private final List<String> channels;
   private final BlockingQueue<PublishedEvent> events = new LinkedBlockingQueue<>();
   private volatile boolean stopped;
 
   FailoverEventFeed(CheckerRun run) {
+    this(run, CHANNELS);
+  }
+
+  FailoverEventFeed(CheckerRun run, List<String> channels) {
+    this.channels = channels;
     this.run = run;
     this.group = run.group();
     for (GroupProcess supervisor : group.supervisors()) {
@@ -51,7 +60,7 @@ final class FailoverEventFeed implements AutoCloseable {
   private void subscribe(GroupProcess supervisor) {
     while (!stopped) {
       try (RespClient client = supervisor.connect()) {
-        for (String channel : CHANNELS) {
+        for (String channel : channels) {
           client.send("SUBSCRIBE", channel);
         }
         while (!stopped) {
@@ -74,6 +83,9 @@ final class FailoverEventFeed implements AutoCloseable {
       String channel = RespClient.text(message.get(1));
       // "TYPE NAME IP PORT ...", or "NAME OLD-IP OLD-PORT NEW-IP NEW-PORT" for +switch-master.
       String[] fields = RespClient.text(message.get(2)).split(" ", -1);
+      if (channel.endsWith("down") && !fields[0].equals("master")) {
+        return;
+      }
       group
           .serverAt(fields[channel.equals("+switch-master") ? 3 : 2])
           .ifPresent(

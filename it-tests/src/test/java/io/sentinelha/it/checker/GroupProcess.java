@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -254,13 +255,34 @@ final class GroupProcess {
 
   /** Sends SIGKILL, unless it is stopped already. */
   void kill() throws InterruptedException {
-    requireNoCrash();
-    ServerProcess running = process;
-    if (running != null) {
-      running.kill();
-      process = null;
-      paused = false;
+    killAtOnce(List.of(this));
+  }
+
+  /** Sends all signals before it waits for the first exit. */
+  static void killAtOnce(List<GroupProcess> victims) throws InterruptedException {
+    List<ServerProcess> running = victims.stream().flatMap(v -> v.release().stream()).toList();
+    running.forEach(ServerProcess::killNow);
+    for (ServerProcess victim : running) {
+      victim.kill();
     }
+  }
+
+  /** Sends SHUTDOWN and waits for the exit. */
+  void shutDown() throws IOException, InterruptedException {
+    try (RespClient client = connect()) {
+      ServerProcess running = release().orElseThrow();
+      client.send("SHUTDOWN");
+      running.waitForEnd(SHUTDOWN_SECONDS);
+    }
+  }
+
+  /** Marks it as stopped, and returns the process that the caller must end. */
+  private Optional<ServerProcess> release() {
+    requireNoCrash();
+    Optional<ServerProcess> running = Optional.ofNullable(process);
+    process = null;
+    paused = false;
+    return running;
   }
 
   /** Sends SIGSTOP, unless it is stopped. */

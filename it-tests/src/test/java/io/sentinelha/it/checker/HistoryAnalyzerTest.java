@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Small histories of one key. Times are seconds, and every operation takes one second. */
@@ -48,6 +49,22 @@ final class HistoryAnalyzerTest {
     assertThat(anomalies(2L)).containsExactly(Anomaly.Type.LOST);
     assertThat(analyze(2L).violations(LOSSLESS, LIMIT))
         .containsExactly("lost: 0.000 s to 1.000 s: RPUSH k 1 on a, ACKNOWLEDGED");
+  }
+
+  @Test
+  void onlyTheRecentWritesThatDiedWithAllTheirServersAreExempt() {
+    OperationLog log = new OperationLog();
+    log.add(new Append("a", KEY, 1, -1, 0, ACKNOWLEDGED, 1));
+    log.add(new Append("a", KEY, 2, 0, 0, ACKNOWLEDGED, 2));
+    log.add(new Append("b", KEY, 3, 0, 0, ACKNOWLEDGED, 3));
+    log.exempt("a", 0, Set.of(2L));
+    log.add(new Append("a", KEY, 4, 0, 0, ACKNOWLEDGED, 4)); // Logged late, but sent in time.
+    log.add(new Append("a", KEY, 5, nanos(3_600), nanos(3_601), ACKNOWLEDGED, 5));
+
+    assertThat(log.toHistory(Map.of()).appends())
+        .filteredOn(Append::isAcknowledged)
+        .map(Append::value)
+        .containsExactly(1L, 2L, 3L, 5L);
   }
 
   @Test

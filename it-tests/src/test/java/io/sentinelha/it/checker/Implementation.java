@@ -58,8 +58,8 @@ sealed interface Implementation {
     }
   }
 
-  /** Supervisors of Sentinel HA with redis-server, at write-safety guarded whatever the level. */
-  record SupervisedRedis(Path launcher) implements Implementation {
+  /** Supervisors of Sentinel HA with redis-server, at this write-safety whatever the level. */
+  record SupervisedRedis(Path launcher, String writeSafety) implements Implementation {
     @Override
     public List<String> serverCommand(Path conf) {
       return new StockRedis().serverCommand(conf);
@@ -77,7 +77,7 @@ sealed interface Implementation {
 
     @Override
     public List<String> supervisorDirectives(ConsistencyLevel level) {
-      return List.of("sentinel write-safety " + NamespaceGroup.NAME + " guarded");
+      return List.of("sentinel write-safety " + NamespaceGroup.NAME + " " + writeSafety);
     }
 
     @Override

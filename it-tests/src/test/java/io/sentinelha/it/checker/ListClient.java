@@ -95,11 +95,14 @@ final class ListClient implements AutoCloseable {
    * every level, so a read counts only if ROLE says "master" both before and after it.
    */
   Optional<List<Long>> readOnMaster(String key) throws IOException {
-    if (!isMaster()) {
-      return Optional.empty();
-    }
+    Optional<List<Long>> list = isMaster() ? readInAnyRole(key) : Optional.empty();
+    return list.isPresent() && isMaster() ? list : Optional.empty();
+  }
+
+  /** Returns a list, or empty after an error reply. */
+  Optional<List<Long>> readInAnyRole(String key) throws IOException {
     connection.send("LRANGE", key, "0", "-1");
-    if (connection.receive(replyMillis) instanceof RespValue.Array list && isMaster()) {
+    if (connection.receive(replyMillis) instanceof RespValue.Array list) {
       return Optional.of(list.items().stream().map(RespClient::text).map(Long::valueOf).toList());
     }
     return Optional.empty();

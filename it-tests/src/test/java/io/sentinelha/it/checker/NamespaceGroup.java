@@ -72,8 +72,8 @@ final class NamespaceGroup implements AutoCloseable {
     GroupProcess master = servers.get(0);
     String masterAddress = master.address() + " " + master.port();
     for (GroupProcess server : servers) {
-      List<String> lines =
-          new ArrayList<>(List.of("save \"\"", "appendonly yes", "repl-diskless-sync-delay 0"));
+      List<String> lines = new ArrayList<>(List.of("save \"\"", "repl-diskless-sync-delay 0"));
+      lines.add("appendonly " + (spec.deployment().isAppendOnly() ? "yes" : "no"));
       lines.addAll(spec.implementation().serverDirectives(spec.level()));
       if (!server.equals(master)) {
         lines.add("replicaof " + masterAddress);
@@ -216,7 +216,7 @@ final class NamespaceGroup implements AutoCloseable {
     return Polling.until(timeout, this::isHealthy);
   }
 
-  private boolean isHealthy() throws IOException {
+  boolean isHealthy() throws IOException {
     Optional<GroupProcess> master = masterAccordingTo(supervisors.get(0));
     if (master.isEmpty() || !allReplicateFrom(master.get())) {
       return false;

@@ -46,6 +46,10 @@ record OperationHistory(
       AppendOutcome outcome,
       long length) {
 
+    Append asIndeterminate() {
+      return new Append(server, key, value, start, end, AppendOutcome.INDETERMINATE, 0);
+    }
+
     boolean isAcknowledged() {
       return outcome == AppendOutcome.ACKNOWLEDGED;
     }

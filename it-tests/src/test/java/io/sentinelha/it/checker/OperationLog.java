@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Collects the operations of all clients, and provides their clock, keys and unique values. */
 final class OperationLog {
@@ -22,6 +23,7 @@ final class OperationLog {
   private final List<Long> heals = new ArrayList<>();
   private final Set<String> keys = new TreeSet<>();
   private final Map<String, Long> latestAcknowledgedStart = new HashMap<>();
+  private final List<Predicate<Append>> exemptions = new ArrayList<>();
   private long lastValue;
   private int acknowledged;
 
@@ -62,6 +64,21 @@ final class OperationLog {
     return time;
   }
 
+  /**
+   * Allows the loss of the writes that a dead master received since a time, unless a surviving
+   * server has them. They count as indeterminate.
+   */
+  synchronized void exempt(String master, long since, Set<Long> surviving) {
+    long until = now();
+    exemptions.add(
+        append ->
+            append.isAcknowledged()
+                && append.server().equals(master)
+                && append.start() >= since
+                && append.start() <= until
+                && !surviving.contains(append.value()));
+  }
+
   synchronized int acknowledged() {
     return acknowledged;
   }
@@ -73,7 +90,10 @@ final class OperationLog {
   }
 
   synchronized OperationHistory toHistory(Map<String, List<Long>> finalLists) {
-    return new OperationHistory(
-        List.copyOf(appends), List.copyOf(reads), List.copyOf(heals), finalLists);
+    List<Append> judged =
+        appends.stream()
+            .map(a -> exemptions.stream().anyMatch(e -> e.test(a)) ? a.asIndeterminate() : a)
+            .toList();
+    return new OperationHistory(judged, List.copyOf(reads), List.copyOf(heals), finalLists);
   }
 }

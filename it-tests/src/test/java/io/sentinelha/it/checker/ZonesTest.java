@@ -52,7 +52,8 @@ final class ZonesTest {
 
   private void start(NamespaceGroup group) throws Exception {
     var spec =
-        new GroupSpec(new SupervisedRedis(Path.of(Product.launcher())), ConsistencyLevel.LOSSLESS);
+        new GroupSpec(
+            new SupervisedRedis(Path.of(Product.launcher()), "guarded"), ConsistencyLevel.LOSSLESS);
     group.start(
         spec,
         directory,

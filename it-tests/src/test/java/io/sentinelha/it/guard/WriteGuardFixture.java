@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /** The write guard settings of these tests, and helpers that read them from a server. */
-final class WriteGuardFixture {
+public final class WriteGuardFixture {
 
-  static final int LAG_SECONDS = 2;
+  public static final int LAG_SECONDS = 2;
 
   /** Not shorter than the lag window, as the supervisors advise. */
-  static final int DOWN_AFTER_MILLIS = 1_000 * LAG_SECONDS;
+  public static final int DOWN_AFTER_MILLIS = 1_000 * LAG_SECONDS;
 
   static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
 
@@ -23,7 +23,7 @@ final class WriteGuardFixture {
 
   private WriteGuardFixture() {}
 
-  static List<String> lines() {
+  public static List<String> lines() {
     return List.of(
         "sentinel " + MIN_REPLICAS + " " + ProcessGroup.NAME + " 1",
         "sentinel " + MAX_LAG + " " + ProcessGroup.NAME + " " + LAG_SECONDS);
@@ -33,12 +33,12 @@ final class WriteGuardFixture {
     return Path.of("..", "bin", "sentinel").toAbsolutePath().normalize().toString();
   }
 
-  static boolean has(RespClient server) throws IOException {
+  public static boolean has(RespClient server) throws IOException {
     return setting(server, MIN_REPLICAS).equals("1")
         && setting(server, MAX_LAG).equals(Integer.toString(LAG_SECONDS));
   }
 
-  static String setting(RespClient server, String name) throws IOException {
+  private static String setting(RespClient server, String name) throws IOException {
     Map<String, String> reply = RespClient.toMap(server.call("CONFIG", "GET", name));
     return reply.getOrDefault(name, "");
   }

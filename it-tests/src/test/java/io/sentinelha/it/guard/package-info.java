@@ -1,7 +1,6 @@
 /**
  * Tests of the write guard: supervisors keep min-replicas-to-write and min-replicas-max-lag set on
- * the master to bound lost writes. The partition test uses network namespaces, and needs root and
- * {@code ip}.
+ * the master to bound lost writes.
  */
 @NullMarked
 package io.sentinelha.it.guard;
