@@ -20,7 +20,9 @@ import picocli.CommandLine.Command;
 /** Entry point of the benchmarks. */
 @Command(
     name = "bench",
+    scope = CommandLine.ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
+    showDefaultValues = true,
     description = "Benchmarks that compare Sentinel HA with redis-sentinel and redis-server.",
     subcommands = {
       FailoverBench.class,

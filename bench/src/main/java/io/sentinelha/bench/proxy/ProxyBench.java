@@ -1,5 +1,7 @@
 package io.sentinelha.bench.proxy;
 
+import static io.sentinelha.bench.support.Report.printf;
+
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.sentinelha.bench.proxy.ThroughputComparison.Route;
 import io.sentinelha.bench.support.LoadGenerator;
@@ -12,7 +14,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,8 +25,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "proxy",
-    mixinStandardHelpOptions = true,
-    showDefaultValues = true,
     description = {
       "Compares the proxy with HAProxy in TCP mode and twemproxy (nutcracker), in front of a"
           + " redis-server with two replicas. Then moves idle clients through switchovers.",
@@ -127,7 +126,7 @@ public final class ProxyBench implements Callable<Integer> {
       var comparison =
           new ThroughputComparison(new LoadGenerator(clients, VALUE_BYTES, KEYS), rounds, seconds);
       for (int pipeline : pipelines) {
-        comparison.run(routes, pipeline, System.out);
+        comparison.run(routes, pipeline);
       }
       // A killed proxy would stay registered, and delay the first switchover.
       for (Route proxy : proxies) {
@@ -158,8 +157,7 @@ public final class ProxyBench implements Callable<Integer> {
   }
 
   private static void printMemory(String when, ServerProcess proxy) throws IOException {
-    System.out.printf(
-        Locale.ROOT, "%-48s %4.0f MB resident%n", when, proxy.residentKib() * 1024 / 1e6);
+    printf("%-48s %4.0f MB resident%n", when, proxy.residentKib() * 1024 / 1e6);
   }
 
   private ServerProcess startProxy(ProcessGroup group, Path program, int waitReplicas)

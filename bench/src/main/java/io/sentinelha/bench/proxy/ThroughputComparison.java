@@ -1,14 +1,15 @@
 package io.sentinelha.bench.proxy;
 
+import static io.sentinelha.bench.support.Report.printf;
+
 import io.sentinelha.bench.support.LoadGenerator;
+import io.sentinelha.bench.support.Rounds;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 
 /** Measures SET on several routes to one master, in alternating rounds of about so many seconds. */
 record ThroughputComparison(LoadGenerator load, int rounds, double seconds) {
@@ -18,27 +19,18 @@ record ThroughputComparison(LoadGenerator load, int rounds, double seconds) {
 
   private record Round(double rate, double p99, double cpuMicros) {}
 
-  private record Series(Route route, long requests, List<Round> rounds) {
-    SummaryStatistics rate() {
-      return SummaryStatistics.of(rounds, Round::rate);
-    }
-  }
-
   /** The first route is the direct one. */
-  void run(List<Route> routes, int pipeline, PrintStream out) throws IOException {
-    List<Series> all = new ArrayList<>();
+  void run(List<Route> routes, int pipeline) throws IOException, InterruptedException {
+    List<Long> requests = new ArrayList<>();
     for (Route route : routes) {
-      long requests = load.calibrate(route.entry.port, "set", pipeline, seconds);
-      all.add(new Series(route, requests, new ArrayList<>()));
+      requests.add(load.calibrate(route.entry.port, "set", pipeline, seconds));
     }
-    List<Series> order = new ArrayList<>(all);
-    for (int i = 0; i < rounds; i++) {
-      for (Series series : order) {
-        series.rounds.add(measure(series.route.entry, pipeline, series.requests));
-      }
-      Collections.reverse(order); // So that a drift of the machine favors no route.
-    }
-    print(all, pipeline, out);
+    List<Series<Round>> all =
+        Rounds.backAndForth(
+            rounds,
+            routes,
+            (route, n) -> measure(route.entry, pipeline, requests.get(routes.indexOf(route))));
+    print(routes, all, pipeline);
   }
 
   private Round measure(ServerProcess entry, int pipeline, long requests) throws IOException {
@@ -47,31 +39,31 @@ record ThroughputComparison(LoadGenerator load, int rounds, double seconds) {
     return new Round(result.rate(), result.p99(), 1e3 * (entry.cpuMillis() - cpuBefore) / requests);
   }
 
-  private static void print(List<Series> all, int pipeline, PrintStream out) {
-    double direct = all.get(0).rate().median();
+  private static void print(List<Route> routes, List<Series<Round>> all, int pipeline) {
+    double direct = all.get(0).median(Round::rate);
     double rival =
-        all.stream()
-            .filter(s -> s.route.isRival)
-            .mapToDouble(s -> s.rate().median())
+        routes.stream()
+            .filter(Route::isRival)
+            .mapToDouble(route -> all.get(routes.indexOf(route)).median(Round::rate))
             .max()
             .orElseThrow();
-    out.printf(
+    printf(
         "pipeline %-13s    SET/s      min      max | of direct  of rival | p99 ms  CPU us%n",
         pipeline);
-    for (Series series : all) {
-      SummaryStatistics rate = series.rate();
-      out.printf(
-          Locale.ROOT,
+    for (Route route : routes) {
+      Series<Round> series = all.get(routes.indexOf(route));
+      SummaryStatistics rate = series.summary(Round::rate);
+      printf(
           "%-22s %8.0f %8.0f %8.0f | %9.2f %9.2f | %6.2f %7.2f%n",
-          series.route.name,
+          route.name,
           rate.median(),
           rate.min(),
           rate.max(),
           rate.median() / direct,
           rate.median() / rival,
-          SummaryStatistics.median(series.rounds, Round::p99),
-          SummaryStatistics.median(series.rounds, Round::cpuMicros));
+          series.median(Round::p99),
+          series.median(Round::cpuMicros));
     }
-    out.println();
+    printf("%n");
   }
 }

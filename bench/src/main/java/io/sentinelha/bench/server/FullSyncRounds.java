@@ -1,19 +1,16 @@
 package io.sentinelha.bench.server;
 
+import static io.sentinelha.bench.support.Report.printf;
+
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /** Runs full syncs of fresh replicas from one filled master, and measures each. */
 final class FullSyncRounds implements AutoCloseable {
-
-  /** The data set, the writes per second, and the seconds measured without a sync. */
-  record Load(int keys, int valueBytes, int rate, int seconds) {}
 
   /** Both kinds of server log this when a snapshot for replicas begins. */
   private static final String SNAPSHOT = "Starting BGSAVE for SYNC with target";
@@ -25,22 +22,26 @@ final class FullSyncRounds implements AutoCloseable {
   private static final long TIMEOUT_NANOS = 300_000_000_000L;
 
   private final ServerKind kind;
-  private final Load load;
+  private final SteadyLoad load;
+  private final int keys;
+  private final int valueBytes;
   private final Path directory;
-  private final PrintStream out;
+
   private final ServerProcess master;
   private final ControlConnection control;
   private int started;
 
   /** Starts a master and fills it. */
-  FullSyncRounds(ServerKind kind, Load load, Path directory, PrintStream out) throws IOException {
+  FullSyncRounds(ServerKind kind, SteadyLoad load, int keys, int valueBytes, Path directory)
+      throws IOException {
     this.kind = kind;
     this.load = load;
     this.directory = directory;
-    this.out = out;
+    this.keys = keys;
+    this.valueBytes = valueBytes;
     master = kind.start(directory, "master");
     try {
-      PipelinedWriter.fill(master.port, load.keys, load.valueBytes);
+      PipelinedWriter.fill(master.port, keys, valueBytes);
       control = new ControlConnection(master.port);
     } catch (IOException | RuntimeException e) {
       master.close();
@@ -53,11 +54,10 @@ final class FullSyncRounds implements AutoCloseable {
     // Start the process first, so that its startup is not measured.
     try (ServerProcess fresh = startReplica();
         ControlConnection replica = new ControlConnection(fresh.port);
-        SteadyWriter writer =
-            new SteadyWriter(master.port, load.keys, load.rate, load.valueBytes)) {
+        SteadyWriter writer = new SteadyWriter(master.port, keys, load.rate, valueBytes)) {
       Thread.sleep(SETTLE_MILLIS);
       if (started == 1) {
-        out.println(kind.name() + ": " + writer.note());
+        printf("%s: %s%n", kind, writer.note());
       }
       OperationImpact round =
           OperationImpact.measure(
@@ -69,7 +69,7 @@ final class FullSyncRounds implements AutoCloseable {
                 return awaitUp(replica);
               });
       writer.pause(true);
-      print(round, check(replica));
+      load.print(kind, "full sync", round, "the replica has " + check(replica));
       return round;
     } finally {
       control.awaitReplicas(0);
@@ -104,25 +104,6 @@ final class FullSyncRounds implements AutoCloseable {
     return control.call("DBSIZE") + " keys";
   }
 
-  private void print(OperationImpact round, String found) {
-    out.printf(
-        Locale.ROOT,
-        "%-5s full sync %.2f s, p99.9 without %.2f ms (max %.2f ms), during %.2f ms (max %.2f ms"
-            + " after %.2f s), %d writes, memory %d MB + %.1f %%, the replica has %s%s%n",
-        kind.name(),
-        round.seconds(),
-        round.quiet999(),
-        round.quietMax(),
-        round.busy999(),
-        round.busyMax(),
-        (double) round.slowestWrite() / load.rate,
-        round.writes(),
-        round.kibBefore() >> 10,
-        100 * round.growth(),
-        found,
-        round.stealNote("sync"));
-  }
-
   /** Attaches several replicas at once, without write load. */
   void syncMany(int count) throws IOException {
     List<ServerProcess> servers = new ArrayList<>();
@@ -142,8 +123,7 @@ final class FullSyncRounds implements AutoCloseable {
         replica.replicateFrom(master.port);
       }
       replicas.forEach(ControlConnection::awaitUp);
-      out.printf(
-          Locale.ROOT,
+      printf(
           "%-5s %d replicas at once: %d snapshots for %d full syncs, %.2f s with the delay of 5 s%n",
           kind.name(),
           count,
@@ -158,6 +138,11 @@ final class FullSyncRounds implements AutoCloseable {
 
   private long snapshots() throws IOException {
     return master.output().lines().filter(line -> line.contains(SNAPSHOT)).count();
+  }
+
+  @Override
+  public String toString() {
+    return kind.name();
   }
 
   @Override

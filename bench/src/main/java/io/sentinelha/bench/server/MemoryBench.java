@@ -1,12 +1,11 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.support.PeerProgram;
+import io.sentinelha.bench.support.Report;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -20,14 +19,15 @@ import picocli.CommandLine.Option;
 /** Benchmarks memory use and latency while values are overwritten with different lengths. */
 @Command(
     name = "memory",
-    mixinStandardHelpOptions = true,
-    showDefaultValues = true,
     description =
         "Fills the bundled server and redis-server, then overwrites values at random with"
             + " other lengths at full speed, while another client sends a PING every millisecond.")
 public final class MemoryBench implements Callable<Integer> {
   private record Result(
       double bytesPerValue, double mostMib, double rate, double p99, double longest) {}
+
+  private static final Result SKIPPED =
+      new Result(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
 
   @Option(names = "--values", description = "Number of values.")
   private int values = 3_000_000;
@@ -43,9 +43,7 @@ public final class MemoryBench implements Callable<Integer> {
   @Option(names = "--seconds", description = "Duration of overwriting, per server.")
   private int seconds = 120;
 
-  @Mixin private PeerProgram peer = new PeerProgram();
-
-  @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
+  @Mixin private ServerKind.Pair servers = new ServerKind.Pair();
 
   @Option(names = "--only-ours", description = "Skip redis-server.")
   private boolean onlyOurs;
@@ -53,34 +51,15 @@ public final class MemoryBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     Path folder = RunDirectories.create("memory-bench");
-    System.out.println("       fresh B/value  most MiB    writes/s  PING p99 ms  longest ms");
-    Result ours = measure(bundled.kind(), folder);
-    print("ours", ours);
-    if (!onlyOurs) {
-      Result redis = measure(ServerKind.redis(peer), folder);
-      print("redis", redis);
-      print(
-          "ratio",
-          new Result(
-              ours.bytesPerValue / redis.bytesPerValue,
-              ours.mostMib / redis.mostMib,
-              ours.rate / redis.rate,
-              ours.p99 / redis.p99,
-              ours.longest / redis.longest));
-    }
+    Result ours = measure(servers.ours(), folder);
+    Result redis = onlyOurs ? SKIPPED : measure(servers.redis(), folder);
+    Report.heading("", "redis");
+    Report.compare("fresh, bytes per value", ours.bytesPerValue, redis.bytesPerValue);
+    Report.compare("most resident, MiB", ours.mostMib, redis.mostMib);
+    Report.compare("writes/s", ours.rate, redis.rate);
+    Report.compare("PING p99, ms", ours.p99, redis.p99);
+    Report.compare("longest PING, ms", ours.longest, redis.longest);
     return 0;
-  }
-
-  private static void print(String name, Result row) {
-    System.out.printf(
-        Locale.ROOT,
-        "%-6s %13.2f %9.2f %11.2f %12.2f %11.2f%n",
-        name,
-        row.bytesPerValue,
-        row.mostMib,
-        row.rate,
-        row.p99,
-        row.longest);
   }
 
   private Result measure(ServerKind kind, Path folder)

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.support.CpuSteal;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.util.Locale;

@@ -1,18 +1,21 @@
 package io.sentinelha.bench.server;
 
+import static io.sentinelha.bench.support.Report.printf;
+
 import io.sentinelha.bench.support.LoadGenerator;
 import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.Rounds;
 import io.sentinelha.bench.support.RunDirectories;
-import io.sentinelha.bench.support.SummaryStatistics;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,8 +23,6 @@ import picocli.CommandLine.Option;
 /** Benchmarks the first seconds of a promoted replica, which has never served a client. */
 @Command(
     name = "promoted",
-    mixinStandardHelpOptions = true,
-    showDefaultValues = true,
     description = {
       "Starts a master and a replica for each round, fills them, leaves them idle and promotes"
           + " the replica. Then clients connect and send INFO, SET, GET and a short script, in"
@@ -84,14 +85,10 @@ public final class PromotedBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path directory = RunDirectories.create("promoted-bench");
-    Map<ServerKind, List<Round>> all = new LinkedHashMap<>();
-    for (int i = 1; i <= rounds; i++) {
-      for (ServerKind kind : peers.after(ours.kind())) {
-        Round round = promote(kind, directory.resolve("round" + i));
-        all.computeIfAbsent(kind, key -> new ArrayList<>()).add(round);
-      }
-    }
-    print(List.copyOf(all.values()));
+    List<ServerKind> kinds = peers.after(ours.kind());
+    print(
+        Rounds.alternate(
+            rounds, kinds, (kind, n) -> promote(kind, directory.resolve("round" + n))));
     return 0;
   }
 
@@ -140,23 +137,16 @@ public final class PromotedBench implements Callable<Integer> {
   }
 
   /** The first series is that of the bundled server. */
-  private static void print(List<List<Round>> all) {
-    System.out.println("pass, step server         | per second  ratio");
-    for (String step : all.get(0).get(0).rates.keySet()) {
-      for (List<Round> series : all) {
-        double rate = median(series, step);
-        System.out.printf(
-            Locale.ROOT,
-            "%-10s %-14s | %10.0f %6.2f%n",
-            step,
-            series.get(0).server,
-            rate,
-            median(all.get(0), step) / rate);
+  private static void print(List<Series<Round>> all) {
+    printf("pass, step server         | per second  ratio%n");
+    for (String step : all.get(0).rounds().get(0).rates.keySet()) {
+      ToDoubleFunction<Round> figure = round -> round.rates.getOrDefault(step, Double.NaN);
+      for (Series<Round> series : all) {
+        String server = series.rounds().get(0).server;
+        double rate = series.median(figure);
+        printf(
+            "%-10s %-14s | %10.0f %6.2f%n", step, server, rate, all.get(0).median(figure) / rate);
       }
     }
-  }
-
-  private static double median(List<Round> series, String step) {
-    return SummaryStatistics.median(series, round -> round.rates.getOrDefault(step, Double.NaN));
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A data server to benchmark: its name in the output, and its command line. */
@@ -17,11 +18,25 @@ record ServerKind(String name, List<String> program) {
 
   /** The --ours option, which gives the bundled server's command line. */
   static final class Bundled {
-    @Option(names = "--ours", description = "The bundled server's command (${DEFAULT-VALUE}).")
+    @Option(names = "--ours", description = "The bundled server's command.")
     private String command = "bin/sentinel server";
 
     ServerKind kind() {
       return new ServerKind("ours", RunDirectories.command(command));
+    }
+  }
+
+  /** The options of the benchmarks that compare the bundled server with one peer. */
+  static final class Pair {
+    @Mixin private Bundled bundled = new Bundled();
+    @Mixin private PeerProgram peer = new PeerProgram();
+
+    ServerKind ours() {
+      return bundled.kind();
+    }
+
+    ServerKind redis() {
+      return new ServerKind("redis", List.of(peer.path()));
     }
   }
 
@@ -31,7 +46,7 @@ record ServerKind(String name, List<String> program) {
         names = "--peer",
         split = ",",
         paramLabel = "PROGRAM",
-        description = "Each redis-server or valkey-server to compare with (${DEFAULT-VALUE}).")
+        description = "Each redis-server or valkey-server to compare with.")
     private List<String> programs = List.of("redis-server");
 
     /** The bundled server first, then the peers. */
@@ -44,8 +59,9 @@ record ServerKind(String name, List<String> program) {
     }
   }
 
-  static ServerKind redis(PeerProgram peer) {
-    return new ServerKind("redis", List.of(peer.path()));
+  @Override
+  public String toString() {
+    return name;
   }
 
   /** Names a running server for the output, such as "valkey 9.1.0". */

@@ -2,6 +2,7 @@ package io.sentinelha.bench.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.sentinelha.bench.support.RealTimePriority;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import java.io.IOException;

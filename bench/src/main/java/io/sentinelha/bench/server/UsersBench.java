@@ -1,18 +1,16 @@
 package io.sentinelha.bench.server;
 
-import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.Report;
+import io.sentinelha.bench.support.Rounds;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +19,6 @@ import picocli.CommandLine.Option;
 /** Benchmarks startup time and memory with a large ACL file. */
 @Command(
     name = "users",
-    mixinStandardHelpOptions = true,
-    showDefaultValues = true,
     description =
         "Starts the bundled server and redis-server in turn with an aclfile in which each"
             + " user has its own password and key pattern. Compares the time to the first reply,"
@@ -40,26 +36,19 @@ public final class UsersBench implements Callable<Integer> {
       description = "Starts of each server.")
   private int rounds = 7;
 
-  @Mixin private PeerProgram peer = new PeerProgram();
-
-  @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
+  @Mixin private ServerKind.Pair servers = new ServerKind.Pair();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     Path folder = RunDirectories.create("users-bench");
     Path file = folder.resolve("users.acl");
     Files.write(file, IntStream.range(0, users).mapToObj(UsersBench::line).toList());
-    List<Start> ours = new ArrayList<>();
-    List<Start> redis = new ArrayList<>();
-    for (int i = 1; i <= rounds; i++) {
-      System.err.printf("round %d of %d%n", i, rounds);
-      ours.add(start(bundled.kind(), folder, file));
-      redis.add(start(ServerKind.redis(peer), folder, file));
-    }
+    List<ServerKind> kinds = List.of(servers.ours(), servers.redis());
+    var all = Rounds.alternate(rounds, kinds, (kind, round) -> start(kind, round, folder, file));
     Files.delete(file);
-    System.out.println("medians               ours    redis  ratio");
-    print("first answer, ms", ours, redis, Start::millis);
-    print("resident, MiB", ours, redis, Start::mib);
+    Report.heading("medians", "redis");
+    Report.compare("first answer, ms", all.get(0), all.get(1), Start::millis);
+    Report.compare("resident, MiB", all.get(0), all.get(1), Start::mib);
     return 0;
   }
 
@@ -67,18 +56,12 @@ public final class UsersBench implements Callable<Integer> {
     return "user u%1$d on >p%1$d ~k%1$d:* +@read +set".formatted(number);
   }
 
-  private static Start start(ServerKind kind, Path folder, Path file) throws IOException {
+  private Start start(ServerKind kind, int round, Path folder, Path file) throws IOException {
+    System.err.printf("%s: round %d of %d%n", kind, round, rounds);
     long began = System.nanoTime();
     try (ServerProcess server = kind.start(folder, "master", "--aclfile", file.toString())) {
       return new Start(
           SummaryStatistics.millis(began, System.nanoTime()), server.residentKib() / 1024.0);
     }
-  }
-
-  private static void print(
-      String what, List<Start> ours, List<Start> redis, ToDoubleFunction<Start> figure) {
-    double mine = SummaryStatistics.median(ours, figure);
-    double theirs = SummaryStatistics.median(redis, figure);
-    System.out.printf(Locale.ROOT, "%-17s %8.0f %8.0f %6.2f%n", what, mine, theirs, mine / theirs);
   }
 }

@@ -1,14 +1,15 @@
 package io.sentinelha.bench.supervisor;
 
 import io.sentinelha.bench.supervisor.GroupHarness.Contender;
+import io.sentinelha.bench.support.Report;
 import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,14 +20,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Benchmarks failover time as a writing client sees it, against redis-sentinel. */
 @Command(
     name = "failover",
-    mixinStandardHelpOptions = true,
     description = {
       "Starts one group per contender (a master, two replicas, three supervisors) and"
           + " fails their masters in turn. Times are milliseconds since the fault. Prints one"
@@ -39,8 +37,6 @@ public final class FailoverBench implements Callable<Integer> {
     KILL9,
     STOP
   }
-
-  @Spec private CommandSpec spec;
 
   @Mixin private GroupHarness groups = new GroupHarness(1_000);
 
@@ -61,26 +57,20 @@ public final class FailoverBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    Map<Contender, List<Round>> all;
     try (FakeMasters idle = FakeMasters.start(idleMasters)) {
-      all =
+      var all =
           groups.runRounds(
-              out,
-              linesOfOurs(idle),
-              (contender, group, number) -> new RoundRunner(group).run(number));
+              linesOfOurs(idle), (contender, group, n) -> new RoundRunner(group).run(n));
+      all.forEach(this::summarize);
+      return exitStatus(all);
     }
-    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
-    return exitStatus(all);
   }
 
-  int exitStatus(Map<Contender, List<Round>> all) {
-    boolean complete = all.values().stream().flatMap(List::stream).allMatch(Round::isComplete);
+  int exitStatus(Map<Contender, Series<Round>> all) {
+    boolean complete = all.values().stream().allMatch(series -> series.all(Round::isComplete));
     boolean lost =
         all.entrySet().stream()
-            .filter(entry -> groups.isLossless(entry.getKey()))
-            .flatMap(entry -> entry.getValue().stream())
-            .anyMatch(round -> round.lost > 0);
+            .anyMatch(e -> groups.isLossless(e.getKey()) && !e.getValue().all(r -> r.lost <= 0));
     return complete && !lost ? 0 : 1;
   }
 
@@ -233,29 +223,19 @@ public final class FailoverBench implements Callable<Integer> {
     }
   }
 
-  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
-    List<Round> done = all.stream().filter(r -> r.firstWrite >= 0 && r.allTold >= 0).toList();
-    SummaryStatistics write = SummaryStatistics.of(done.stream().map(r -> r.firstWrite).toList());
+  private void summarize(Contender contender, Series<Round> all) {
+    Series<Round> done = all.where(r -> r.firstWrite >= 0 && r.allTold >= 0);
+    Series<Round> back = all.where(r -> r.rejoined >= 0);
     int downAfter = groups.downAfterMillis();
-    SummaryStatistics over =
-        SummaryStatistics.of(done.stream().map(r -> r.firstWrite - downAfter).toList());
-    SummaryStatistics told = SummaryStatistics.of(done.stream().map(r -> r.allTold).toList());
-    List<Double> back = all.stream().map(r -> r.rejoined).filter(ms -> ms >= 0).toList();
-    out.printf(
-        "%n%s: %d rounds of %s, down-after %d ms, data nodes: %s%n",
-        contender.label(), all.size(), fault, downAfter, groups.dataNodes());
-    out.println("  fault to first write         " + write);
-    out.println("  the same minus down-after    " + over);
-    out.println("  fault to all supervisors     " + told);
-    out.println(
-        "  return to replica again      "
-            + (back.isEmpty() ? "never" : SummaryStatistics.of(back)));
-    out.println("  never rejoined               " + (all.size() - back.size()));
-    out.println(
-        "  acknowledged writes lost     " + all.stream().mapToLong(r -> Math.max(0, r.lost)).sum());
-    out.println(
-        "  decided in the first epoch   " + all.stream().filter(r -> r.epochs == 1).count());
-    out.println("  rounds without an end        " + (all.size() - done.size()));
-    out.flush();
+    groups.printTitle(contender, all, fault + ", down-after " + downAfter + " ms");
+    Report.row("fault to first write", done.summary(Round::firstWrite));
+    Report.row("the same minus down-after", done.summary(r -> r.firstWrite - downAfter));
+    Report.row("fault to all supervisors", done.summary(Round::allTold));
+    Report.row(
+        "return to replica again", back.size() == 0 ? "never" : back.summary(Round::rejoined));
+    Report.row("never rejoined", all.size() - back.size());
+    Report.row("acknowledged writes lost", all.sum(r -> Math.max(0, r.lost)));
+    Report.row("decided in the first epoch", all.where(r -> r.epochs == 1).size());
+    Report.row("rounds without an end", all.size() - done.size());
   }
 }

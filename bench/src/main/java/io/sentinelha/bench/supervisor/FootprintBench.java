@@ -2,7 +2,8 @@ package io.sentinelha.bench.supervisor;
 
 import io.sentinelha.bench.support.LoadGenerator;
 import io.sentinelha.bench.support.PositiveIntConverter;
-import io.sentinelha.bench.support.SummaryStatistics;
+import io.sentinelha.bench.support.Report;
+import io.sentinelha.bench.support.Rounds;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ScratchDirectory;
@@ -10,9 +11,7 @@ import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Option;
 /** Benchmarks an idle supervisor's startup time, query time and memory. */
 @Command(
     name = "footprint",
-    mixinStandardHelpOptions = true,
     description =
         "Start time, query time, idle memory and rate of master lookups, with one master.")
 public final class FootprintBench implements Callable<Integer> {
@@ -31,19 +29,19 @@ public final class FootprintBench implements Callable<Integer> {
 
   @Option(
       names = "--launcher",
-      description = "Launcher to measure, such as that of an unpacked release (${DEFAULT-VALUE}).")
+      description = "Launcher to measure, such as that of an unpacked release.")
   private Path launcher = Path.of("bin", "sentinel");
 
   @Option(
       names = "--rounds",
       converter = PositiveIntConverter.class,
-      description = "Starts and queries of each (${DEFAULT-VALUE}).")
+      description = "Starts and queries of each.")
   private int rounds = 10;
 
   @Option(
       names = "--idle",
       converter = PositiveIntConverter.class,
-      description = "Seconds before memory is read (${DEFAULT-VALUE}).")
+      description = "Seconds before memory is read.")
   private int idleSeconds = 600;
 
   private interface Measurement {
@@ -58,8 +56,7 @@ public final class FootprintBench implements Callable<Integer> {
         ServerProcess ours = start(scratch, "ours", monitor("a", master), program, "s.conf");
         ServerProcess redis =
             start(scratch, "redis", monitor("b", master), "redis-server", "s.conf", "--sentinel")) {
-      System.out.printf(
-          "%-24s %8s %15s %7s%n", "median of " + rounds, "ours", "redis-sentinel", "ratio");
+      Report.heading("median of " + rounds, "redis-sentinel");
       compare("first answer, ms", () -> restart(ours), () -> restart(redis));
       for (String query : List.of("masters", "status")) {
         compare(
@@ -69,7 +66,7 @@ public final class FootprintBench implements Callable<Integer> {
       }
       System.out.println("idle for " + idleSeconds + " s ...");
       TimeUnit.SECONDS.sleep(idleSeconds);
-      print("resident, MiB", ours.residentKib() / 1024.0, redis.residentKib() / 1024.0);
+      Report.compare("resident, MiB", ours.residentKib() / 1024.0, redis.residentKib() / 1024.0);
       compareLookups(ours, redis, 1);
       compareLookups(ours, redis, 16);
     }
@@ -129,16 +126,7 @@ public final class FootprintBench implements Callable<Integer> {
 
   private void compare(String what, Measurement ours, Measurement redis)
       throws IOException, InterruptedException {
-    List<Double> own = new ArrayList<>();
-    List<Double> other = new ArrayList<>();
-    for (int i = 0; i < rounds; i++) {
-      own.add(ours.take());
-      other.add(redis.take());
-    }
-    print(what, SummaryStatistics.of(own).median(), SummaryStatistics.of(other).median());
-  }
-
-  private static void print(String what, double ours, double redis) {
-    System.out.printf(Locale.ROOT, "%-24s %8.1f %15.1f %7.2f%n", what, ours, redis, ours / redis);
+    var all = Rounds.alternate(rounds, List.of(ours, redis), (side, round) -> side.take());
+    Report.compare(what, all.get(0), all.get(1), Double::doubleValue);
   }
 }

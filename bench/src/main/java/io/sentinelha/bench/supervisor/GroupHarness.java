@@ -1,18 +1,22 @@
 package io.sentinelha.bench.supervisor;
 
+import static io.sentinelha.bench.support.Report.printf;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.Rounds;
 import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,20 +56,20 @@ final class GroupHarness {
   @Option(
       names = "--rounds",
       converter = PositiveIntConverter.class,
-      description = "Rounds per contender (${DEFAULT-VALUE}).")
+      description = "Rounds per contender.")
   private int rounds = 10;
 
-  @Option(names = "--down-after", description = "Milliseconds (${DEFAULT-VALUE}).")
+  @Option(names = "--down-after", description = "Milliseconds.")
   private int downAfter;
 
-  @Option(names = "--failover-timeout", description = "Milliseconds (${DEFAULT-VALUE}).")
+  @Option(names = "--failover-timeout", description = "Milliseconds.")
   private int failoverTimeout = 10_000;
 
   @Option(
       names = "--contender",
       split = ",",
       defaultValue = "ours,redis",
-      description = "ours, baseline, redis, or several (${DEFAULT-VALUE}).")
+      description = "ours, baseline, redis, or several.")
   private Set<Contender> contenders;
 
   @Option(
@@ -73,7 +77,7 @@ final class GroupHarness {
       description = "Run one Sentinel HA supervisor with two redis-sentinels.")
   private boolean mixed;
 
-  @Option(names = "--ours", description = "Command line of our supervisor (${DEFAULT-VALUE}).")
+  @Option(names = "--ours", description = "Command line of our supervisor.")
   private String ours = "bin/sentinel {conf}";
 
   @Option(
@@ -81,13 +85,10 @@ final class GroupHarness {
       defaultValue = "redis-server",
       converter = DataNodes.class,
       description =
-          "Data nodes of all groups: redis-server (or redis), bundled (or ours), or mixed"
-              + " (${DEFAULT-VALUE}).")
+          "Data nodes of all groups: redis-server (or redis), bundled (or ours), or mixed.")
   private ContenderCommands.Servers servers;
 
-  @Option(
-      names = "--our-server",
-      description = "Command line of the bundled server (${DEFAULT-VALUE}).")
+  @Option(names = "--our-server", description = "Command line of the bundled server.")
   private String ourServer = "bin/sentinel server {conf}";
 
   @Option(
@@ -113,7 +114,7 @@ final class GroupHarness {
   @Option(
       names = "--idle",
       converter = PositiveIntConverter.class,
-      description = "Seconds without load before a cold round (${DEFAULT-VALUE}).")
+      description = "Seconds without load before a cold round.")
   private int idleSeconds = 10;
 
   @Mixin private PeerProgram peer = new PeerProgram();
@@ -157,9 +158,10 @@ final class GroupHarness {
     return RunDirectories.command(contender == Contender.BASELINE ? baseline : ours).subList(0, 1);
   }
 
-  /** Returns the kind of data nodes, for the output. */
-  String dataNodes() {
-    return servers.name().toLowerCase(Locale.ROOT);
+  /** Begins a contender's summary. */
+  void printTitle(Contender contender, Series<?> all, String what) {
+    String nodes = servers.name().toLowerCase(Locale.ROOT);
+    printf("%n%s: %d rounds of %s, data nodes: %s%n", contender.label(), all.size(), what, nodes);
   }
 
   /**
@@ -167,36 +169,37 @@ final class GroupHarness {
    * Every round starts with a healthy, empty group. {@code linesOfOurs} is extra configuration for
    * Sentinel HA supervisors.
    */
-  <R extends RoundResult> Map<Contender, List<R>> runRounds(
-      PrintWriter out, List<String> linesOfOurs, Measurement<R> measurement)
+  <R extends RoundResult> Map<Contender, Series<R>> runRounds(
+      List<String> linesOfOurs, Measurement<R> measurement)
       throws IOException, InterruptedException {
     Path directory = RunDirectories.create("group-bench");
     Map<Contender, ProcessGroup> groups = new EnumMap<>(Contender.class);
-    Map<Contender, List<R>> all = new EnumMap<>(Contender.class);
-    try {
-      for (int n = 1; n <= rounds; n++) {
-        for (Contender contender : contenders) {
+    Rounds.Measurement<Contender, R> inItsGroup =
+        (contender, number) -> {
           ProcessGroup group = groups.get(contender);
           if (group == null) {
-            Path home = directory.resolve(contender.label() + n);
+            Path home = directory.resolve(contender.label() + number);
             group = ProcessGroup.start(setup(contender, linesOfOurs), home);
             groups.put(contender, group);
           }
           prepare(group);
-          R round = measurement.take(contender, group, n);
-          all.computeIfAbsent(contender, c -> new ArrayList<>()).add(round);
-          out.println(json(contender, n, round));
-          out.flush();
+          R round = measurement.take(contender, group, number);
+          printf("%s%n", json(contender, number, round));
           if (cold) {
             groups.remove(contender);
             group.close();
           }
-        }
-      }
+          return round;
+        };
+    try {
+      Iterator<Series<R>> series =
+          Rounds.alternate(rounds, List.copyOf(contenders), inItsGroup).iterator();
+      Map<Contender, Series<R>> all = new EnumMap<>(Contender.class);
+      contenders.forEach(contender -> all.put(contender, series.next()));
+      return all;
     } finally {
       groups.values().forEach(ProcessGroup::close);
     }
-    return all;
   }
 
   private void prepare(ProcessGroup group) throws IOException, InterruptedException {

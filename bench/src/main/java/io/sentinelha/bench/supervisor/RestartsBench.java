@@ -2,12 +2,12 @@ package io.sentinelha.bench.supervisor;
 
 import io.sentinelha.bench.supervisor.GroupHarness.Contender;
 import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.Report;
 import io.sentinelha.bench.support.RoundResult;
-import io.sentinelha.bench.support.SummaryStatistics;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,14 +15,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Benchmarks lost writes and client pauses during a rolling restart of all data nodes. */
 @Command(
     name = "restarts",
-    mixinStandardHelpOptions = true,
     description = {
       "Restarts the data nodes one at a time while clients write at a steady rate:"
           + " first the replicas, then, after a planned failover, the old master. Counts lost"
@@ -40,8 +37,6 @@ public final class RestartsBench implements Callable<Integer> {
   private static final List<String> STEPS =
       List.of("replica_1", "replica_2", "failover", "former_primary");
 
-  @Spec private CommandSpec spec;
-
   @Mixin private GroupHarness groups = new GroupHarness(DOWN_AFTER_MILLIS);
 
   @Mixin private TimedFailover planned = new TimedFailover();
@@ -49,7 +44,7 @@ public final class RestartsBench implements Callable<Integer> {
   @Option(
       names = "--rate",
       converter = PositiveIntConverter.class,
-      description = "Writes per second (${DEFAULT-VALUE}).")
+      description = "Writes per second.")
   private int rate = 500;
 
   @Option(
@@ -80,10 +75,9 @@ public final class RestartsBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    Map<Contender, List<Round>> all = groups.runRounds(out, List.of(), this::round);
-    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
-    return all.getOrDefault(Contender.OURS, List.of()).stream().anyMatch(r -> r.lost > 0) ? 1 : 0;
+    Map<Contender, Series<Round>> all = groups.runRounds(List.of(), this::round);
+    all.forEach(this::summarize);
+    return all.containsKey(Contender.OURS) && all.get(Contender.OURS).sum(Round::lost) > 0 ? 1 : 0;
   }
 
   private Round round(Contender contender, ProcessGroup group, int number)
@@ -141,27 +135,17 @@ public final class RestartsBench implements Callable<Integer> {
     group.awaitHealthy(LONGEST_MILLIS);
   }
 
-  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
-    out.printf(
-        "%n%s: %d rounds, %s, %d writes a second, data nodes: %s%n",
-        contender.label(),
-        all.size(),
-        signalOnly ? "SIGTERM alone" : planned.command(contender),
-        rate,
-        groups.dataNodes());
-    for (int i = 0; i < STEPS.size(); i++) {
-      int step = i;
-      out.printf(
-          "  longest pause, %-14s %s%n",
-          STEPS.get(i).replace('_', ' '),
-          SummaryStatistics.of(all, round -> round.pauses.get(step)));
+  private void summarize(Contender contender, Series<Round> all) {
+    String how = signalOnly ? "SIGTERM alone" : planned.command(contender);
+    groups.printTitle(contender, all, how + ", " + rate + " writes a second");
+    for (String step : STEPS) {
+      Report.row(
+          "longest pause, " + step.replace('_', ' '),
+          all.summary(round -> round.pauses.get(STEPS.indexOf(step))));
     }
-    out.printf(
-        "  acknowledged writes lost      %d of %d%n",
-        all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
-    out.println(
-        "  errors that clients saw       "
-            + WriterPool.sum(all.stream().map(Round::errors).toList()));
-    out.flush();
+    Report.row("acknowledged writes lost", all.sum(Round::lost) + " of " + all.sum(Round::written));
+    Report.row(
+        "errors that clients saw",
+        WriterPool.sum(all.rounds().stream().map(Round::errors).toList()));
   }
 }

@@ -1,5 +1,7 @@
 package io.sentinelha.bench.supervisor;
 
+import static io.sentinelha.bench.support.Report.printf;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.bench.support.PositiveIntConverter;
@@ -11,7 +13,6 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.server.ListenException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ import picocli.CommandLine.Spec;
 /** Benchmarks the cost of monitoring many healthy masters, against redis-sentinel. */
 @Command(
     name = "scale",
-    mixinStandardHelpOptions = true,
     description = {
       "Lets the supervisors of each contender monitor many idle masters, and measures"
           + " CPU, memory and request rate per supervisor in steady state. Any down or tilt event is a"
@@ -45,26 +45,20 @@ public final class ScaleBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--primaries", defaultValue = "300", description = "Masters (${DEFAULT-VALUE}).")
-  private int masters;
+  @Option(names = "--primaries", description = "Masters.")
+  private int masters = 300;
 
   @Option(
       names = "--supervisors",
       converter = PositiveIntConverter.class,
-      description = "Supervisors of each contender (${DEFAULT-VALUE}).")
+      description = "Supervisors of each contender.")
   private int supervisorCount = 1;
 
-  @Option(
-      names = "--seconds",
-      defaultValue = "60",
-      description = "Duration of the measurement (${DEFAULT-VALUE}).")
-  private int seconds;
+  @Option(names = "--seconds", description = "Duration of the measurement.")
+  private int seconds = 60;
 
-  @Option(
-      names = "--down-after",
-      defaultValue = "5000",
-      description = "Milliseconds (${DEFAULT-VALUE}).")
-  private int downAfter;
+  @Option(names = "--down-after", description = "Milliseconds.")
+  private int downAfter = 5_000;
 
   @Option(
       names = "--contender",
@@ -72,18 +66,15 @@ public final class ScaleBench implements Callable<Integer> {
       defaultValue = "ours,redis",
       description =
           "ours, redis, recorded (ours with the flight recorder), or a list, which may"
-              + " repeat entries (${DEFAULT-VALUE}).")
+              + " repeat entries.")
   private List<String> contenders;
 
-  @Option(
-      names = "--ours",
-      defaultValue = "bin/sentinel {conf}",
-      description = "Command line of our supervisor (${DEFAULT-VALUE}).")
-  private String ours;
+  @Option(names = "--ours", description = "Command line of our supervisor.")
+  private String ours = "bin/sentinel {conf}";
 
   @Override
   public Integer call() throws IOException, ListenException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
+
     if (!List.of("ours", "redis", ContenderCommands.RECORDED).containsAll(contenders)) {
       throw new ParameterException(
           spec.commandLine(), "--contender must be ours, redis or recorded: got " + contenders);
@@ -95,8 +86,7 @@ public final class ScaleBench implements Callable<Integer> {
       for (String contender : contenders) {
         round++;
         ObjectNode cost = measure(contender, fakes, folder.resolve(contender + round));
-        out.println(cost);
-        out.flush();
+        printf("%s%n", cost);
         calm &= cost.path("false_alarms").asInt() == 0;
       }
     }

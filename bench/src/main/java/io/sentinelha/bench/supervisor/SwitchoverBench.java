@@ -2,12 +2,13 @@ package io.sentinelha.bench.supervisor;
 
 import io.sentinelha.bench.supervisor.GroupHarness.Contender;
 import io.sentinelha.bench.support.PositiveIntConverter;
+import io.sentinelha.bench.support.Report;
 import io.sentinelha.bench.support.RoundResult;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,14 +16,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Benchmarks lost writes and client pauses in a planned failover, against redis-sentinel. */
 @Command(
     name = "switchover",
-    mixinStandardHelpOptions = true,
     description = {
       "Runs planned failovers in one group per contender (a master, two replicas, three"
           + " supervisors) while clients write at full speed. Counts lost writes and measures"
@@ -33,8 +31,6 @@ public final class SwitchoverBench implements Callable<Integer> {
   /** Longer than any pause of a healthy server. */
   private static final int DOWN_AFTER_MILLIS = 5_000;
 
-  @Spec private CommandSpec spec;
-
   @Mixin private GroupHarness groups = new GroupHarness(DOWN_AFTER_MILLIS);
 
   @Mixin private TimedFailover planned = new TimedFailover();
@@ -42,7 +38,7 @@ public final class SwitchoverBench implements Callable<Integer> {
   @Option(
       names = "--writers",
       converter = PositiveIntConverter.class,
-      description = "Clients that write at once (${DEFAULT-VALUE}).")
+      description = "Clients that write at once.")
   private int writers = 4;
 
   @Option(
@@ -50,7 +46,7 @@ public final class SwitchoverBench implements Callable<Integer> {
       converter = PositiveIntConverter.class,
       description =
           "Minimum acknowledged writes per round, half before the command and half after"
-              + " the last client has moved (${DEFAULT-VALUE}).")
+              + " the last client has moved.")
   private int writes = 50_000;
 
   @Option(names = "--proxy", description = "The clients write through the contender's own proxy.")
@@ -96,11 +92,10 @@ public final class SwitchoverBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    Map<Contender, List<Round>> all = groups.runRounds(out, List.of(), this::round);
-    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
-    boolean moved = all.values().stream().flatMap(List::stream).allMatch(r -> r.outcome.hasMoved());
-    boolean lost = all.getOrDefault(Contender.OURS, List.of()).stream().anyMatch(r -> r.lost > 0);
+    Map<Contender, Series<Round>> all = groups.runRounds(List.of(), this::round);
+    all.forEach(this::summarize);
+    boolean moved = all.values().stream().allMatch(series -> series.all(r -> r.outcome.hasMoved()));
+    boolean lost = all.containsKey(Contender.OURS) && all.get(Contender.OURS).sum(Round::lost) > 0;
     return moved && !lost ? 0 : 1;
   }
 
@@ -149,26 +144,21 @@ public final class SwitchoverBench implements Callable<Integer> {
     return new WriterPool(proxy, writers, prefix);
   }
 
-  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
-    List<Round> moved = all.stream().filter(r -> r.outcome.hasMoved()).toList();
-    out.printf(
-        "%n%s: %d rounds of %s, %d writers, data nodes: %s%n",
-        contender.label(), all.size(), planned.command(contender), writers, groups.dataNodes());
-    out.println("  longest pause of writes      " + SummaryStatistics.of(moved, Round::pause));
-    out.println("  the same before the command  " + SummaryStatistics.of(all, Round::quiet));
+  private void summarize(Contender contender, Series<Round> all) {
+    Series<Round> moved = all.where(r -> r.outcome.hasMoved());
+    Series<Round> followed = moved.where(r -> r.follows >= 0);
+    groups.printTitle(contender, all, planned.command(contender) + ", " + writers + " writers");
+    Report.row("longest pause of writes", moved.summary(Round::pause));
+    Report.row("the same before the command", all.summary(Round::quiet));
     if (!usesProxy) {
-      out.println("  command to last client moved " + SummaryStatistics.of(moved, Round::moved));
+      Report.row("command to last client moved", moved.summary(Round::moved));
     }
-    List<Round> followed = moved.stream().filter(r -> r.follows >= 0).toList();
-    out.println("  until old master replicates  " + SummaryStatistics.of(followed, Round::follows));
-    out.println("  never rejoined               " + (moved.size() - followed.size()));
-    out.printf(
-        "  acknowledged writes lost     %d of %d%n",
-        all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
-    out.println(
-        "  errors that clients saw      "
-            + WriterPool.sum(all.stream().map(Round::errors).toList()));
-    out.println("  rounds without a new master  " + (all.size() - moved.size()));
-    out.flush();
+    Report.row("until old master replicates", followed.summary(Round::follows));
+    Report.row("never rejoined", moved.size() - followed.size());
+    Report.row("acknowledged writes lost", all.sum(Round::lost) + " of " + all.sum(Round::written));
+    Report.row(
+        "errors that clients saw",
+        WriterPool.sum(all.rounds().stream().map(Round::errors).toList()));
+    Report.row("rounds without a new master", all.size() - moved.size());
   }
 }

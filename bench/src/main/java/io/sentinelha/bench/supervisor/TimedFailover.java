@@ -41,7 +41,7 @@ final class TimedFailover {
       names = "--command",
       defaultValue = "FAILOVER",
       description =
-          "Command for Sentinel HA: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE})."
+          "Command for Sentinel HA: ${COMPLETION-CANDIDATES}."
               + " redis-sentinel always gets FAILOVER.")
   private FailoverKind kind;
 

@@ -11,7 +11,7 @@ public final class PeerProgram {
   @Option(
       names = "--peer",
       paramLabel = "PROGRAM",
-      description = "The redis-server or valkey-server to run as 'redis' (${DEFAULT-VALUE}).")
+      description = "The redis-server or valkey-server to run as 'redis'.")
   private String program = DEFAULT;
 
   public String path() {

@@ -2,12 +2,11 @@ package io.sentinelha.bench.support;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /** Summary statistics of a series of measurements. */
 public record SummaryStatistics(double min, double median, double p90, double max) {
 
-  public static SummaryStatistics of(List<Double> values) {
+  static SummaryStatistics of(List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     if (sorted.isEmpty()) {
       return new SummaryStatistics(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
@@ -17,15 +16,6 @@ public record SummaryStatistics(double min, double median, double p90, double ma
         n % 2 == 1 ? sorted.get(n / 2) : (sorted.get(n / 2 - 1) + sorted.get(n / 2)) / 2;
     double p90 = sorted.get((int) Math.ceil(0.9 * n) - 1);
     return new SummaryStatistics(sorted.get(0), median, p90, sorted.get(n - 1));
-  }
-
-  /** Summarizes one value of each measurement. */
-  public static <T> SummaryStatistics of(List<T> all, ToDoubleFunction<T> figure) {
-    return of(all.stream().map(figure::applyAsDouble).toList());
-  }
-
-  public static <T> double median(List<T> all, ToDoubleFunction<T> figure) {
-    return of(all, figure).median();
   }
 
   /** Returns the nearest-rank percentile of sorted nanoseconds, in milliseconds. */

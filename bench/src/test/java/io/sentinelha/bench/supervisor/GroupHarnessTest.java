@@ -3,6 +3,7 @@ package io.sentinelha.bench.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.supervisor.GroupHarness.Contender;
+import io.sentinelha.bench.support.Series;
 import io.sentinelha.group.ProcessGroup;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,7 +87,7 @@ final class GroupHarnessTest {
     FailoverBench bench = parse(new FailoverBench(), "--data", "bundled", "--write-safety", level);
     var round = new FailoverBench.Round(1, 1, 1, 1, lost, 1);
 
-    assertThat(bench.exitStatus(Map.of(contender, List.of(round)))).isEqualTo(status);
+    assertThat(bench.exitStatus(Map.of(contender, new Series<>(List.of(round))))).isEqualTo(status);
   }
 
   @Test

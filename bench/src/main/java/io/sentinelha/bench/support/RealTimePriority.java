@@ -1,4 +1,4 @@
-package io.sentinelha.bench.server;
+package io.sentinelha.bench.support;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,12 +8,12 @@ import java.nio.file.Path;
  * Gives the measuring thread real-time priority, so that its latencies do not include waiting for a
  * CPU behind the servers. Needs {@code chrt} and the permission to use it.
  */
-final class RealTimePriority {
+public final class RealTimePriority {
 
   private RealTimePriority() {}
 
   /** Requests real-time priority for the calling thread, and returns whether it was granted. */
-  static boolean request() {
+  public static boolean request() {
     try {
       Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
       Process asking =

@@ -1,4 +1,4 @@
-package io.sentinelha.bench.server;
+package io.sentinelha.bench.support;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,10 +10,10 @@ import java.util.List;
  * A sample of CPU steal time from {@code /proc/stat}: time that the hypervisor gave to other
  * guests. High steal invalidates latency measurements.
  */
-record CpuSteal(long stolenTicks, long allTicks) {
+public record CpuSteal(long stolenTicks, long allTicks) {
 
   /** Above this share, p99.9 latencies reflect the hypervisor rather than the server. */
-  static final double MAX_SHARE = 0.003;
+  public static final double MAX_SHARE = 0.003;
 
   /** Index of the steal column, not counting the line's label. */
   private static final int STOLEN = 7;
@@ -21,7 +21,7 @@ record CpuSteal(long stolenTicks, long allTicks) {
   /** The guest columns that follow are already included in user time. */
   private static final int FIELDS = 8;
 
-  static CpuSteal now() throws IOException {
+  public static CpuSteal now() throws IOException {
     List<String> lines = Files.readAllLines(Path.of("/proc/stat"));
     long[] ticks =
         Arrays.stream(lines.get(0).trim().split(" +"))
@@ -33,7 +33,7 @@ record CpuSteal(long stolenTicks, long allTicks) {
   }
 
   /** Returns the share of CPU time stolen since this sample, from 0 to 1. */
-  double share() throws IOException {
+  public double share() throws IOException {
     CpuSteal end = now();
     long all = end.allTicks - allTicks;
     return all == 0 ? 0 : (double) (end.stolenTicks - stolenTicks) / all;
