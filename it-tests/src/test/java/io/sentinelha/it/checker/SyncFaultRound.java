@@ -166,11 +166,13 @@ final class SyncFaultRound {
           survivor + " cannot be read");
     }
     run.log().exempt(master.name(), began, surviving);
+    run.report(survivors + " have " + surviving.size() + " writes");
   }
 
   /** Whether it has noticed the master's end, and so has applied all that the master sent. */
-  private static boolean hasAppliedAll(GroupProcess survivor) throws IOException {
-    return !survivor.info("master_link_status").equals("up");
+  private boolean hasAppliedAll(GroupProcess survivor) throws IOException {
+    return !survivor.info("master_link_status").equals("up")
+        || !survivor.info("master_host").equals(master.address());
   }
 
   private boolean readAll(GroupProcess server, Set<Long> values) throws IOException {
