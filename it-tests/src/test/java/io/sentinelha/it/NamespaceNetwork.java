@@ -4,12 +4,10 @@ import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Simulates hosts as network namespaces on a bridge. Moving a host to a second bridge partitions it
@@ -28,7 +26,6 @@ public final class NamespaceNetwork {
   private static final String NEEDS =
       "cutting a network between network namespaces needs root and the ip program"
           + " (Debian: apt-get install iproute2)";
-  private static final long LONGEST_COMMAND_SECONDS = 20;
   private static final String TOGETHER = "together";
   private static final String APART = "apart";
 
@@ -39,7 +36,7 @@ public final class NamespaceNetwork {
   private int subnet;
 
   /** Creates the bridges, or throws IllegalStateException that names the missing prerequisite. */
-  public void open() throws IOException, InterruptedException {
+  public void open() throws IOException {
     subnet = freeSubnet();
     try {
       ip("netns", "add", switchNamespace);
@@ -63,7 +60,7 @@ public final class NamespaceNetwork {
     }
   }
 
-  public Host addHost() throws IOException, InterruptedException {
+  public Host addHost() throws IOException {
     int number = hosts.size() + 1;
     String namespace = id + "h" + number;
     String port = "p" + number;
@@ -87,7 +84,7 @@ public final class NamespaceNetwork {
     return host;
   }
 
-  private void connect(Host host) throws IOException, InterruptedException {
+  private void connect(Host host) throws IOException {
     String link = "link add %s netns %s type veth peer name eth0 netns %s";
     ip(link.formatted(host.port, switchNamespace, host.namespace).split(" "));
     in(host.namespace, "address", "add", host.inside + "/24", "dev", "eth0");
@@ -100,11 +97,11 @@ public final class NamespaceNetwork {
   }
 
   /** Partitions the host from all others. */
-  public void partition(Host host) throws IOException, InterruptedException {
+  public void partition(Host host) throws IOException {
     inSwitch("link", "set", host.port, "master", APART);
   }
 
-  public void heal(Host host) throws IOException, InterruptedException {
+  public void heal(Host host) throws IOException {
     inSwitch("link", "set", host.port, "master", TOGETHER);
   }
 
@@ -117,45 +114,37 @@ public final class NamespaceNetwork {
   }
 
   /** Replaces a host's network interface with one that has the same name and address. */
-  public void replaceInterface(Host host) throws IOException, InterruptedException {
+  public void replaceInterface(Host host) throws IOException {
     inSwitch("link", "delete", host.port);
     connect(host);
   }
 
   /** Sets a host's link up or down. Unlike a partition, the host notices this at once. */
-  public void plug(Host host, boolean in) throws IOException, InterruptedException {
+  public void plug(Host host, boolean in) throws IOException {
     in(host.namespace, "link", "set", "eth0", in ? "up" : "down");
     if (in) {
       in(host.namespace, "route", "replace", "224.0.0.0/4", "dev", "eth0");
     }
   }
 
-  private void inSwitch(String... arguments) throws IOException, InterruptedException {
+  private void inSwitch(String... arguments) throws IOException {
     in(switchNamespace, arguments);
   }
 
-  private void in(String namespace, String... arguments) throws IOException, InterruptedException {
+  private void in(String namespace, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of("-n", namespace));
     all.addAll(List.of(arguments));
     ip(all.toArray(String[]::new));
   }
 
-  private void ip(String... arguments) throws IOException, InterruptedException {
+  private void ip(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("ip"));
     command.addAll(List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!process.waitFor(LONGEST_COMMAND_SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      throw new IOException(String.join(" ", command) + " does not end");
-    }
-    if (process.exitValue() != 0) {
-      throw new IOException(String.join(" ", command) + ": " + output.strip());
-    }
+    CheckedCommand.run(CheckedCommand.ROOT, command.toArray(String[]::new));
   }
 
   /** Removes all namespaces and links. Their processes must have exited. */
-  public void remove() throws IOException, InterruptedException {
+  public void remove() throws IOException {
     List<String> names = new ArrayList<>(hosts.stream().map(Host::namespace).toList());
     names.add(switchNamespace);
     for (String name : names) {

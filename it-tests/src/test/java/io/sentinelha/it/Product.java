@@ -1,13 +1,9 @@
 package io.sentinelha.it;
 
-import io.sentinelha.group.GroupSettings;
-import io.sentinelha.group.ProcessGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /** Locates {@code bin/sentinel} and describes the process groups that tests start with it. */
 public final class Product {
@@ -16,8 +12,12 @@ public final class Product {
   private static final Path LAUNCHER =
       Path.of("..", "bin", "sentinel").toAbsolutePath().normalize();
 
-  private static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
-  private static final int SUPERVISORS = 3;
+  // Command lines, in which {conf} stands for the configuration file.
+  public static final List<String> SUPERVISOR = List.of(launcher(), "{conf}");
+  public static final List<String> PROXY = List.of(launcher(), "proxy", "{conf}");
+  public static final List<String> SERVER = List.of(launcher(), "server", "{conf}");
+  public static final List<String> REDIS_SERVER = List.of("redis-server", "{conf}");
+  public static final List<String> REDIS_SENTINEL = List.of("redis-server", "{conf}", "--sentinel");
 
   // Class data archives, as in a release: they cut each of hundreds of starts to a third.
   static {
@@ -48,37 +48,12 @@ public final class Product {
     return LAUNCHER.toString();
   }
 
-  /** Three Sentinel HA supervisors and three redis-server nodes. */
-  public static ProcessGroup.Setup group(int downAfterMillis) {
-    return group(downAfterMillis, List.of(), Optional.empty());
+  /** The command line that runs the launcher with these options for its JVM. */
+  public static List<String> withJavaOptions(String options, String argument) {
+    return List.of("env", "SENTINEL_JAVA_OPTS=" + options, launcher(), argument);
   }
 
-  public static ProcessGroup.Setup group(
-      int downAfterMillis, List<String> moreLines, Optional<GroupSettings.Secrets> secrets) {
-    return group(downAfterMillis, ProcessGroup.REDIS_SERVERS, moreLines, secrets);
-  }
-
-  /**
-   * Three Sentinel HA supervisors and the given data servers.
-   *
-   * @param servers as in {@link ProcessGroup.Setup}
-   */
-  public static ProcessGroup.Setup group(int downAfterMillis, List<List<String>> servers) {
-    return group(downAfterMillis, servers, List.of(), Optional.empty());
-  }
-
-  public static ProcessGroup.Setup group(
-      int downAfterMillis,
-      List<List<String>> servers,
-      List<String> moreLines,
-      Optional<GroupSettings.Secrets> secrets) {
-    List<String> supervisor = List.of(launcher(), "{conf}");
-    return new ProcessGroup.Setup(
-        Collections.nCopies(SUPERVISORS, supervisor),
-        servers,
-        downAfterMillis,
-        FAILOVER_TIMEOUT_MILLIS,
-        moreLines,
-        secrets);
+  public static GroupBuilder group(int downAfterMillis) {
+    return new GroupBuilder(downAfterMillis);
   }
 }

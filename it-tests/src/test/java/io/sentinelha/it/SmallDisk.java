@@ -2,11 +2,9 @@ package io.sentinelha.it;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A tiny tmpfs that a test can fill completely, to simulate a full disk. */
 public final class SmallDisk {
@@ -38,10 +36,18 @@ public final class SmallDisk {
    *
    * @throws AssertionError if the test lacks the right to mount
    */
-  public void mount() throws IOException, InterruptedException {
+  public void mount() throws IOException {
     Files.createDirectories(directory);
     try {
-      run("mount", "-t", "tmpfs", "-o", "size=" + pages * PAGE, "tmpfs", directory.toString());
+      CheckedCommand.run(
+          directory,
+          "mount",
+          "-t",
+          "tmpfs",
+          "-o",
+          "size=" + pages * PAGE,
+          "tmpfs",
+          directory.toString());
       isMounted = true;
     } catch (IOException e) {
       throw new AssertionError(NEEDS + ": " + e.getMessage(), e);
@@ -80,17 +86,9 @@ public final class SmallDisk {
   }
 
   /** Call after every process that uses the file system has exited. */
-  public void unmount() throws IOException, InterruptedException {
+  public void unmount() throws IOException {
     if (isMounted) {
-      run("umount", directory.toString());
-    }
-  }
-
-  private static void run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", List.of(command)) + ": " + output.strip());
+      CheckedCommand.run(CheckedCommand.ROOT, "umount", directory.toString());
     }
   }
 }

@@ -54,18 +54,17 @@ public final class TestAuthority {
   }
 
   /** Creates a self-signed certificate. The name is its CN and the base name of its files. */
-  public static TestAuthority root(Path directory, String name)
+  public static TestAuthority root(Path directory, String name, String... alternativeNames)
       throws IOException, GeneralSecurityException {
     KeyPair keys = newKeys();
-    return new TestAuthority(directory, name, keys, sign(name, keys, name, keys, BEGIN, END));
+    return new TestAuthority(
+        directory, name, keys, sign(name, keys, name, keys, BEGIN, END, alternativeNames));
   }
 
   /** Creates a self-signed certificate for 127.0.0.1. */
   public static TestAuthority loopback(Path directory, String name)
       throws IOException, GeneralSecurityException {
-    KeyPair keys = newKeys();
-    return new TestAuthority(
-        directory, name, keys, sign(name, keys, name, keys, BEGIN, END, "IP:127.0.0.1"));
+    return root(directory, name, "IP:127.0.0.1");
   }
 
   /**

@@ -1,13 +1,14 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,69 +27,54 @@ final class AllDownTest {
     List<List<String>> servers =
         kind.commands(
             "--appendonly", "yes", "--appendfsync", "always", "--enable-debug-command", "yes");
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000, servers), directory)) {
+    try (ProcessGroup group = Product.group(2_000).servers(servers).start(directory)) {
       ServerProcess oldest = group.primary();
       write(group, "first");
       GroupWorkload.awaitSameData(group); // Replication is asynchronous.
       oldest.kill();
-      ServerProcess newest = group.server(group.awaitSwitch(GroupWorkload.WAIT_MILLIS));
+      ServerProcess newest = group.server(group.awaitSwitch(WAIT_MILLIS));
       ServerProcess other =
           group.servers().stream()
               .filter(s -> s != oldest && s != newest)
               .findFirst()
               .orElseThrow();
-      Await.until(
-          "the other replica follows",
-          GroupWorkload.WAIT_MILLIS,
-          () -> group.follows(other.port, newest.port));
+      until("the other replica follows", () -> group.follows(other.port, newest.port));
       write(group, "second");
       other.kill();
       write(group, "last");
-      Await.until(
-          "the AOF rewrite has finished", GroupWorkload.WAIT_MILLIS, () -> isWritten(group));
+      until("the AOF rewrite has finished", () -> isWritten(group));
       // The wait for the master ends at failover-timeout, and must outlast three JVM starts.
       GroupWorkload.setOnAll(group, "failover-timeout", "60000");
       newest.kill();
 
       oldest.restart();
       other.restart();
-      Await.until(
-          "a supervisor waits for the server with the newest data",
-          GroupWorkload.WAIT_MILLIS,
-          () -> isMasterAwaited(group));
+      until("a supervisor waits for the server with the newest data", () -> isMasterAwaited(group));
       newest.restart();
 
-      group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+      group.awaitHealthy(WAIT_MILLIS);
       assertThat(group.primary()).isSameAs(newest);
       GroupWorkload.awaitSameData(group);
-      assertThat(GroupWorkload.keys(group, newest.port)).isEqualTo(3);
+      assertThat(GroupWorkload.keys(newest.port)).isEqualTo(3);
     }
   }
 
   private static void write(ProcessGroup group, String key) throws IOException {
-    try (RespClient client = group.serverAt(group.primary().port)) {
-      client.call("SET", key, "written");
-    }
+    Query.ok(group.primary().port, "SET", key, "written");
   }
 
   /** Whether the AOF rewrite that follows a full sync has finished. */
   private static boolean isWritten(ProcessGroup group) throws IOException {
-    try (RespClient client = group.connect(group.primary())) {
-      String info = RespClient.text(client.call("INFO", "persistence"));
-      return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
-    }
+    String info = Query.text(group.primary().port, "INFO", "persistence");
+    return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
   }
 
   /** Asks all supervisors, because some may still be busy with the previous failover. */
   private static boolean isMasterAwaited(ProcessGroup group) throws IOException {
     for (var supervisor : group.supervisors()) {
-      try (RespClient client = group.supervisorAt(supervisor.port)) {
-        String reason =
-            RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
-                .getOrDefault("failover-paused-reason", "");
-        if (reason.startsWith("the master may return with data that no replica has")) {
-          return true;
-        }
+      String reason = Query.master(supervisor.port).getOrDefault("failover-paused-reason", "");
+      if (reason.startsWith("the master may return with data that no replica has")) {
+        return true;
       }
     }
     return false;

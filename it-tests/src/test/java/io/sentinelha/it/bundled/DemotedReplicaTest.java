@@ -20,12 +20,10 @@ final class DemotedReplicaTest {
 
   @Test
   void bothKindsOfServerForgetTheirLinkWhenPromoted(@TempDir Path directory) throws Exception {
-    List<String> redis = ProcessGroup.REDIS_SERVERS.get(0);
     List<List<String>> servers =
-        List.of(redis, redis, List.of(Product.launcher(), "server", "{conf}"));
+        List.of(Product.REDIS_SERVER, Product.REDIS_SERVER, Product.SERVER);
     try (ProcessGroup group =
-        ProcessGroup.start(
-            new ProcessGroup.Setup(List.of(), servers, 1, 1, List.of()), directory)) {
+        Product.group(1).supervisors(List.of()).servers(servers).start(directory)) {
       group.primary().kill();
       for (ServerProcess replica : group.servers().subList(1, 3)) {
         try (RespClient client = group.connect(replica)) {

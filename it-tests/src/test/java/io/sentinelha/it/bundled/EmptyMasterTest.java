@@ -1,12 +1,14 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,9 +44,9 @@ final class EmptyMasterTest {
         DataServers.BUNDLED.commands(
             "--enable-debug-command", "yes", "--rdb-del-sync-files", "yes");
     try (ProcessGroup group =
-        ProcessGroup.start(Product.group(when.downAfterMillis, servers), directory)) {
+        Product.group(when.downAfterMillis).servers(servers).start(directory)) {
       fill(group);
-      for (int round = 1; round <= GroupWorkload.rounds(ROUNDS, 1); round++) {
+      for (int round = 1; round <= Integer.getInteger(ROUNDS, 1); round++) {
         restartEmpty(group, when);
       }
     }
@@ -71,25 +73,19 @@ final class EmptyMasterTest {
 
     int master = awaitSwitchWithoutLoss(group);
 
-    assertThat(GroupWorkload.keys(group, master)).isEqualTo(KEYS);
-    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+    assertThat(GroupWorkload.keys(master)).isEqualTo(KEYS);
+    group.awaitHealthy(WAIT_MILLIS);
     GroupWorkload.awaitSameData(group);
   }
 
   private static void awaitDown(ProcessGroup group, int failing) {
     ServerProcess supervisor = group.supervisors().get(0);
-    Await.until(
+    until(
         "the master is marked as down",
-        GroupWorkload.WAIT_MILLIS,
-        () -> {
-          try (RespClient client = group.supervisorAt(supervisor.port)) {
-            // The failover may finish between two polls, so a new master also counts.
-            return RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
-                    .getOrDefault("flags", "")
-                    .contains("s_down")
-                || ProcessGroup.primaryAt(client).filter(port -> port != failing).isPresent();
-          }
-        });
+        // The failover may finish between two polls, so a new master also counts.
+        () ->
+            Query.master(supervisor.port).getOrDefault("flags", "").contains("s_down")
+                || Query.masterPort(supervisor.port).orElse(failing) != failing);
   }
 
   /** While waiting, checks that no replica loses a key. */
@@ -98,19 +94,14 @@ final class EmptyMasterTest {
     List<Integer> replicas =
         group.servers().stream().map(s -> s.port).filter(port -> port != former).toList();
     ServerProcess supervisor = group.supervisors().get(0);
-    Await.until(
+    until(
         "the supervisor reports a master other than " + former,
-        GroupWorkload.WAIT_MILLIS,
         () -> {
           for (int replica : replicas) {
-            assertThat(GroupWorkload.keys(group, replica))
-                .as("keys of %s", replica)
-                .isEqualTo(KEYS);
+            assertThat(GroupWorkload.keys(replica)).as("keys of %s", replica).isEqualTo(KEYS);
           }
-          try (RespClient client = group.supervisorAt(supervisor.port)) {
-            return ProcessGroup.primaryAt(client).filter(port -> port != former).isPresent();
-          }
+          return Query.masterPort(supervisor.port).orElse(former) != former;
         });
-    return group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+    return group.awaitSwitch(WAIT_MILLIS);
   }
 }

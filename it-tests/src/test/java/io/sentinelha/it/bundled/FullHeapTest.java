@@ -1,12 +1,13 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.group.Await;
-import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,15 +98,13 @@ final class FullHeapTest {
     }
     ask("RPUSH", "list", "bits");
     assertThat(ask(("SORT list BY nosort" + " GET *".repeat(300)).split(" "))).startsWith("OOM");
-    try (ServerProcess other = otherServer()) {
+    try (ServerProcess other = Standalone.redis(directory.resolve("other"))) {
       String migrate = "MIGRATE 127.0.0.1 " + other.port + "  0 30000 KEYS bits set";
       assertThat(ask(migrate.split(" "))).startsWith("OOM");
       assertThat(ask("EXISTS", "bits"))
           .as("the key that was migrated before the error")
           .isEqualTo("0");
-      try (RespClient there = new RespClient(other.port, GroupWorkload.WAIT_MILLIS)) {
-        assertThat(RespClient.text(there.call("GETBIT", "bits", "10000000"))).isEqualTo("1");
-      }
+      assertThat(Query.text(other.port, "GETBIT", "bits", "10000000")).isEqualTo("1");
     }
     assertThat(ask("EXISTS", "result")).isEqualTo("0");
     assertThat(ask("ZRANGESTORE", "result", "places", "0", "9")).isEqualTo("10");
@@ -239,38 +238,19 @@ final class FullHeapTest {
     assertThat(ask("EXEC")).startsWith("EXECABORT");
     assertThatThrownBy(() -> client.send("SET", "k", value.repeat(600)))
         .isInstanceOf(IOException.class);
-    try (RespClient next = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
-      assertThat(RespClient.text(next.call("GET", "k"))).isEqualTo(value);
-    }
+    assertThat(Query.text(server.port, "GET", "k")).isEqualTo(value);
   }
 
   private void start(String appends) throws IOException {
-    int port = Ports.free(1).get(0);
-    List<String> command =
-        List.of(
-            "env",
-            "SENTINEL_JAVA_OPTS=-Xmx256m",
-            Product.launcher(),
-            "server",
-            "--port",
-            "" + port,
+    server =
+        Standalone.server(
+            directory,
+            Product.withJavaOptions("-Xmx256m", "server"),
             "--save",
             "",
-            "--dir",
-            directory.toString(),
             "--appendonly",
             appends);
-    server = ServerProcess.start(command, directory, "server", port);
-    Await.ready(port);
-    client = new RespClient(port, GroupWorkload.WAIT_MILLIS);
-  }
-
-  private ServerProcess otherServer() throws IOException {
-    int port = Ports.free(1).get(0);
-    List<String> command = List.of("redis-server", "--port", "" + port, "--save", "");
-    ServerProcess other = ServerProcess.start(command, directory, "other", port);
-    Await.ready(port);
-    return other;
+    client = new RespClient(server.port, WAIT_MILLIS);
   }
 
   private String ask(String... words) throws IOException {

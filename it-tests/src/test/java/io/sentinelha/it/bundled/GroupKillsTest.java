@@ -1,8 +1,9 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
@@ -15,13 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Kills the master repeatedly, with bundled and mixed data servers. A group of redis-server nodes
- * alone is covered by other tests, and runs here only if {@code -Dfailovers=n} sets the number of
- * rounds.
- */
+/** A group goes through several failovers in a row. {@code -Dfailovers=n} sets their number. */
 final class GroupKillsTest {
 
   private static final String ROUNDS = "failovers";
@@ -33,38 +30,28 @@ final class GroupKillsTest {
   @Test
   @FirstTier
   void killedBundledMasterIsReplacedAndRejoinsAsReplica() throws IOException, InterruptedException {
-    failOver(DataServers.BUNDLED);
+    failOver(DataServers.BUNDLED, 2, 0);
   }
 
   @ParameterizedTest
-  @MethodSource("kindsWithRedis")
-  void killedMasterInGroupWithRedisIsReplacedAndRejoinsAsReplica(DataServers kind)
-      throws IOException, InterruptedException {
-    failOver(kind);
+  @CsvSource({"MIXED, 1, 0", "REDIS, 3, 1"})
+  void failedMasterInGroupWithRedisIsReplacedAndRejoinsAsReplica(
+      DataServers kind, int kills, int pauses) throws IOException, InterruptedException {
+    failOver(kind, kills, pauses);
   }
 
-  private void failOver(DataServers kind) throws IOException, InterruptedException {
-    int rounds = GroupWorkload.rounds(ROUNDS, usualRounds(kind));
+  private void failOver(DataServers kind, int usualKills, int pauses)
+      throws IOException, InterruptedException {
+    int kills = Integer.getInteger(ROUNDS, usualKills);
     List<List<String>> servers = kind.commands("--enable-debug-command", "yes");
-    try (ProcessGroup group =
-        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), directory)) {
-      for (int round = 1; round <= rounds; round++) {
-        killMaster(group, "round" + round);
+    try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).servers(servers).start(directory)) {
+      for (int round = 1; round <= kills + pauses; round++) {
+        failMaster(group, "round" + round, round > kills);
       }
     }
   }
 
-  private static List<DataServers> kindsWithRedis() {
-    return System.getProperty(ROUNDS) == null
-        ? List.of(DataServers.MIXED)
-        : List.of(DataServers.MIXED, DataServers.REDIS);
-  }
-
-  private static int usualRounds(DataServers kind) {
-    return kind == DataServers.BUNDLED ? 2 : 1;
-  }
-
-  private static void killMaster(ProcessGroup group, String round)
+  private static void failMaster(ProcessGroup group, String round, boolean pauses)
       throws IOException, InterruptedException {
     ServerProcess failing = group.primary();
     int master;
@@ -72,18 +59,26 @@ final class GroupKillsTest {
       GroupWorkload.awaitWrites(List.of(writer), STEADY_WRITES);
 
       long struck = System.nanoTime();
-      failing.kill();
+      if (pauses) {
+        failing.pause();
+      } else {
+        failing.kill();
+      }
 
-      master = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      master = group.awaitSwitch(WAIT_MILLIS);
       GroupWorkload.awaitWritesElsewhere(List.of(writer), failing.port, struck);
-      failing.restart();
-      Await.until(
+      if (pauses) {
+        failing.resume();
+      } else {
+        failing.restart();
+      }
+      until(
           round + ": the former master follows the new one",
-          GroupWorkload.WAIT_MILLIS,
           () -> group.follows(failing.port, master));
+      group.awaitHealthy(WAIT_MILLIS);
+      assertThat(writer.latest().orElseThrow().port()).as(round).isEqualTo(master);
     }
-    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
     GroupWorkload.awaitSameData(group);
-    assertThat(GroupWorkload.keys(group, master)).as(round).isGreaterThan(STEADY_WRITES / 2);
+    assertThat(GroupWorkload.keys(master)).as(round).isGreaterThan(STEADY_WRITES / 2);
   }
 }

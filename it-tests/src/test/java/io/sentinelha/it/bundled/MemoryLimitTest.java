@@ -1,13 +1,17 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
+import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
-import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +37,7 @@ final class MemoryLimitTest {
   void smallValuesTakeThePlaceOfLargeOnesWithinOneLimit() throws IOException {
     try (ServerProcess server =
         startIn256Megabytes("--maxmemory", "80mb", "--maxmemory-policy", "allkeys-lru")) {
-      try (RespClient client = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
+      try (RespClient client = new RespClient(server.port, WAIT_MILLIS)) {
         for (int size : new int[] {50_000, 4_000}) {
           String value = "x".repeat(size);
           for (int i = 0; i < 100_000_000 / size; i++) {
@@ -56,14 +60,14 @@ final class MemoryLimitTest {
   void pipelinesWaitInTheirSocketsDuringAWritePause() throws Exception {
     String value = "x".repeat(10_000);
     try (ServerProcess server = startIn256Megabytes();
-        RespClient admin = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
+        RespClient admin = new RespClient(server.port, WAIT_MILLIS)) {
       fill(admin, 66);
       admin.call("CLIENT", "PAUSE", "3000", "WRITE");
 
       runAtOnce(
           300,
           () -> {
-            try (RespClient writer = new RespClient(server.port, GroupWorkload.WAIT_MILLIS)) {
+            try (RespClient writer = new RespClient(server.port, WAIT_MILLIS)) {
               pipeline(writer, 20, "OK", "SET", "key", value);
             }
             return null;
@@ -75,17 +79,14 @@ final class MemoryLimitTest {
   void aReplicaKeepsItsDataIfAFullSyncOfSmallValuesDoesNotFitBesideIt() throws IOException {
     try (ServerProcess master = startIn256Megabytes("--repl-diskless-sync-delay", "0");
         ServerProcess replica = startIn256Megabytes();
-        RespClient toMaster = new RespClient(master.port, GroupWorkload.WAIT_MILLIS);
-        RespClient toReplica = new RespClient(replica.port, GroupWorkload.WAIT_MILLIS)) {
+        RespClient toMaster = new RespClient(master.port, WAIT_MILLIS);
+        RespClient toReplica = new RespClient(replica.port, WAIT_MILLIS)) {
       fill(toMaster, 64);
       fill(toReplica, 65);
 
       toReplica.call("REPLICAOF", "127.0.0.1", "" + master.port);
 
-      Await.until(
-          "the sync has failed",
-          GroupWorkload.WAIT_MILLIS,
-          () -> replica.output().contains("does not fit in memory beside the current data"));
+      untilLogged(replica, "does not fit in memory beside the current data");
       assertThat(RespClient.text(toReplica.call("DBSIZE"))).isEqualTo("65000");
     }
   }
@@ -96,7 +97,7 @@ final class MemoryLimitTest {
     List<RespClient> readers = new ArrayList<>();
     try (ServerProcess server = startIn256Megabytes()) {
       for (int i = 0; i < 20; i++) {
-        RespClient reader = new RespClient(server.port, GroupWorkload.WAIT_MILLIS);
+        RespClient reader = new RespClient(server.port, WAIT_MILLIS);
         readers.add(reader);
         reader.call("SET", "key", value);
         for (int n = 0; n < 500; n++) {
@@ -106,7 +107,7 @@ final class MemoryLimitTest {
 
       for (RespClient reader : readers) {
         for (int n = 0; n < 500; n++) {
-          assertThat(RespClient.text(reader.receive(GroupWorkload.WAIT_MILLIS))).isEqualTo(value);
+          assertThat(RespClient.text(reader.receive(WAIT_MILLIS))).isEqualTo(value);
         }
       }
     } finally {
@@ -121,7 +122,7 @@ final class MemoryLimitTest {
       client.send(request);
     }
     for (int i = 0; i < times; i++) {
-      assertThat(RespClient.text(client.receive(GroupWorkload.WAIT_MILLIS))).isEqualTo(expected);
+      assertThat(RespClient.text(client.receive(WAIT_MILLIS))).isEqualTo(expected);
     }
   }
 
@@ -145,28 +146,20 @@ final class MemoryLimitTest {
   }
 
   private ServerProcess startIn256Megabytes(String... options) throws IOException {
-    int port = Ports.free(1).get(0);
-    List<String> command = new ArrayList<>(List.of("env", "SENTINEL_JAVA_OPTS=-XX:MaxRAM=256m"));
-    command.addAll(List.of(Product.launcher(), "server", "--port", "" + port, "--save", ""));
-    command.addAll(List.of(options));
-    ServerProcess server = ServerProcess.start(command, directory, "server-" + port, port);
-    Await.ready(port);
-    return server;
+    List<String> program = new ArrayList<>(Product.withJavaOptions("-XX:MaxRAM=256m", "server"));
+    program.addAll(List.of("--save", ""));
+    return Standalone.server(Files.createTempDirectory(directory, "server"), program, options);
   }
 
   @Test
   void theDirectiveLowersTheShares() throws IOException {
-    int port = Ports.free(1).get(0);
-    List<String> command =
-        List.of(Product.launcher(), "server", "--port", "" + port, "--memory-limit", "344mb");
-    try (ServerProcess server = ServerProcess.start(command, directory, "server", port)) {
-      Await.until("the shares are logged", 60_000, () -> SHARES.matcher(server.output()).find());
+    List<String> program = List.of(Product.launcher(), "server");
+    try (ServerProcess server = Standalone.server(directory, program, "--memory-limit", "344mb")) {
+      until("the shares are logged", () -> SHARES.matcher(server.output()).find());
 
       assertThat(server.output()).contains("144 MB of data, in a heap of 192 MB and 40 MB");
-      try (RespClient client = new RespClient(port, GroupWorkload.WAIT_MILLIS)) {
-        assertThat(RespClient.info(client.call("INFO", "memory")))
-            .containsEntry("java_dataset_max", Long.toString(144 << 20));
-      }
+      assertThat(Query.info(server.port))
+          .containsEntry("java_dataset_max", Long.toString(144 << 20));
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
@@ -19,7 +19,6 @@ final class MigrationWorkload implements AutoCloseable {
 
   private static final long FAR_FUTURE = 9_000_000_000_000L;
   private static final long PAUSE_NANOS = 20_000_000;
-  private static final int WAIT_MILLIS = 60_000;
   private static final String LIBRARY =
       """
       #!lua name=migration
@@ -82,7 +81,7 @@ final class MigrationWorkload implements AutoCloseable {
 
   void awaitMoreWrites() {
     int wanted = acknowledged.size() + 5;
-    Await.until("more writes are acknowledged", WAIT_MILLIS, () -> acknowledged.size() >= wanted);
+    until("more writes are acknowledged", () -> acknowledged.size() >= wanted);
   }
 
   /** Waits until every node has every write that was acknowledged so far. */
@@ -102,9 +101,8 @@ final class MigrationWorkload implements AutoCloseable {
 
   private void awaitOnAllNodes(RespValue expected, String... command) {
     for (ServerProcess node : group.servers()) {
-      Await.until(
+      until(
           node.name() + " replies " + expected + " to " + command[0],
-          WAIT_MILLIS,
           () -> {
             try (RespClient client = group.connect(node)) {
               RespValue reply = client.call(command);

@@ -1,5 +1,6 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.ProcessGroup;
@@ -26,8 +27,8 @@ final class RollingRestartTest {
 
   @Test
   void masterHandsOverBeforeItShutsDown() throws IOException, InterruptedException {
-    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, DataServers.BUNDLED.commands());
-    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
+    try (ProcessGroup group =
+        Product.group(DOWN_AFTER_MILLIS).servers(DataServers.BUNDLED.commands()).start(directory)) {
       SentinelWriter all = GroupWorkload.rateLimitedWriter(group, "all");
       try (SentinelWriter writer = all) {
         for (ServerProcess server : group.servers()) {
@@ -45,10 +46,10 @@ final class RollingRestartTest {
     long told = System.nanoTime();
     assertThat(server.terminate(END_SECONDS)).as(server.output()).isZero();
     if (leads) {
-      group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      group.awaitSwitch(WAIT_MILLIS);
       GroupWorkload.awaitWritesElsewhere(List.of(writer), server.port, told);
     }
     server.restart();
-    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
   }
 }

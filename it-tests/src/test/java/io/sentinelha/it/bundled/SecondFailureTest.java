@@ -1,19 +1,18 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,21 +30,20 @@ final class SecondFailureTest {
       ServerProcess first = group.primary();
       write(group, "first");
       first.kill();
-      ServerProcess second = group.server(group.awaitSwitch(GroupWorkload.WAIT_MILLIS));
+      ServerProcess second = group.server(group.awaitSwitch(WAIT_MILLIS));
       write(group, "second");
       second.pause();
-      Await.until(
+      until(
           "the failover is aborted because the first master may have the latest writes",
-          GroupWorkload.WAIT_MILLIS,
           () -> hasLogged(group, "-failover-abort-unsafe"));
 
       first.restart();
 
-      int third = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      int third = group.awaitSwitch(WAIT_MILLIS);
       assertThat(third).isNotIn(first.port, second.port);
 
       write(group, "third");
-      assertThat(GroupWorkload.keys(group, third)).isEqualTo(3);
+      assertThat(GroupWorkload.keys(third)).isEqualTo(3);
       second.resume();
       GroupWorkload.awaitSameData(group);
     }
@@ -57,7 +55,7 @@ final class SecondFailureTest {
       GroupWorkload.makeLossless(group);
       write(group, "first");
       ServerProcess first = group.primary();
-      Path files = folderOf(group, first).resolve("appendonlydir");
+      Path files = directory.resolve(first.name()).resolve("appendonlydir");
       List<ServerProcess> replicas = group.servers().stream().filter(s -> s != first).toList();
       GroupWorkload.awaitSameData(group);
       for (ServerProcess supervisor : group.supervisors()) {
@@ -73,20 +71,17 @@ final class SecondFailureTest {
         supervisor.restart();
       }
 
-      String port = Integer.toString(group.supervisors().get(0).port);
-      await()
-          .atMost(Duration.ofMillis(GroupWorkload.WAIT_MILLIS))
-          .untilAsserted(
-              () ->
-                  assertThat(Cli.run(directory, "status", "-p", port).toString())
-                      .contains("confirms no write"));
+      int port = group.supervisors().get(0).port;
+      until(
+          "status reports that the master confirms no write",
+          () -> Cli.at(port, "status").toString().contains("confirms no write"));
 
       for (ServerProcess replica : replicas) {
         replica.restart();
       }
-      int promoted = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      int promoted = group.awaitSwitch(WAIT_MILLIS);
       write(group, "second");
-      assertThat(GroupWorkload.keys(group, promoted)).isEqualTo(2);
+      assertThat(GroupWorkload.keys(promoted)).isEqualTo(2);
     }
   }
 
@@ -94,13 +89,7 @@ final class SecondFailureTest {
     List<List<String>> servers =
         DataServers.BUNDLED.commands(
             "--appendonly", "yes", "--sync-replicas", "1", "--enable-debug-command", "yes");
-    return ProcessGroup.start(Product.group(2_000, servers), directory);
-  }
-
-  private static Path folderOf(ProcessGroup group, ServerProcess server) throws IOException {
-    try (RespClient client = group.serverAt(server.port)) {
-      return Path.of(RespClient.toMap(client.call("CONFIG", "GET", "dir")).get("dir"));
-    }
+    return Product.group(2_000).servers(servers).start(directory);
   }
 
   private static boolean hasLogged(ProcessGroup group, String event) throws IOException {
@@ -113,13 +102,8 @@ final class SecondFailureTest {
   }
 
   private static void write(ProcessGroup group, String key) {
-    Await.until(
+    until(
         key + " is acknowledged",
-        GroupWorkload.WAIT_MILLIS,
-        () -> {
-          try (RespClient client = group.serverAt(group.primary().port)) {
-            return RespClient.text(client.call("SET", key, "written")).equals("OK");
-          }
-        });
+        () -> Query.text(group.primary().port, "SET", key, "written").equals("OK"));
   }
 }

@@ -1,13 +1,14 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The manual's steps for moving a group to bundled servers and back, under writes. */
 final class ServerMigrationTest {
-
-  private static final int WAIT_MILLIS = 60_000;
 
   @TempDir private Path directory;
 
@@ -39,7 +38,7 @@ final class ServerMigrationTest {
             "--repl-diskless-sync-delay",
             "0");
     try (ProcessGroup group =
-            ProcessGroup.start(Product.group(20_000, ProcessGroup.alike(command)), directory);
+            Product.group(20_000).servers(ProcessGroup.alike(command)).start(directory);
         MigrationWorkload workload = new MigrationWorkload(group)) {
       workload.awaitMoreWrites();
       install("'" + Product.launcher() + "' server");
@@ -64,30 +63,26 @@ final class ServerMigrationTest {
     ServerProcess master = group.master();
     for (ServerProcess node : group.servers()) {
       if (!node.equals(master)) {
-        replace(group, node, toBundled);
+        replace(node, toBundled);
       }
     }
     group.awaitHealthy(master);
     workload.awaitMoreWrites();
     switchOver(group, master);
-    replace(group, master, toBundled);
+    replace(master, toBundled);
     workload.awaitMoreWrites();
     workload.assertNothingIsLost();
   }
 
   private void switchOver(ProcessGroup group, ServerProcess master) throws Exception {
-    String port = Integer.toString(group.supervisors().get(0).port);
-    Cli.Outcome outcome =
-        Cli.run(
-            directory, "switchover", ProcessGroup.NAME, "--yes", "--timeout", "25s", "-p", port);
+    int port = group.supervisors().get(0).port;
+    Cli.Outcome outcome = Cli.at(port, "switchover mymaster --yes --timeout 25s");
     assertThat(outcome.status()).as(outcome.toString()).isZero();
     group.awaitFailover(master);
   }
 
-  private void replace(ProcessGroup group, ServerProcess replica, boolean toBundled)
-      throws Exception {
+  private void replace(ServerProcess replica, boolean toBundled) throws Exception {
     awaitInfo(
-        group,
         replica,
         Map.of(
             "master_link_status",
@@ -103,26 +98,16 @@ final class ServerMigrationTest {
       Files.deleteIfExists(home.resolve("dump.rdb"));
     }
     replica.restart();
-    awaitInfo(group, replica, Map.of("master_link_status", "up"));
-    assertThat("java".equals(info(group, replica).get("atomicvar_api"))).isEqualTo(toBundled);
+    awaitInfo(replica, Map.of("master_link_status", "up"));
+    assertThat("java".equals(Query.info(replica.port).get("atomicvar_api"))).isEqualTo(toBundled);
   }
 
-  private static void awaitInfo(
-      ProcessGroup group, ServerProcess node, Map<String, String> fields) {
-    Await.until(
+  private static void awaitInfo(ServerProcess node, Map<String, String> fields) {
+    until(
         node.name() + " reports " + fields,
-        WAIT_MILLIS,
         () -> {
           assertThat(node.isAlive()).as(node.output()).isTrue();
-          return info(group, node).entrySet().containsAll(fields.entrySet());
+          return Query.info(node.port).entrySet().containsAll(fields.entrySet());
         });
-  }
-
-  private static Map<String, String> info(ProcessGroup group, ServerProcess node)
-      throws IOException {
-    try (RespClient client = group.connect(node)) {
-      client.send("INFO"); // A JVM that has just started can need seconds on a busy machine.
-      return RespClient.info(client.receive(WAIT_MILLIS));
-    }
   }
 }

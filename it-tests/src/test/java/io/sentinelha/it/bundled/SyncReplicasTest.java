@@ -1,18 +1,19 @@
 package io.sentinelha.it.bundled;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +32,7 @@ final class SyncReplicasTest {
   void theReplicaWithTheHighestOffsetHasEveryAcknowledgedWrite()
       throws IOException, InterruptedException {
     try (ProcessGroup group = start()) {
-      for (int round = 1; round <= GroupWorkload.rounds(ROUNDS, 1); round++) {
+      for (int round = 1; round <= Integer.getInteger(ROUNDS, 1); round++) {
         killUnderWriters(group, "round" + round);
       }
     }
@@ -52,10 +53,10 @@ final class SyncReplicasTest {
         try {
           GroupWorkload.awaitWrites(writers, STEADY_WRITES);
           failing.kill();
-          assertThat(GroupWorkload.keys(group, replicas.get(1).port)).isLessThan(STEADY_WRITES);
+          assertThat(GroupWorkload.keys(replicas.get(1).port)).isLessThan(STEADY_WRITES);
           candidate.call("CONFIG", "SET", "masteruser", "", "masterauth", "");
 
-          assertThat(group.awaitSwitch(GroupWorkload.WAIT_MILLIS)).isEqualTo(replicas.get(1).port);
+          assertThat(group.awaitSwitch(WAIT_MILLIS)).isEqualTo(replicas.get(1).port);
         } finally {
           writers.forEach(SentinelWriter::close);
         }
@@ -69,9 +70,8 @@ final class SyncReplicasTest {
   private ProcessGroup start() throws IOException {
     List<List<String>> servers = DataServers.BUNDLED.commands("--sync-replicas", "1");
     // Otherwise the leader waits only 100 ms for current offsets, and may select by stale ones.
-    List<String> lossless = List.of("sentinel write-safety " + ProcessGroup.NAME + " lossless");
-    return ProcessGroup.start(
-        Product.group(DOWN_AFTER_MILLIS, servers, lossless, Optional.empty()), directory);
+    String lossless = "sentinel write-safety " + ProcessGroup.NAME + " lossless";
+    return Product.group(DOWN_AFTER_MILLIS).servers(servers).lines(lossless).start(directory);
   }
 
   private static void killUnderWriters(ProcessGroup group, String round)
@@ -84,10 +84,10 @@ final class SyncReplicasTest {
       long struck = System.nanoTime();
       failing.kill();
 
-      int master = group.awaitSwitch(GroupWorkload.WAIT_MILLIS);
+      int master = group.awaitSwitch(WAIT_MILLIS);
       assertThat(offsetOfTheOther(group, failing.port, master))
           .as("%s: offset of the other replica, -1 after a full sync", round)
-          .isBetween(1L, lastOffset(group, master));
+          .isBetween(1L, lastOffset(master));
       GroupWorkload.awaitWritesElsewhere(writers, failing.port, struck);
       writers.forEach(SentinelWriter::close);
       for (SentinelWriter writer : writers) {
@@ -97,7 +97,7 @@ final class SyncReplicasTest {
       writers.forEach(SentinelWriter::close);
     }
     failing.restart();
-    group.awaitHealthy(GroupWorkload.WAIT_MILLIS);
+    group.awaitHealthy(WAIT_MILLIS);
   }
 
   private static long offsetOfTheOther(ProcessGroup group, int killed, int master)
@@ -108,19 +108,15 @@ final class SyncReplicasTest {
             .filter(port -> port != killed && port != master)
             .findFirst()
             .orElseThrow();
-    Await.until(
-        "replica " + other + " follows " + master,
-        GroupWorkload.WAIT_MILLIS,
-        () -> group.follows(other, master));
-    return lastOffset(group, other);
+    until("replica " + other + " follows " + master, () -> group.follows(other, master));
+    return lastOffset(other);
   }
 
   /**
    * The offset that a server reached under the killed master. The server keeps it as {@code
    * second_repl_offset}, so the test need not sample it during the failover.
    */
-  private static long lastOffset(ProcessGroup group, int port) throws IOException {
-    return Long.parseLong(
-        GroupWorkload.replication(group, port).getOrDefault("second_repl_offset", "-1"));
+  private static long lastOffset(int port) throws IOException {
+    return Long.parseLong(Query.info(port).getOrDefault("second_repl_offset", "-1"));
   }
 }

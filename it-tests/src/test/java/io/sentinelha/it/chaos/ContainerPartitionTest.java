@@ -8,6 +8,7 @@ import io.sentinelha.group.ContainerNode;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.PinnedWriter;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -93,14 +94,14 @@ final class ContainerPartitionTest {
         });
   }
 
-  private static boolean isGuarded(ContainerNode server) throws java.io.IOException {
+  private static boolean isGuarded(ContainerNode server) throws IOException {
     try (RespClient client = server.connect()) {
       RespValue reply = client.call("CONFIG", "GET", "min-replicas-to-write");
       return "1".equals(RespClient.toMap(reply).get("min-replicas-to-write"));
     }
   }
 
-  private static String checkQuorum(ContainerNode supervisor) throws java.io.IOException {
+  private static String checkQuorum(ContainerNode supervisor) throws IOException {
     try (RespClient client = supervisor.connect()) {
       return client.call("SENTINEL", "CKQUORUM", ContainerGroup.NAME).toString();
     }

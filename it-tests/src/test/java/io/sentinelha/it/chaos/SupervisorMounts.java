@@ -65,7 +65,7 @@ final class SupervisorMounts {
               "--record",
               "/machine/recording",
               "/data/sentinel.conf");
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException e) {
       throw new IllegalStateException(e);
     }
   }
@@ -85,7 +85,7 @@ final class SupervisorMounts {
         next, directory.resolve(supervisor.name).resolve("clock"), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  void unmount() throws IOException, InterruptedException {
+  void unmount() throws IOException {
     for (SmallDisk disk : disks.values()) {
       disk.unmount();
     }

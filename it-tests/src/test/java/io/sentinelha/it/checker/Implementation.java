@@ -3,19 +3,30 @@ package io.sentinelha.it.checker;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The programs under test: how to start and configure a data server and a supervisor. */
+/**
+ * The programs under test: how to start and configure a data server and a supervisor. The defaults
+ * are those of redis-server under supervisors of Sentinel HA.
+ */
 sealed interface Implementation {
 
-  List<String> serverCommand(Path conf);
+  default List<String> serverCommand(Path conf) {
+    return List.of("redis-server", conf.toString());
+  }
 
   List<String> supervisorCommand(Path conf);
 
-  List<String> serverDirectives(ConsistencyLevel level);
+  default List<String> serverDirectives(ConsistencyLevel level) {
+    return List.of();
+  }
 
-  List<String> supervisorDirectives(ConsistencyLevel level);
+  default List<String> supervisorDirectives(ConsistencyLevel level) {
+    return List.of("sentinel write-safety " + NamespaceGroup.NAME + " " + level.configValue());
+  }
 
   /** The SENTINEL subcommand for a planned switchover. */
-  String switchoverSubcommand();
+  default String switchoverSubcommand() {
+    return "SWITCHOVER"; // FAILOVER would give up the guarantee that is being checked.
+  }
 
   /** The command of a proxy; empty if the group has none. */
   default List<String> proxyCommand(Path conf) {
@@ -46,53 +57,23 @@ sealed interface Implementation {
           ? List.of("sync-replicas 1", "sync-reads yes")
           : List.of("sync-replicas 1");
     }
-
-    @Override
-    public List<String> supervisorDirectives(ConsistencyLevel level) {
-      return List.of("sentinel write-safety " + NamespaceGroup.NAME + " " + level.configValue());
-    }
-
-    @Override
-    public String switchoverSubcommand() {
-      return "SWITCHOVER"; // FAILOVER would give up the guarantee that is being checked.
-    }
   }
 
   /** Supervisors of Sentinel HA with redis-server, at this write-safety whatever the level. */
   record SupervisedRedis(Path launcher, String writeSafety) implements Implementation {
-    @Override
-    public List<String> serverCommand(Path conf) {
-      return new StockRedis().serverCommand(conf);
-    }
-
     @Override
     public List<String> supervisorCommand(Path conf) {
       return new SentinelHa(launcher).supervisorCommand(conf);
     }
 
     @Override
-    public List<String> serverDirectives(ConsistencyLevel level) {
-      return List.of();
-    }
-
-    @Override
     public List<String> supervisorDirectives(ConsistencyLevel level) {
       return List.of("sentinel write-safety " + NamespaceGroup.NAME + " " + writeSafety);
-    }
-
-    @Override
-    public String switchoverSubcommand() {
-      return "SWITCHOVER";
     }
   }
 
   /** redis-server behind proxies that wait for one replica, as the durability page sets it up. */
   record ProxiedRedis(Path launcher) implements Implementation {
-    @Override
-    public List<String> serverCommand(Path conf) {
-      return new StockRedis().serverCommand(conf);
-    }
-
     @Override
     public List<String> supervisorCommand(Path conf) {
       return new SentinelHa(launcher).supervisorCommand(conf);
@@ -112,16 +93,6 @@ sealed interface Implementation {
     @Override
     public List<String> serverDirectives(ConsistencyLevel level) {
       return List.of("appendfsync always");
-    }
-
-    @Override
-    public List<String> supervisorDirectives(ConsistencyLevel level) {
-      return new SentinelHa(launcher).supervisorDirectives(level);
-    }
-
-    @Override
-    public String switchoverSubcommand() {
-      return "SWITCHOVER";
     }
   }
 
@@ -169,18 +140,8 @@ sealed interface Implementation {
   record StockRedis() implements Implementation {
 
     @Override
-    public List<String> serverCommand(Path conf) {
-      return List.of("redis-server", conf.toString());
-    }
-
-    @Override
     public List<String> supervisorCommand(Path conf) {
       return List.of("redis-server", conf.toString(), "--sentinel");
-    }
-
-    @Override
-    public List<String> serverDirectives(ConsistencyLevel level) {
-      return List.of();
     }
 
     @Override

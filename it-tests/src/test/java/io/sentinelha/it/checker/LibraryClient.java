@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.it.checker.OperationHistory.Append;
 import io.sentinelha.it.checker.OperationHistory.AppendOutcome;
+import io.sentinelha.testkit.ChildProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -57,15 +58,9 @@ final class LibraryClient implements AutoCloseable {
 
   static LibraryClient lettuce(CheckerRun run, GroupProcess beside, Path authority)
       throws IOException {
-    List<String> program =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-cp",
-            System.getProperty("java.class.path"),
-            LettuceAppender.class.getName());
+    List<String> options =
+        List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+    List<String> program = ChildProcess.javaCommand(options, LettuceAppender.class);
     return new LibraryClient("Lettuce", program, run, beside, authority);
   }
 

@@ -267,8 +267,6 @@ final class NamespaceGroup implements AutoCloseable {
       network.remove();
     } catch (IOException e) {
       throw new IllegalStateException("cannot remove the network namespaces", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

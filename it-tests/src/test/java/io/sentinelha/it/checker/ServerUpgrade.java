@@ -1,13 +1,15 @@
 package io.sentinelha.it.checker;
 
 import static io.sentinelha.group.LocalGroup.NAME;
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.RespValue;
-import io.sentinelha.resp.client.RespClient;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +49,6 @@ final class ServerUpgrade implements AutoCloseable {
   private static final int KEYS_PER_STEP = 200;
   private static final int DOWN_AFTER_MILLIS = 1_000;
   private static final int FAILOVER_TIMEOUT_MILLIS = 5_000;
-  private static final int WAIT_MILLIS = 60_000;
 
   /** How long a crashed master stays down unless it is replaced; enough for several elections. */
   private static final long OUTAGE_NANOS = 5_000_000_000L;
@@ -139,11 +140,10 @@ final class ServerUpgrade implements AutoCloseable {
 
   private void upgrade(ServerProcess node) throws IOException, InterruptedException {
     // Redis refuses to shut down while it writes the append-only file that follows a full sync.
-    Await.until(
+    until(
         node.name() + " has written its append-only file",
-        WAIT_MILLIS,
         () -> {
-          Map<String, String> info = info(node);
+          Map<String, String> info = Query.info(node.port);
           return "0".equals(info.get("aof_rewrite_in_progress"))
               && "0".equals(info.get("aof_rewrite_scheduled"));
         });
@@ -169,11 +169,9 @@ final class ServerUpgrade implements AutoCloseable {
   }
 
   private void order(String command) throws IOException {
-    try (RespClient supervisor = group.connect(group.supervisors().get(0))) {
-      supervisor.send("SENTINEL", command, NAME);
-      if (supervisor.receive(WAIT_MILLIS) instanceof RespValue.ErrorReply error) {
-        throw new IllegalStateException("SENTINEL " + command + ": " + error.message());
-      }
+    if (Query.call(group.supervisors().get(0).port, "SENTINEL", command, NAME)
+        instanceof RespValue.ErrorReply error) {
+      throw new IllegalStateException("SENTINEL " + command + ": " + error.message());
     }
   }
 
@@ -185,9 +183,8 @@ final class ServerUpgrade implements AutoCloseable {
       survivors.add(keys(replica));
     }
     long begin = System.nanoTime();
-    Await.until(
+    until(
         "the outage ends",
-        WAIT_MILLIS,
         () -> !group.master().equals(master) || System.nanoTime() - begin > OUTAGE_NANOS);
     ServerProcess successor = group.master();
     master.restart();
@@ -209,32 +206,24 @@ final class ServerUpgrade implements AutoCloseable {
             .boxed()
             .flatMap(i -> Stream.of("key" + i, "value" + i));
     String[] command = Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
-    Await.until(
-        "the master takes a write",
-        WAIT_MILLIS,
-        () -> {
-          try (RespClient master = group.connect(group.master())) {
-            return RespClient.text(master.call(command)).equals("OK");
-          }
-        });
+    until("the master takes a write", () -> Query.text(group.master().port, command).equals("OK"));
     written += KEYS_PER_STEP;
     awaitSync();
   }
 
   /** Waits until each replica has every key, or has lost its data to a dump that it cannot load. */
   private void awaitSync() {
-    Await.until(
+    until(
         "every replica is in sync or cannot sync",
-        WAIT_MILLIS,
         () -> {
           ServerProcess master = group.master();
           long keys = keys(master);
-          if (keys < written && "master".equals(info(master).get("role"))) {
+          if (keys < written && "master".equals(Query.info(master.port).get("role"))) {
             throw new IllegalStateException(
                 "the master " + master.name() + " has " + keys + " of " + written + " keys");
           }
           for (ServerProcess replica : replicas(master).toList()) {
-            Map<String, String> info = info(replica);
+            Map<String, String> info = Query.info(replica.port);
             boolean mayBeEmptied = upgraded.contains(master) && !upgraded.contains(replica);
             boolean isSettled =
                 "up".equals(info.get("master_link_status"))
@@ -252,18 +241,10 @@ final class ServerUpgrade implements AutoCloseable {
     return group.servers().stream().filter(node -> !node.equals(master));
   }
 
-  private Map<String, String> info(ServerProcess node) throws IOException {
-    try (RespClient client = group.connect(node)) {
-      return RespClient.info(client.call("INFO", "replication", "persistence"));
-    }
-  }
-
   /** From INFO, which a node also answers while it tries to load a dump. */
   private long keys(ServerProcess node) throws IOException {
-    try (RespClient client = group.connect(node)) {
-      String db = RespClient.info(client.call("INFO", "keyspace")).getOrDefault("db0", "keys=0");
-      return Long.parseLong(db.replaceFirst("keys=(\\d+).*", "$1"));
-    }
+    String db = Query.info(node.port).getOrDefault("db0", "keys=0");
+    return Long.parseLong(db.replaceFirst("keys=(\\d+).*", "$1"));
   }
 
   @Override

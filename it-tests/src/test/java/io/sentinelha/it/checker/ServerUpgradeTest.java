@@ -56,8 +56,7 @@ final class ServerUpgradeTest {
   }
 
   private Cli.Outcome run(ServerUpgrade upgrade, String... words) throws Exception {
-    String line = String.join(" ", words) + " -p " + upgrade.group.supervisors().get(0).port;
-    return Cli.run(directory, line.split(" "));
+    return Cli.at(upgrade.group.supervisors().get(0).port, String.join(" ", words));
   }
 
   /** NEWER_SERVER, or else a copy of redis-server that reports major version 9. */

@@ -134,8 +134,6 @@ final class ZonesTest {
   }
 
   private static String call(GroupProcess process, String... words) throws IOException {
-    try (RespClient client = process.connect()) {
-      return RespClient.text(client.call(words));
-    }
+    return RespClient.text(process.call(words));
   }
 }

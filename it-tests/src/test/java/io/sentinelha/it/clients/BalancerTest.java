@@ -8,6 +8,9 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Resources;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -16,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -82,16 +84,16 @@ final class BalancerTest {
         "bind 127.0.0.1 %s\nreplica-announce-ip %s\nsave \"\"\nrepl-diskless-sync-delay 0\n"
             .formatted(host, host);
     if (index == 0) {
-      start(List.of(Product.launcher(), "server"), serverPorts.get(0), lines);
+      start(Product.SERVER, serverPorts.get(0), lines);
     } else {
       lines += "replicaof 127.0.0.2 " + serverPorts.get(0);
-      start(List.of("redis-server"), serverPorts.get(index), lines);
+      start(Product.REDIS_SERVER, serverPorts.get(index), lines);
     }
   }
 
   private void startSupervisor(int index, String labelDirective) throws IOException {
     start(
-        List.of(Product.launcher()),
+        Product.SUPERVISOR,
         supervisorPorts.get(index),
         """
         bind 127.0.0.1
@@ -105,10 +107,9 @@ final class BalancerTest {
   }
 
   private void start(List<String> program, int port, String lines) throws IOException {
-    Path home = Files.createDirectory(directory.resolve("node" + port));
-    List<String> command = new ArrayList<>(program);
-    command.add("" + Files.writeString(home.resolve("conf"), "port " + port + "\n" + lines + "\n"));
-    resources.add(ServerProcess.start(command, home, "node", port));
+    resources.add(
+        Standalone.start(
+            directory.resolve("node" + port), program, port, List.of("port " + port), lines));
   }
 
   private int startHaproxy() throws IOException {
@@ -130,8 +131,7 @@ final class BalancerTest {
 
   private List<ContinuousWriter> writers(String balancer, int port)
       throws IOException, InterruptedException {
-    ClientSetup setup =
-        new ClientSetup("", List.of(port), ReadFrom.PRIMARY, Optional.empty(), Optional.empty());
+    ClientSetup setup = ClientSetup.of(port, ReadFrom.PRIMARY);
     return List.of(
         resources.add(
             new ContinuousWriter(
@@ -173,12 +173,9 @@ final class BalancerTest {
       Await.until(
           "supervisor " + port + " knows the whole group",
           WAIT_MILLIS,
-          () -> {
-            try (RespClient supervisor = new RespClient(port, WAIT_MILLIS)) {
-              return RespClient.text(supervisor.call("INFO", "sentinel"))
-                  .contains(":" + master + ",slaves=2,sentinels=3");
-            }
-          });
+          () ->
+              Query.text(port, "INFO", "sentinel")
+                  .contains(":" + master + ",slaves=2,sentinels=3"));
     }
   }
 }

@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Client libraries read from replicas that run the bundled server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -19,42 +20,14 @@ final class BundledGroupTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000, DataServers.BUNDLED.commands()), directory);
+    group = Product.group(1_000).servers(DataServers.BUNDLED.commands()).start(directory);
   }
 
-  @Test
-  void lettuceMasterReplicaReadsFromReplicasBeforeAndAfterAFailover()
-      throws IOException, InterruptedException {
-    try (SentinelClient client = new LettuceSentinel(setup())) {
-      readsComeFromReplicasBeforeAndAfterAFailover(client);
+  @ParameterizedTest
+  @EnumSource(names = {"LETTUCE", "REDIS_PY", "IOREDIS"})
+  void readsComeFromReplicasBeforeAndAfterAFailover(Library library) throws Exception {
+    try (ClientScenarios client = new ClientScenarios(group, library, ReadFrom.REPLICAS)) {
+      client.readsComeFromReplicasAcrossACrash();
     }
-  }
-
-  @Test
-  void redisPySlaveForReadsFromReplicasBeforeAndAfterAFailover()
-      throws IOException, InterruptedException {
-    try (SentinelClient client = PythonProgram.start(setup())) {
-      readsComeFromReplicasBeforeAndAfterAFailover(client);
-    }
-  }
-
-  @Test
-  void ioredisRoleSlaveReadsFromReplicasBeforeAndAfterAFailover()
-      throws IOException, InterruptedException {
-    try (SentinelClient client = NodeProgram.start("ioredis.js", setup())) {
-      readsComeFromReplicasBeforeAndAfterAFailover(client);
-    }
-  }
-
-  private ClientSetup setup() {
-    return ClientSetup.of(group, ReadFrom.REPLICAS);
-  }
-
-  private void readsComeFromReplicasBeforeAndAfterAFailover(SentinelClient client)
-      throws IOException, InterruptedException {
-    ClientScenarios story = new ClientScenarios(group, client);
-    story.readsComeFromReplicas();
-    story.masterIsKilled();
-    story.readsComeFromReplicas();
   }
 }

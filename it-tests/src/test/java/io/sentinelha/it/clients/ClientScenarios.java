@@ -1,8 +1,9 @@
 package io.sentinelha.it.clients;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
@@ -15,18 +16,17 @@ import java.util.Optional;
  * Failover scenarios for one client library. They check on the servers where reads and writes
  * arrived, instead of trusting the library.
  */
-final class ClientScenarios {
+final class ClientScenarios implements AutoCloseable {
 
-  private static final int WAIT_MILLIS = 60_000;
   private static final int READS = 20;
 
   private final ProcessGroup group;
   private final SentinelClient client;
   private int keys;
 
-  ClientScenarios(ProcessGroup group, SentinelClient client) {
+  ClientScenarios(ProcessGroup group, Library library, ReadFrom readFrom) throws IOException {
     this.group = group;
-    this.client = client;
+    this.client = library.connect(ClientSetup.of(group, readFrom));
   }
 
   /** Kills the master. The client must find the new one, which must have the earlier write. */
@@ -56,19 +56,11 @@ final class ClientScenarios {
     group.awaitHealthy(WAIT_MILLIS);
   }
 
-  /** Checks a client's cached master address. */
-  @FunctionalInterface
-  interface CachedMasterCheck {
-    boolean isMaster(int port) throws IOException;
-  }
-
   /** Runs SENTINEL FAILOVER. An idle client must learn of it from the published event. */
-  void idleClientLearnsOfFailover(CachedMasterCheck belief) throws IOException {
+  void idleClientLearnsOfFailover() throws IOException {
     int master = requestFailover();
-    Await.until(
-        "the client learns that the master is now " + master,
-        WAIT_MILLIS,
-        () -> belief.isMaster(master));
+    until(
+        "the client learns that the master is now " + master, () -> client.hasCachedMaster(master));
     group.awaitHealthy(WAIT_MILLIS);
   }
 
@@ -82,12 +74,17 @@ final class ClientScenarios {
     return group.awaitSwitch(WAIT_MILLIS);
   }
 
+  void readsComeFromReplicasAcrossACrash() throws IOException, InterruptedException {
+    readsComeFromReplicas();
+    masterIsKilled();
+    readsComeFromReplicas();
+  }
+
   /** Waits until the replicas serve all reads; a library may take a while to discover them. */
   void readsComeFromReplicas() {
     String key = writeAndReadBack();
-    Await.until(
+    until(
         "only the replicas serve the reads",
-        WAIT_MILLIS,
         () -> {
           for (ServerProcess server : group.servers()) {
             call(server.port, "CONFIG", "RESETSTAT");
@@ -118,17 +115,13 @@ final class ClientScenarios {
   /** Writes a new key whose value is its name, reads it back, and returns it. */
   private String writeAndReadBack() {
     String key = nextKey();
-    Await.until(
+    until(
         "the client writes",
-        WAIT_MILLIS,
         () -> {
           client.write(key, key);
           return true;
         });
-    Await.until(
-        "the client reads what it wrote",
-        WAIT_MILLIS,
-        () -> client.read(key).equals(Optional.of(key)));
+    until("the client reads what it wrote", () -> client.read(key).equals(Optional.of(key)));
     return key;
   }
 
@@ -136,9 +129,8 @@ final class ClientScenarios {
   private String writeEverywhere() {
     String key = writeAndReadBack();
     for (ServerProcess server : group.servers()) {
-      Await.until(
+      until(
           "the write arrives at " + server.port,
-          WAIT_MILLIS,
           () -> valueAt(server.port, key).equals(Optional.of(key)));
     }
     return key;
@@ -159,5 +151,10 @@ final class ClientScenarios {
     try (RespClient server = group.serverAt(port)) {
       return server.call(words);
     }
+  }
+
+  @Override
+  public void close() throws IOException {
+    client.close();
   }
 }

@@ -79,6 +79,12 @@ record ClientSetup(
     return encryption.isPresent() ? "localhost" : "127.0.0.1";
   }
 
+  /** For one supervisor, proxy or balancer, without passwords. */
+  static ClientSetup of(int port, ReadFrom readFrom) {
+    return new ClientSetup(
+        ProcessGroup.NAME, List.of(port), readFrom, Optional.empty(), Optional.empty());
+  }
+
   static ClientSetup of(ProcessGroup group, ReadFrom readFrom) {
     List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
     return new ClientSetup(ProcessGroup.NAME, ports, readFrom, group.secrets(), Optional.empty());

@@ -1,17 +1,15 @@
 package io.sentinelha.it.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Standalone;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +18,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Common client libraries work with the bundled server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -30,23 +27,7 @@ final class DataServerTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    int port = Ports.free(1).get(0);
-    server =
-        ServerProcess.start(
-            List.of(Product.launcher(), "server", "--port", Integer.toString(port)),
-            directory,
-            "data",
-            port);
-    await()
-        .atMost(Duration.ofMinutes(5)) // The launcher may have to build first.
-        .until(
-            () -> {
-              try (Jedis client = new Jedis("127.0.0.1", port)) {
-                return client.ping().equals("PONG");
-              } catch (JedisConnectionException e) {
-                return false;
-              }
-            });
+    server = Standalone.server(directory, List.of(Product.launcher(), "server"));
   }
 
   @Test
@@ -83,13 +64,11 @@ final class DataServerTest {
 
   @Test
   void redisPyWorksWithTheServer() throws Exception {
-    assertThat(PythonProgram.run("data.py", Integer.toString(server.port)).output())
-        .isEqualTo("ok\n");
+    assertThat(PythonProgram.run("data.py", Integer.toString(server.port))).isEqualTo("ok\n");
   }
 
   @Test
   void ioredisWorksWithTheServer() throws Exception {
-    assertThat(NodeProgram.run("data.js", Integer.toString(server.port)).output())
-        .isEqualTo("ok\n");
+    assertThat(NodeProgram.run("data.js", Integer.toString(server.port))).isEqualTo("ok\n");
   }
 }

@@ -1,7 +1,6 @@
 package io.sentinelha.it.clients;
 
 import io.sentinelha.group.GroupSettings;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -9,18 +8,17 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.SslOptions;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Adapts the Jedis pool, which subscribes to every supervisor and cannot read from replicas. */
-final class JedisSentinel implements SentinelClient {
+final class JedisSentinel {
 
-  private final RedisSentinelClient client;
+  private JedisSentinel() {}
 
-  JedisSentinel(ClientSetup setup) {
+  static SentinelClient connect(ClientSetup setup) {
     if (setup.readFrom() != ReadFrom.PRIMARY) {
       throw new IllegalArgumentException("Jedis reads from the master");
     }
-    this.client =
+    RedisSentinelClient client =
         RedisSentinelClient.builder()
             .masterName(setup.name())
             .sentinels(
@@ -31,6 +29,11 @@ final class JedisSentinel implements SentinelClient {
                 config(setup, setup.secrets().map(GroupSettings.Secrets::supervisor)))
             .clientConfig(config(setup, setup.secrets().map(GroupSettings.Secrets::server)))
             .build();
+    return new JavaClient(
+        client::set,
+        client::get,
+        client::close,
+        port -> client.getCurrentMaster().getPort() == port);
   }
 
   private static JedisClientConfig config(ClientSetup setup, Optional<String> password) {
@@ -45,32 +48,5 @@ final class JedisSentinel implements SentinelClient {
         .trustStoreType("PKCS12")
         .truststore(encryption.trustStore(), ClientSetup.Encryption.PASSWORD.toCharArray())
         .build();
-  }
-
-  int cachedMasterPort() {
-    return client.getCurrentMaster().getPort();
-  }
-
-  @Override
-  public void write(String key, String value) throws IOException {
-    try {
-      client.set(key, value);
-    } catch (JedisException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public Optional<String> read(String key) throws IOException {
-    try {
-      return Optional.ofNullable(client.get(key));
-    } catch (JedisException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public void close() {
-    client.close();
   }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,14 +15,12 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -34,7 +32,6 @@ final class LabelService implements AutoCloseable {
   private static final long PROPAGATION_MILLIS = 500;
   private static final String LABEL = "sentinelha.io/master";
   private static final String VERSION = "resourceVersion";
-  private static final String PASSWORD = "changeit";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path account;
@@ -66,22 +63,8 @@ final class LabelService implements AutoCloseable {
       throws IOException, GeneralSecurityException {
     Files.writeString(account.resolve("token"), "token");
     Files.writeString(account.resolve("namespace"), "test");
-    CheckedCommand.run(
-        account,
-        "sh",
-        "-ec",
-        """
-        openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out ca.crt -subj /CN=api \
-          -addext subjectAltName=IP:127.0.0.1
-        openssl pkcs12 -export -in ca.crt -inkey key -out api.p12 -passout "pass:$0"
-        """,
-        PASSWORD);
-    char[] password = PASSWORD.toCharArray();
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(KeyStore.getInstance(account.resolve("api.p12").toFile(), password), password);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), null, null);
-    return context;
+    TestAuthority certificate = TestAuthority.loopback(account, "ca"); // Writes ca.crt.
+    return certificate.context(certificate);
   }
 
   /** The line for sentinel.conf. */

@@ -2,7 +2,6 @@ package io.sentinelha.it.clients;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
-import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.SslVerifyMode;
@@ -11,23 +10,21 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import io.sentinelha.group.GroupSettings;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 
 /**
  * Adapts both kinds of Lettuce connection: the plain one, which asks a supervisor on each
  * reconnect, and the master-replica one, which subscribes to every supervisor's events.
  */
-final class LettuceSentinel implements SentinelClient {
+final class LettuceSentinel {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final RedisClient client = RedisClient.create();
-  private final StatefulRedisConnection<String, String> connection;
+  private LettuceSentinel() {}
 
-  LettuceSentinel(ClientSetup setup) {
+  static SentinelClient connect(ClientSetup setup) {
+    RedisClient client = RedisClient.create();
     setup
         .encryption()
         .ifPresent(
@@ -36,13 +33,20 @@ final class LettuceSentinel implements SentinelClient {
                     ClientOptions.builder()
                         .sslOptions(SslOptions.builder().trustManager(e.trust()).build())
                         .build()));
-    this.connection =
+    var connection =
         setup.readFrom() == ReadFrom.PRIMARY
             ? client.connect(uri(setup))
-            : readingFromReplicas(setup);
+            : readingFromReplicas(client, setup);
+    Runnable shutdown =
+        () -> {
+          connection.close();
+          client.shutdown(Duration.ZERO, TIMEOUT);
+        };
+    return new JavaClient(connection.sync()::set, connection.sync()::get, shutdown);
   }
 
-  private StatefulRedisConnection<String, String> readingFromReplicas(ClientSetup setup) {
+  private static StatefulRedisConnection<String, String> readingFromReplicas(
+      RedisClient client, ClientSetup setup) {
     StatefulRedisMasterReplicaConnection<String, String> both =
         MasterReplica.connect(client, StringCodec.UTF8, uri(setup));
     both.setReadFrom(io.lettuce.core.ReadFrom.REPLICA);
@@ -71,29 +75,5 @@ final class LettuceSentinel implements SentinelClient {
                 .ifPresentOrElse(
                     e -> to.withAuthentication(e.user(), word),
                     () -> to.withPassword(word.toCharArray())));
-  }
-
-  @Override
-  public void write(String key, String value) throws IOException {
-    try {
-      connection.sync().set(key, value);
-    } catch (RedisException | CancellationException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public Optional<String> read(String key) throws IOException {
-    try {
-      return Optional.ofNullable(connection.sync().get(key));
-    } catch (RedisException | CancellationException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public void close() {
-    connection.close();
-    client.shutdown(Duration.ZERO, TIMEOUT);
   }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.it.clients;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -28,24 +29,23 @@ final class NodeProgram {
 
   private NodeProgram() {}
 
-  static SubprocessClient start(String script, ClientSetup setup)
-      throws IOException, InterruptedException {
+  static SubprocessClient start(String script, ClientSetup setup) throws IOException {
     install();
     return SubprocessClient.start(List.of("node", script), FOLDER, setup);
   }
 
   /** Runs a script to completion. */
-  static ExternalTool.Outcome run(String script, String argument)
-      throws IOException, InterruptedException {
+  static String run(String script, String argument) throws IOException {
     install();
-    return ExternalTool.run(FOLDER, "node", script, argument);
+    return CheckedCommand.run(FOLDER, "node", script, argument);
   }
 
-  private static void install() throws IOException, InterruptedException {
+  private static void install() throws IOException {
     Files.createDirectories(FOLDER);
     require(
-        ExternalTool.run(FOLDER, "node", "--version"),
-        "this test needs Node.js 18 or later (Debian: apt-get install nodejs npm)");
+        "this test needs Node.js 18 or later (Debian: apt-get install nodejs npm)",
+        "node",
+        "--version");
     // Tests run in parallel JVMs.
     try (FileChannel turn = FileChannel.open(INSTALL_LOCK, CREATE, WRITE)) {
       turn.lock(); // Until it is closed.
@@ -53,7 +53,7 @@ final class NodeProgram {
     }
   }
 
-  private static void installLocked() throws IOException, InterruptedException {
+  private static void installLocked() throws IOException {
     try (Stream<Path> files = Files.list(SOURCE)) {
       for (Path file : files.toList()) {
         Path copy = FOLDER.resolve(file.getFileName());
@@ -68,10 +68,7 @@ final class NodeProgram {
       return;
     }
     require(
-        ExternalTool.run(FOLDER, "npm", "ci"),
-        "'npm ci' failed in "
-            + FOLDER.toAbsolutePath()
-            + "; it needs npm (Debian: apt-get install npm) and a reachable npm registry");
+        "this test needs npm (Debian: apt-get install npm) and a reachable registry", "npm", "ci");
     Files.copy(lock, INSTALLED, StandardCopyOption.REPLACE_EXISTING);
   }
 
@@ -79,9 +76,11 @@ final class NodeProgram {
     return Files.exists(other) && Files.mismatch(file, other) < 0;
   }
 
-  private static void require(ExternalTool.Outcome outcome, String otherwise) {
-    if (!outcome.isSuccess()) {
-      throw new AssertionError(otherwise + "; output:\n" + outcome.output());
+  private static void require(String otherwise, String... command) {
+    try {
+      CheckedCommand.run(FOLDER, command);
+    } catch (IOException e) {
+      throw new AssertionError(otherwise + "; in " + FOLDER.toAbsolutePath(), e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.it.clients;
 
+import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,25 +17,22 @@ final class PythonProgram {
 
   private PythonProgram() {}
 
-  static SubprocessClient start(ClientSetup setup) throws IOException, InterruptedException {
-    return start("client.py", setup);
-  }
-
-  static SubprocessClient start(String script, ClientSetup setup)
-      throws IOException, InterruptedException {
+  static SubprocessClient start(String script, ClientSetup setup) throws IOException {
     return SubprocessClient.start(List.of(interpreter(), script), FOLDER, setup);
   }
 
   /** Runs a script to completion. */
-  static ExternalTool.Outcome run(String script, String argument)
-      throws IOException, InterruptedException {
-    return ExternalTool.run(FOLDER, interpreter(), script, argument);
+  static String run(String script, String argument) throws IOException {
+    return CheckedCommand.run(FOLDER, interpreter(), script, argument);
   }
 
-  private static String interpreter() throws IOException, InterruptedException {
+  private static String interpreter() {
     for (String python : INTERPRETERS) {
-      if (ExternalTool.run(FOLDER, python, "-c", "import redis.sentinel").isSuccess()) {
+      try {
+        CheckedCommand.run(FOLDER, python, "-c", "import redis.sentinel");
         return python;
+      } catch (IOException e) {
+        // Try the next one.
       }
     }
     throw new AssertionError(

@@ -1,11 +1,9 @@
 package io.sentinelha.it.clients;
 
 import io.sentinelha.group.GroupSettings;
-import java.io.IOException;
 import java.util.Optional;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
-import org.redisson.client.RedisException;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 import org.redisson.config.ReadMode;
@@ -13,11 +11,11 @@ import org.redisson.config.SentinelServersConfig;
 import org.redisson.config.SslVerificationMode;
 
 /** Adapts Redisson, which polls a supervisor for the topology once a second. */
-final class RedissonSentinel implements SentinelClient {
+final class RedissonSentinel {
 
-  private final RedissonClient client;
+  private RedissonSentinel() {}
 
-  RedissonSentinel(ClientSetup setup) {
+  static SentinelClient connect(ClientSetup setup) {
     Config config = new Config();
     config.setCodec(StringCodec.INSTANCE);
     SentinelServersConfig servers = config.useSentinelServers().setMasterName(setup.name());
@@ -36,29 +34,10 @@ final class RedissonSentinel implements SentinelClient {
     Optional<GroupSettings.Secrets> secrets = setup.secrets();
     secrets.ifPresent(s -> servers.setSentinelPassword(s.supervisor()));
     secrets.ifPresent(s -> config.setPassword(s.server()));
-    this.client = Redisson.create(config);
-  }
-
-  @Override
-  public void write(String key, String value) throws IOException {
-    try {
-      client.<String>getBucket(key).set(value);
-    } catch (RedisException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public Optional<String> read(String key) throws IOException {
-    try {
-      return Optional.ofNullable(client.<String>getBucket(key).get());
-    } catch (RedisException e) {
-      throw new IOException(e);
-    }
-  }
-
-  @Override
-  public void close() {
-    client.shutdown();
+    RedissonClient client = Redisson.create(config);
+    return new JavaClient(
+        (key, value) -> client.<String>getBucket(key).set(value),
+        key -> client.<String>getBucket(key).get(),
+        client::shutdown);
   }
 }

@@ -20,6 +20,9 @@ interface SentinelClient extends AutoCloseable {
    */
   Optional<String> read(String key) throws IOException;
 
+  /** Whether the master's address, which some libraries cache and show, has this port. */
+  boolean hasCachedMaster(int port) throws IOException;
+
   @Override
   void close() throws IOException;
 }

@@ -101,8 +101,8 @@ final class SubprocessClient implements SentinelClient {
     return answer.equals("none") ? Optional.empty() : Optional.of(value(answer));
   }
 
-  /** Whether the library's cached master address has this port. */
-  boolean hasCachedMaster(int master) throws IOException {
+  @Override
+  public boolean hasCachedMaster(int master) throws IOException {
     sendCommand("believed");
     return value(answer()).equals(Integer.toString(master));
   }

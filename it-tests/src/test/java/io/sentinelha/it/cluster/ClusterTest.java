@@ -1,10 +1,11 @@
 package io.sentinelha.it.cluster;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Standalone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,17 +22,12 @@ final class ClusterTest {
     try (StaticSeedCluster seeds = new StaticSeedCluster(directory, 3)) {
       seeds.awaitFormed();
       seeds.monitorMaster();
-      for (ServerProcess supervisor : seeds.supervisors) {
-        Await.until(
-            "the replica and the others are known",
-            StaticSeedCluster.WAIT_MILLIS,
-            () -> isReady(supervisor));
-      }
+      awaitDiscovery(seeds);
       seeds.master.kill();
       seeds.awaitReplicaPromoted();
 
-      memberThatLostItsDiskRejoins(seeds, directory);
-      memberCannotRestartUnderAnotherName(seeds, directory);
+      memberThatLostItsDiskRejoins(seeds);
+      memberCannotRestartUnderAnotherName(seeds);
     }
   }
 
@@ -49,16 +45,12 @@ final class ClusterTest {
             .contains("must be on, off or a time");
         assertThat(set(supervisor, "cluster.autoclean-min-members", "2")).isEqualTo("OK");
         assertThat(set(supervisor, "cluster.autoclean", "1s")).isEqualTo("OK");
-        assertThat(
-                RespClient.toMap(
-                    StaticSeedCluster.ask(
-                        supervisor, "SENTINEL", "CONFIG", "GET", "cluster.autoclean")))
+        assertThat(Query.fields(supervisor.port, "SENTINEL", "CONFIG", "GET", "cluster.autoclean"))
             .containsEntry("cluster.autoclean", "1s");
       }
       for (ServerProcess supervisor : seeds.supervisors.subList(0, 2)) {
-        Await.until(
+        until(
             "the dead member is removed",
-            StaticSeedCluster.WAIT_MILLIS,
             () -> "2".equals(StaticSeedCluster.status(supervisor).get("members")));
       }
     }
@@ -69,43 +61,37 @@ final class ClusterTest {
     try (StaticSeedCluster seeds = new StaticSeedCluster(directory, 3)) {
       seeds.awaitFormed();
       seeds.monitorMaster();
-      for (ServerProcess supervisor : seeds.supervisors) {
-        Await.until(
-            "the replica and the peers are known",
-            StaticSeedCluster.WAIT_MILLIS,
-            () -> isReady(supervisor));
-      }
-      ServerProcess first = seeds.supervisors.get(0);
-      assertThat(
-              StaticSeedCluster.answer(
-                  first, "SENTINEL", "SET", "m", "quorum", "1", "colour", "blue"))
+      awaitDiscovery(seeds);
+      int first = seeds.supervisors.get(0).port;
+      assertThat(Query.text(first, "SENTINEL", "SET", "m", "quorum", "1", "colour", "blue"))
           .contains("colour");
-      assertThat(RespClient.toMap(StaticSeedCluster.ask(first, "SENTINEL", "MASTER", "m")))
+      assertThat(Query.fields(first, "SENTINEL", "MASTER", "m"))
           .as("a refused SET changes nothing")
           .containsEntry("quorum", "2");
-      Await.until(
+      until(
           "all supervisors are paused",
-          StaticSeedCluster.WAIT_MILLIS,
-          () ->
-              StaticSeedCluster.answer(seeds.supervisors.get(0), "SENTINEL", "PAUSE", "m")
-                  .equals("Paused at 3 of 3 supervisors"));
-      assertThat(StaticSeedCluster.answer(seeds.supervisors.get(1), "SENTINEL", "SWITCHOVER", "m"))
-          .isEqualTo("OK");
+          () -> Query.text(first, "SENTINEL", "PAUSE", "m").equals("Paused at 3 of 3 supervisors"));
+      Query.ok(seeds.supervisors.get(1).port, "SENTINEL", "SWITCHOVER", "m");
       seeds.awaitReplicaPromoted();
     }
   }
 
   private static String set(ServerProcess supervisor, String name, String value)
       throws IOException {
-    return StaticSeedCluster.answer(supervisor, "SENTINEL", "CONFIG", "SET", name, value);
+    return Query.text(supervisor.port, "SENTINEL", "CONFIG", "SET", name, value);
+  }
+
+  private static void awaitDiscovery(StaticSeedCluster seeds) {
+    for (ServerProcess supervisor : seeds.supervisors) {
+      until("the replica and the peers are known", () -> isReady(supervisor));
+    }
   }
 
   private static boolean isReady(ServerProcess supervisor) throws IOException {
-    Map<String, String> m =
-        RespClient.toMap(StaticSeedCluster.ask(supervisor, "SENTINEL", "MASTER", "m"));
+    Map<String, String> m = Query.fields(supervisor.port, "SENTINEL", "MASTER", "m");
     boolean isLinked =
-        RespClient.elements(StaticSeedCluster.ask(supervisor, "SENTINEL", "REPLICAS", "m")).stream()
-            .anyMatch(replica -> "ok".equals(RespClient.toMap(replica).get("master-link-status")));
+        Query.entries(supervisor.port, "SENTINEL", "REPLICAS", "m").stream()
+            .anyMatch(replica -> "ok".equals(replica.get("master-link-status")));
     return isLinked
         && "1".equals(m.get("num-slaves"))
         && "2".equals(m.get("num-other-sentinels"))
@@ -113,31 +99,28 @@ final class ClusterTest {
   }
 
   /** A supervisor that lost its files rejoins automatically and monitors the cluster's masters. */
-  private static void memberThatLostItsDiskRejoins(StaticSeedCluster seeds, Path directory)
+  private static void memberThatLostItsDiskRejoins(StaticSeedCluster seeds)
       throws IOException, InterruptedException {
     ServerProcess lost = seeds.supervisors.get(2);
     String before = StaticSeedCluster.status(lost).get("id");
     lost.kill();
-    Path own = directory.resolve("s2");
-    Files.delete(own.resolve("sentinel.conf"));
-    Files.delete(own.resolve("sentinel.conf.cluster.json"));
-    ServerProcess again = seeds.start(2, lost.port, seeds.name(2));
+    Path conf = Standalone.conf(seeds.home(2));
+    Files.delete(conf);
+    Files.delete(Path.of(conf + ".cluster.json"));
+    ServerProcess again = seeds.start(2, lost.port);
     seeds.supervisors.set(2, again);
 
-    Await.until(
-        "it knows the master",
-        StaticSeedCluster.WAIT_MILLIS,
-        () -> StaticSeedCluster.masterPort(again) == seeds.replica.port);
+    until("it knows the master", () -> StaticSeedCluster.masterPort(again) == seeds.replica.port);
     assertThat(StaticSeedCluster.status(again)).containsEntry("members", "3");
     assertThat(StaticSeedCluster.status(again).get("id")).isNotEqualTo(before);
   }
 
   /** A member refuses to start under a different node name. */
-  private static void memberCannotRestartUnderAnotherName(StaticSeedCluster seeds, Path directory)
+  private static void memberCannotRestartUnderAnotherName(StaticSeedCluster seeds)
       throws IOException, InterruptedException {
     ServerProcess renamed = seeds.supervisors.get(0);
     renamed.kill();
-    Path conf = directory.resolve("s0").resolve("sentinel.conf");
+    Path conf = Standalone.conf(seeds.home(0));
     String text = Files.readString(conf);
     Files.writeString(conf, text.replace("node.name sup1@", "node.name other@"));
     renamed.restart();

@@ -2,13 +2,14 @@ package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,18 +43,11 @@ final class CommandListTest {
           "sentinel|get-primary-addr-by-name",
           "sentinel|is-primary-down-by-addr");
 
-  private static final int WAIT_MILLIS = 30_000;
-
-  private SharedGroup twins;
+  @AutoClose private SharedGroup twins;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     twins = SharedGroup.start(directory);
-  }
-
-  @AfterAll
-  void end() {
-    twins.close();
   }
 
   @ParameterizedTest
@@ -81,10 +75,8 @@ final class CommandListTest {
   }
 
   private static Set<String> list(ComparedSupervisor side, String request) throws IOException {
-    try (RespClient client = new RespClient(side.port(), WAIT_MILLIS)) {
-      return RespClient.elements(client.call(request.split(" "))).stream()
-          .map(RespClient::text)
-          .collect(Collectors.toCollection(TreeSet::new));
-    }
+    return RespClient.elements(Query.call(side.port(), request.split(" "))).stream()
+        .map(RespClient::text)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -3,6 +3,8 @@ package io.sentinelha.it.contract;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,12 +12,6 @@ import java.util.List;
 
 /** One side of a comparison: a supervisor process and the masking for its replies. */
 record ComparedSupervisor(String kind, ServerProcess supervisor, ReplyMasking masking) {
-
-  static final List<String> REDIS = List.of("redis-server", "{conf}", "--sentinel");
-
-  /** Tests run in their module's directory. */
-  static final List<String> OURS =
-      List.of(Path.of("..", "bin", "sentinel").toAbsolutePath().normalize().toString(), "{conf}");
 
   private static final int WAIT_MILLIS = 30_000;
   private static final int DOWN_AFTER_MILLIS = 5_000;
@@ -46,20 +42,14 @@ record ComparedSupervisor(String kind, ServerProcess supervisor, ReplyMasking ma
 
   /** The supervisor's id. */
   static String idOf(ServerProcess supervisor) throws IOException {
-    try (RawClient wire = new RawClient(supervisor.port)) {
-      return wire.callInline("sentinel myid").substring("$40\r\n".length()).trim();
-    }
+    return Query.text(supervisor.port, "SENTINEL", "MYID");
   }
 
   /** Starts a group with these supervisors and timeouts long enough for a loaded machine. */
   static ProcessGroup group(Path directory, List<List<String>> supervisors) throws IOException {
-    return ProcessGroup.start(
-        new ProcessGroup.Setup(
-            supervisors,
-            ProcessGroup.REDIS_SERVERS,
-            DOWN_AFTER_MILLIS,
-            FAILOVER_TIMEOUT_MILLIS,
-            List.of()),
-        directory);
+    return Product.group(DOWN_AFTER_MILLIS)
+        .failoverTimeout(FAILOVER_TIMEOUT_MILLIS)
+        .supervisors(supervisors)
+        .start(directory);
   }
 }

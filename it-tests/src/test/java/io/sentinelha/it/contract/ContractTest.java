@@ -1,18 +1,20 @@
 package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
 
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sentinel HA and redis-sentinel reply to the same requests with the same bytes, except for what
@@ -21,58 +23,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ContractTest {
 
-  private SharedGroup twins;
+  @AutoClose private SharedGroup twins;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     twins = SharedGroup.start(directory);
   }
 
-  @AfterAll
-  void end() {
-    twins.close();
+  static List<Named<List<String>>> requests() {
+    return List.of(
+        named("inspection", ContractRequests.INSPECTION),
+        named("global settings", ContractRequests.CONFIG),
+        named("debugging", ContractRequests.DEBUG),
+        named("queries of peers", ContractRequests.PEER_QUERIES),
+        named("adding, resetting and removing masters", ContractRequests.MONITORING),
+        named("settings of a master", ContractRequests.SETTINGS),
+        named("other commands", ContractRequests.OTHERS));
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void inspectionAnswersTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.INSPECTION);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void globalSettingsAnswerTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.CONFIG);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void debuggingAnswersTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.DEBUG);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void peerQueriesAreAnsweredTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.PEER_QUERIES);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void mastersAreAddedResetAndRemovedTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.MONITORING);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void settingsOfAMasterAnswerTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.SETTINGS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void otherCommandsAnswerTheSame(int protocol) throws IOException {
-    assertSame(protocol, ContractRequests.OTHERS);
+  @MethodSource("requests")
+  void repliesAreTheSame(List<String> requests) throws IOException {
+    assertSame(2, requests);
+    assertSame(3, requests);
   }
 
   @Test

@@ -1,15 +1,15 @@
 package io.sentinelha.it.contract;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
-import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * requests, byte by byte. Neither monitors a master.
  */
 final class ConversationTest {
-
-  private static final int WAIT_MILLIS = 30_000;
 
   /** Requests that Sentinel HA deliberately answers differently, and the start of its reply. */
   private static final Map<String, String> DIFFERENT =
@@ -48,9 +46,9 @@ final class ConversationTest {
   private record Sides(ComparedSupervisor real, ComparedSupervisor ours) implements AutoCloseable {
 
     static Sides start(Path directory, String... lines) throws IOException {
-      ComparedSupervisor real = side("redis", ComparedSupervisor.REDIS, directory, lines);
+      ComparedSupervisor real = side("redis", Product.REDIS_SENTINEL, directory, lines);
       try {
-        return new Sides(real, side("ours", ComparedSupervisor.OURS, directory, lines));
+        return new Sides(real, side("ours", Product.SUPERVISOR, directory, lines));
       } catch (IOException | RuntimeException e) {
         real.supervisor().close();
         throw e;
@@ -59,25 +57,10 @@ final class ConversationTest {
 
     private static ComparedSupervisor side(
         String kind, List<String> program, Path directory, String... lines) throws IOException {
-      int port = Ports.free(1).get(0);
-      Path home = Files.createDirectories(directory.resolve(kind));
-      List<String> all = new ArrayList<>(List.of(lines));
-      all.addAll(List.of("port " + port, "bind 127.0.0.1", "dir " + home));
-      Path conf = Files.write(home.resolve("sentinel.conf"), all);
-      List<String> command =
-          program.stream().map(word -> word.replace("{conf}", conf.toString())).toList();
-      ServerProcess process = ServerProcess.start(command, home, kind, port);
-      Await.until(kind + " answers", WAIT_MILLIS, () -> isUp(port));
+      ServerProcess process = Standalone.start(directory.resolve(kind), program, lines);
+      until(kind + " answers", () -> !Query.text(process.port, "PING").isEmpty());
       return new ComparedSupervisor(
-          kind, process, new ReplyMasking().with("laddr=127.0.0.1:" + port, "my address"));
-    }
-
-    private static boolean isUp(int port) {
-      try (RawClient wire = new RawClient(port)) {
-        return !wire.callInline("ping").isEmpty();
-      } catch (IOException e) {
-        return false;
-      }
+          kind, process, new ReplyMasking().with("laddr=127.0.0.1:" + process.port, "my address"));
     }
 
     /** Sends the same requests to both, on one connection each, and compares the replies. */

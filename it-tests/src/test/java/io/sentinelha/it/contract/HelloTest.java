@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,16 +43,11 @@ final class HelloTest {
           "127.0.0.1,5001,{A},18446744073709551615,mymaster,127.0.0.1,{P},0",
           "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{R},18446744073709551615");
 
-  private SeparateGroups pair;
+  @AutoClose private SeparateGroups pair;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     pair = SeparateGroups.start(directory);
-  }
-
-  @AfterEach
-  void end() throws IOException {
-    pair.close();
   }
 
   @Test

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -94,16 +93,11 @@ final class InfoTest {
           "blocked_clients",
           "rejected_connections");
 
-  private SharedGroup twins;
+  @AutoClose private SharedGroup twins;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     twins = SharedGroup.start(directory);
-  }
-
-  @AfterAll
-  void end() {
-    twins.close();
   }
 
   @ParameterizedTest
@@ -140,14 +134,10 @@ final class InfoTest {
             .isTrue();
         assertThat(ours)
             .as("Sentinel HA has no field that starts with %s", beginning)
-            .noneMatch(startsWith(beginning));
+            .noneMatch(name -> name.startsWith(beginning));
       }
     }
     assertThat(ours).isEqualTo(theirs);
-  }
-
-  private static Predicate<String> startsWith(String beginning) {
-    return name -> name.startsWith(beginning);
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.sentinelha.it.contract;
 
+import static io.sentinelha.it.Waits.until;
+
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,19 +51,14 @@ final class LoneSupervisor implements AutoCloseable {
             .with(Integer.toString(replica), "port 2")
             .with(Integer.toString(group.servers().get(2).port), "port 3");
     for (int i = 0; i < group.servers().size(); i++) {
-      masking.with(runIdOf(group.servers().get(i)), "run id " + (i + 1));
+      masking.with(
+          String.valueOf(Query.info(group.servers().get(i).port).get("run_id")),
+          "run id " + (i + 1));
     }
     this.side = new ComparedSupervisor(kind, supervisor, masking);
     side.forbidTilt();
     this.wire = side.open();
     this.events = new EventCollector(side);
-  }
-
-  private static String runIdOf(ServerProcess server) throws IOException {
-    try (RespClient client = new RespClient(server.port, WAIT_MILLIS)) {
-      Map<String, String> info = RespClient.info(client.call("INFO", "server"));
-      return String.valueOf(info.get("run_id"));
-    }
   }
 
   static LoneSupervisor start(String kind, List<String> command, Path directory)
@@ -110,13 +107,10 @@ final class LoneSupervisor implements AutoCloseable {
    * from the last reply until it tries to reconnect, and from that attempt afterwards, so it may
    * clear the flag once.
    */
-  void awaitStablyDown() throws IOException {
-    try (RespClient client = new RespClient(side.port(), WAIT_MILLIS)) {
-      Await.until(
-          side.kind() + " has a PING unanswered for longer than down-after",
-          WAIT_MILLIS,
-          () -> isStablyDown(RespClient.toMap(client.call("SENTINEL", "MASTER", "mymaster"))));
-    }
+  void awaitStablyDown() {
+    until(
+        side.kind() + " has a PING unanswered for longer than down-after",
+        () -> isStablyDown(Query.master(side.port())));
   }
 
   private static boolean isStablyDown(Map<String, String> master) {
@@ -135,14 +129,7 @@ final class LoneSupervisor implements AutoCloseable {
     events.close();
     side.supervisor().kill();
     side.supervisor().restart();
-    Await.until(
-        side.kind() + " answers again",
-        WAIT_MILLIS,
-        () -> {
-          try (RawClient again = side.open()) {
-            return again.callInline("ping").startsWith("+PONG");
-          }
-        });
+    Await.ready(side.port());
     side.forbidTilt();
     wire = side.open();
     events = new EventCollector(side);

@@ -3,6 +3,7 @@ package io.sentinelha.it.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
+import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,10 +22,9 @@ final class SeparateGroups implements AutoCloseable {
   }
 
   static SeparateGroups start(Path directory) throws IOException {
-    LoneSupervisor real = LoneSupervisor.start("redis", ComparedSupervisor.REDIS, directory);
+    LoneSupervisor real = LoneSupervisor.start("redis", Product.REDIS_SENTINEL, directory);
     try {
-      return new SeparateGroups(
-          real, LoneSupervisor.start("ours", ComparedSupervisor.OURS, directory));
+      return new SeparateGroups(real, LoneSupervisor.start("ours", Product.SUPERVISOR, directory));
     } catch (IOException | RuntimeException e) {
       real.close();
       throw e;

@@ -2,6 +2,7 @@ package io.sentinelha.it.contract;
 
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,8 +28,7 @@ final class SharedGroup implements AutoCloseable {
 
   static SharedGroup start(Path directory) throws IOException {
     ProcessGroup group =
-        ComparedSupervisor.group(
-            directory, List.of(ComparedSupervisor.REDIS, ComparedSupervisor.OURS));
+        ComparedSupervisor.group(directory, List.of(Product.REDIS_SENTINEL, Product.SUPERVISOR));
     try {
       SharedGroup twins = new SharedGroup(group, directory);
       twins.real.forbidTilt();

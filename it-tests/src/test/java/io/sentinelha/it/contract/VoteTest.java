@@ -4,7 +4,7 @@ import io.sentinelha.it.contract.LoneSupervisor.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,16 +14,11 @@ final class VoteTest {
 
   private static final String ASK = "sentinel is-master-down-by-addr 127.0.0.1 {P} ";
 
-  private SeparateGroups pair;
+  @AutoClose private SeparateGroups pair;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     pair = SeparateGroups.start(directory);
-  }
-
-  @AfterEach
-  void end() throws IOException {
-    pair.close();
   }
 
   @Test

@@ -3,17 +3,17 @@ package io.sentinelha.it.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.NamespaceNetwork;
+import io.sentinelha.it.Resources;
+import io.sentinelha.testkit.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Multicast discovery between network namespaces that share a bridge. */
@@ -23,32 +23,19 @@ final class MulticastTest {
 
   @TempDir private Path directory;
   private final NamespaceNetwork network = new NamespaceNetwork();
-  private final List<ServerProcess> processes = new ArrayList<>();
+  @RegisterExtension final Resources resources = new Resources();
 
   @BeforeEach
-  void open() throws IOException, InterruptedException {
+  void open() throws IOException {
+    resources.<AutoCloseable>add(network::remove);
     network.open();
-  }
-
-  @AfterEach
-  void close() throws IOException, InterruptedException {
-    for (ServerProcess process : processes) {
-      process.kill();
-    }
-    network.remove();
   }
 
   private void start(NamespaceNetwork.Host host, String name, String nodes) throws IOException {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                MulticastNodes.class.getName()));
-    command.addAll(List.of(nodes.strip().split("\\s+")));
-    processes.add(network.start(host, command, directory, name, 0));
+        ChildProcess.javaCommand(
+            List.of("-XX:TieredStopAtLevel=1"), MulticastNodes.class, nodes.strip().split("\\s+"));
+    resources.add(network.start(host, command, directory, name, 0));
   }
 
   /** The last line that a node printed. */
@@ -71,7 +58,7 @@ final class MulticastTest {
   }
 
   @Test
-  void ttlAndLoopbackLimitWhichNodesAreFound() throws IOException, InterruptedException {
+  void ttlAndLoopbackLimitWhichNodesAreFound() throws IOException {
     // Three groups: default settings (s), loopback off (q), and TTL 0 (t).
     start(
         network.addHost(),
@@ -98,7 +85,7 @@ final class MulticastTest {
   }
 
   @Test
-  void aNodeThatStartsWithoutANetworkIsFoundLater() throws IOException, InterruptedException {
+  void aNodeThatStartsWithoutANetworkIsFoundLater() throws IOException {
     start(network.addHost(), "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
     NamespaceNetwork.Host late = network.addHost();
     network.plug(late, false);
@@ -117,7 +104,7 @@ final class MulticastTest {
   }
 
   @Test
-  void aNodeIsFoundAgainAfterItsInterfaceIsReplaced() throws IOException, InterruptedException {
+  void aNodeIsFoundAgainAfterItsInterfaceIsReplaced() throws IOException {
     NamespaceNetwork.Host first = network.addHost();
     start(first, "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
     NamespaceNetwork.Host changing = network.addHost();

@@ -1,20 +1,20 @@
 package io.sentinelha.it.durability;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
+import io.sentinelha.it.Resources;
 import io.sentinelha.it.SmallDisk;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A supervisor with a full disk never reports a vote or a change that it could not save. */
@@ -25,40 +25,30 @@ class FullDiskTest {
 
   @TempDir Path directory;
 
-  private final List<VoterProcess> started = new ArrayList<>();
+  @RegisterExtension final Resources resources = new Resources();
   private SmallDisk disk;
   private VoterProcess voter;
 
   @BeforeEach
   void fillTheDiskAfterOneVote() throws Exception {
     disk = new SmallDisk(directory.resolve("disk"), 64);
+    resources.<AutoCloseable>add(disk::unmount);
     disk.mount();
     List<Integer> ports = Ports.free(2);
     voter = VoterProcess.start(disk.directory(), directory, ports.get(0), ports.get(1));
-    started.add(voter);
+    resources.add(voter);
     voter.awaitReady();
     assertThat(ask(5, FIRST)).isEqualTo(new ReportedVote(FIRST, 5));
-    Await.until(
+    until(
         "the configuration has the vote",
-        VoterProcess.START_MILLIS,
         () -> Files.readString(voter.conf()).contains("current-epoch 5"));
-    try (RespClient client = voter.connect()) {
-      client.call("SENTINEL", "FLUSHCONFIG"); // No write is under way after this.
-    }
+    voter.call("SENTINEL", "FLUSHCONFIG"); // No write is under way after this.
     Files.delete(votes());
     disk.fillAll();
   }
 
   private Path votes() {
     return voter.conf().resolveSibling("sentinel.conf.votes");
-  }
-
-  @AfterEach
-  void clear() throws Exception {
-    for (VoterProcess running : started) {
-      running.kill();
-    }
-    disk.unmount();
   }
 
   @Test
@@ -86,14 +76,11 @@ class FullDiskTest {
     assertThat(ask(6, FIRST).hasCandidate()).isFalse();
 
     disk.free();
-    Await.until("it votes again", VoterProcess.START_MILLIS, () -> ask(6, SECOND).hasCandidate());
+    until("it votes again", () -> ask(6, SECOND).hasCandidate());
     ReportedVote given = ask(6, SECOND);
     assertThat(given.epoch()).isEqualTo(6);
     assertThat(voter.savedEpoch()).isEqualTo(6);
-    Await.until(
-        "the recovery is logged",
-        VoterProcess.START_MILLIS,
-        () -> voter.log().contains("+state-saved"));
+    until("the recovery is logged", () -> voter.log().contains("+state-saved"));
 
     voter.kill();
     voter.restart();
@@ -106,7 +93,7 @@ class FullDiskTest {
   @Test
   void reservedSpaceIsEnoughForTheVotesOfAFailover() throws Exception {
     disk.free();
-    Await.until("it votes again", VoterProcess.START_MILLIS, () -> ask(6, SECOND).hasCandidate());
+    until("it votes again", () -> ask(6, SECOND).hasCandidate());
     assertThat(votes()).exists();
     disk.fill();
 
@@ -114,9 +101,7 @@ class FullDiskTest {
       assertThat(ask(epoch, FIRST)).isEqualTo(new ReportedVote(FIRST, epoch));
     }
     assertThat(voter.savedEpoch()).isEqualTo(11);
-    try (RespClient client = voter.connect()) {
-      assertThat(RespClient.text(client.call("SENTINEL", "FLUSHCONFIG"))).isEqualTo("OK");
-    }
+    assertThat(voter.call("SENTINEL", "FLUSHCONFIG")).isEqualTo("OK");
     assertThat(voter.conf()).content().contains("current-epoch 11");
   }
 

@@ -1,6 +1,7 @@
 package io.sentinelha.it.durability;
 
-import io.sentinelha.group.Await;
+import static io.sentinelha.it.Waits.until;
+
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -71,7 +72,7 @@ final class HelloEpochChecker implements AutoCloseable {
   /** Waits for the next hello. */
   void awaitAnother() {
     int before = count();
-    Await.until("another hello", VoterProcess.START_MILLIS, () -> count() > before);
+    until("another hello", () -> count() > before);
   }
 
   @Override

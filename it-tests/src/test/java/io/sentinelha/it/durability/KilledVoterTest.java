@@ -1,15 +1,14 @@
 package io.sentinelha.it.durability;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -39,11 +38,11 @@ class KilledVoterTest {
       throws Exception {
     SplittableRandom random = new SplittableRandom(SEED);
     VoteAudit witness = new VoteAudit();
-    List<Integer> ports = Ports.free(2);
+    int port = Ports.free(1).get(0);
     int early = 0;
-    try (ServerProcess master = startMaster(ports.get(1));
+    try (ServerProcess master = Standalone.redis(directory.resolve("master"));
         HelloEpochChecker hellos = HelloEpochChecker.listen(master.port, witness);
-        VoterProcess voter = VoterProcess.start(directory, directory, ports.get(0), master.port)) {
+        VoterProcess voter = VoterProcess.start(directory, directory, port, master.port)) {
       voter.awaitReady();
       String id = voter.id();
       for (int kill = 1; kill <= KILLS; kill++) {
@@ -57,7 +56,7 @@ class KilledVoterTest {
           askAgain(voter, witness);
           long before = witness.votes();
           CompetingCandidates canvass = CompetingCandidates.begin(voter, witness, random);
-          Await.until("a vote", VoterProcess.START_MILLIS, () -> witness.votes() > before);
+          until("a vote", () -> witness.votes() > before);
           kill(voter, random.nextInt(LONGEST_LIFE_MILLIS));
           canvass.awaitEnd();
         }
@@ -89,24 +88,5 @@ class KilledVoterTest {
   private static void kill(VoterProcess voter, int millis) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(millis); // Randomizes the moment of the kill.
     voter.kill();
-  }
-
-  private ServerProcess startMaster(int port) throws IOException {
-    Path home = Files.createDirectories(directory.resolve("primary"));
-    ServerProcess master =
-        ServerProcess.start(
-            List.of("redis-server", "--port", Integer.toString(port), "--save", ""),
-            home,
-            "primary",
-            port);
-    Await.until(
-        "the master answers",
-        VoterProcess.START_MILLIS,
-        () -> {
-          try (RespClient client = new RespClient(port, 500)) {
-            return RespClient.text(client.call("PING")).equals("PONG");
-          }
-        });
-    return master;
   }
 }

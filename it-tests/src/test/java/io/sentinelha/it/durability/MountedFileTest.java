@@ -6,7 +6,7 @@ import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,8 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The configuration is a bind-mounted single file, as is common with Docker Compose. */
 final class MountedFileTest {
-
-  private static final int WAIT_MILLIS = 30_000;
 
   @Test
   void theFileIsOverwrittenInPlaceAndReadAfterARestart(@TempDir Path directory) throws Exception {
@@ -31,12 +29,8 @@ final class MountedFileTest {
 
     try (ServerProcess supervisor = ServerProcess.start(command, directory, "supervisor", port)) {
       Await.ready(port);
-      try (RespClient client = new RespClient(port, WAIT_MILLIS)) {
-        for (String password : List.of("long".repeat(100), "short")) {
-          assertThat(RespClient.text(client.call("SENTINEL", "SET", "m", "auth-pass", password)))
-              .isEqualTo("OK");
-        }
-      }
+      Query.ok(port, "SENTINEL", "SET", "m", "auth-pass", "long".repeat(100));
+      Query.ok(port, "SENTINEL", "SET", "m", "auth-pass", "short");
       supervisor.kill();
       assertThat(outside).content().contains("auth-pass m short").doesNotContain("long");
 

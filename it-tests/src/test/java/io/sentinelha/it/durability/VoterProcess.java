@@ -1,11 +1,15 @@
 package io.sentinelha.it.durability;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
+
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.runtime.Supervisor;
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +23,6 @@ import java.util.List;
 final class VoterProcess implements AutoCloseable {
 
   static final String MASTER = "orders";
-  static final int START_MILLIS = 60_000;
-
-  private static final Path PROGRAM = Path.of("..", "bin", "sentinel");
 
   private final Path conf;
   private final int masterPort;
@@ -48,27 +49,31 @@ final class VoterProcess implements AutoCloseable {
             "bind 127.0.0.1",
             "sentinel monitor " + MASTER + " 127.0.0.1 " + masterPort + " 2",
             "sentinel down-after-milliseconds " + MASTER + " 600000"));
-    List<String> command =
-        List.of(PROGRAM.toAbsolutePath().normalize().toString(), conf.toString());
+    List<String> command = List.of(Product.launcher(), conf.toString());
     return new VoterProcess(conf, masterPort, ServerProcess.start(command, logs, "voter", port));
   }
 
   void awaitReady() {
-    Await.until(
+    until(
         "the supervisor answers",
-        START_MILLIS,
         () -> {
           if (!process.isAlive()) {
             throw new AssertionError("the supervisor exited during startup: " + process.output());
           }
-          try (RespClient client = connect()) {
-            return RespClient.text(client.call("PING")).equals("PONG");
-          }
+          return call("PING").equals("PONG");
         });
   }
 
   RespClient connect() throws IOException {
-    return new RespClient(process.port, START_MILLIS);
+    return new RespClient(process.port, WAIT_MILLIS);
+  }
+
+  String call(String... command) throws IOException {
+    return Query.text(process.port, command);
+  }
+
+  String id() throws IOException {
+    return call("SENTINEL", "MYID");
   }
 
   /** Asks for a vote. */
@@ -80,19 +85,13 @@ final class VoterProcess implements AutoCloseable {
         Integer.toString(masterPort),
         Long.toString(epoch),
         candidate);
-    return ReportedVote.of(client.receive(START_MILLIS));
+    return ReportedVote.of(client.receive(WAIT_MILLIS));
   }
 
   /** The current epoch that a restart would read from its files. */
   long savedEpoch() throws ConfigException {
     ConfigFile files = ConfigFile.open(ConfigSource.of(conf.toString()), Supervisor::newId);
     return files.config().state().currentEpoch().value();
-  }
-
-  String id() throws IOException {
-    try (RespClient client = connect()) {
-      return RespClient.text(client.call("SENTINEL", "MYID"));
-    }
   }
 
   Path conf() {

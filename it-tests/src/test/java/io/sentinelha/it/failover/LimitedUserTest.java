@@ -1,26 +1,26 @@
 package io.sentinelha.it.failover;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
+import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Supervisors log in to the data servers as an ACL user with minimal permissions. */
 final class LimitedUserTest {
 
-  private static final int WAIT_MILLIS = 60_000;
   private static final GroupSettings.Secrets SECRETS =
       new GroupSettings.Secrets("for-supervisors", "for-servers");
 
@@ -44,7 +44,7 @@ final class LimitedUserTest {
   @Test
   void permissionsOfTheManualSufficeForAFailover(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(setup(PERMITTED), directory)) {
+    try (ProcessGroup group = start(PERMITTED, directory)) {
       ServerProcess failing = group.primary();
 
       failing.kill();
@@ -61,18 +61,13 @@ final class LimitedUserTest {
       throws IOException, InterruptedException {
     List<String> some = new ArrayList<>(PERMITTED);
     some.removeAll(List.of("+slaveof", "+exec"));
-    try (ProcessGroup group = ProcessGroup.start(setup(some), directory)) {
+    try (ProcessGroup group = start(some, directory)) {
       ServerProcess supervisor = group.supervisors().get(0);
 
-      Await.until(
-          "both missing permissions are logged",
-          WAIT_MILLIS,
-          () ->
-              supervisor.output().contains("to=\"SLAVEOF\"")
-                  && supervisor.output().contains("to=\"EXEC\""));
+      untilLogged(supervisor, "to=\"SLAVEOF\"");
+      untilLogged(supervisor, "to=\"EXEC\"");
       group.awaitHealthy(WAIT_MILLIS); // Monitoring still works.
-      Cli.Outcome forecast =
-          Cli.run(directory, "what-if", "--pass", "for-supervisors", "-p", "" + supervisor.port);
+      Cli.Outcome forecast = Cli.at(supervisor.port, "what-if --pass for-supervisors");
       assertThat(forecast.toString()).contains("would refuse its promotion");
       assertThat(forecast.status()).isEqualTo(5);
     }
@@ -81,7 +76,7 @@ final class LimitedUserTest {
   @Test
   void doctorNamesWhatASwitchoverNeedsBeyondThemAndItsRemedyWorks(@TempDir Path directory)
       throws Exception {
-    try (ProcessGroup group = ProcessGroup.start(setup(PERMITTED), directory)) {
+    try (ProcessGroup group = start(PERMITTED, directory)) {
       ServerProcess master = group.primary();
       String login = " --pass for-supervisors -p " + group.supervisors().get(0).port;
       String[] switchover = ("switchover " + ProcessGroup.NAME + login).split(" ");
@@ -100,22 +95,15 @@ final class LimitedUserTest {
     }
   }
 
-  private static ProcessGroup.Setup setup(List<String> permitted) {
+  private static ProcessGroup start(List<String> permitted, Path directory) throws IOException {
     List<String> server = new ArrayList<>(List.of("redis-server", "{conf}"));
     server.addAll(List.of("--user", "watcher", "on", ">for-watcher"));
     server.addAll(permitted);
-    List<String> login =
-        List.of(
-            "sentinel auth-user " + ProcessGroup.NAME + " watcher",
-            "sentinel auth-pass " + ProcessGroup.NAME + " for-watcher");
-    ProcessGroup.Setup plain = Product.group(1_000, login, Optional.of(SECRETS));
-    return new ProcessGroup.Setup(
-        plain.supervisors(),
-        ProcessGroup.alike(server),
-        plain.downAfterMillis(),
-        plain.failoverTimeoutMillis(),
-        plain.moreLines(),
-        plain.secrets());
+    return Product.group(1_000)
+        .servers(ProcessGroup.alike(server))
+        .secrets(GroupBuilder.SECRETS)
+        .lines("sentinel auth-user mymaster watcher", "sentinel auth-pass mymaster for-watcher")
+        .start(directory);
   }
 
   private static List<?> refusals(ProcessGroup group, int port) throws IOException {

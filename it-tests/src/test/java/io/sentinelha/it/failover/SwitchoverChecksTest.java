@@ -2,33 +2,24 @@ package io.sentinelha.it.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
+import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line warns of a switchover after which the old master could not replicate. */
 final class SwitchoverChecksTest {
 
-  private static final String PASSWORD = "for-servers";
-
   @TempDir private Path directory;
 
   @Test
   void aMasterWithoutMasterauthIsReportedBeforeASwitchoverAndAfterAForcedOne() throws Exception {
-    ProcessGroup.Setup setup =
-        Product.group(
-            5_000,
-            List.of("sentinel auth-pass mymaster " + PASSWORD),
-            Optional.of(new GroupSettings.Secrets("for-supervisors", PASSWORD)));
-    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
+    try (ProcessGroup group = Product.group(5_000).withPasswords().start(directory)) {
       ServerProcess first = group.primary();
       try (RespClient master = group.connect(first)) {
         master.call("CONFIG", "SET", "masterauth", "");
@@ -53,9 +44,8 @@ final class SwitchoverChecksTest {
   }
 
   private void expect(ProcessGroup group, String line, int status, String text) throws Exception {
-    String login = " --pass for-supervisors -p " + group.supervisors().get(0).port;
-    Cli.Outcome outcome = Cli.run(directory, (line + login).split(" "));
-    assertThat(outcome.toString()).contains(text).doesNotContain(PASSWORD);
+    Cli.Outcome outcome = Cli.at(group.supervisors().get(0).port, line + " --pass for-supervisors");
+    assertThat(outcome.toString()).contains(text).doesNotContain(GroupBuilder.SECRETS.server());
     assertThat(outcome.status()).as(outcome.toString()).isEqualTo(status);
   }
 }

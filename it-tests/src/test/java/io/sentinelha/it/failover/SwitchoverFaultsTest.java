@@ -1,12 +1,14 @@
 package io.sentinelha.it.failover;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +27,6 @@ final class SwitchoverFaultsTest {
   /** Also the length of the write pause; the target must catch up within half of it. */
   private static final int DOWN_AFTER_MILLIS = 4_000;
 
-  private static final int WAIT_MILLIS = 60_000;
   private static final int STEADY_WRITES = 100;
 
   private ProcessGroup group;
@@ -37,7 +38,7 @@ final class SwitchoverFaultsTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), directory);
+    group = Product.group(DOWN_AFTER_MILLIS).start(directory);
     writer = new SentinelWriter(group, "key", Duration.ofMillis(1));
     leader = group.supervisors().get(0);
     former = group.primary();
@@ -79,10 +80,7 @@ final class SwitchoverFaultsTest {
     }
     target.resume();
 
-    try (RespClient client = group.connect(former)) {
-      client.send("SET", "unsupervised", "written");
-      assertThat(RespClient.text(client.receive(WAIT_MILLIS))).isEqualTo("OK");
-    }
+    Query.ok(former.port, "SET", "unsupervised", "written");
     for (ServerProcess supervisor : group.supervisors()) {
       supervisor.restart();
     }
@@ -106,9 +104,8 @@ final class SwitchoverFaultsTest {
     target.pause();
     requestSwitchover();
     try (RespClient client = group.connect(former)) {
-      Await.until(
+      until(
           "the writer waits",
-          WAIT_MILLIS,
           () -> !"0".equals(RespClient.info(client.call("INFO")).get("blocked_clients")));
     }
   }
@@ -133,6 +130,6 @@ final class SwitchoverFaultsTest {
 
   private void awaitWrites() {
     int enough = writer.count() + STEADY_WRITES;
-    Await.until("writes go on", WAIT_MILLIS, () -> writer.count() >= enough);
+    until("writes go on", () -> writer.count() >= enough);
   }
 }

@@ -1,12 +1,14 @@
 package io.sentinelha.it.failover;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
+import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Failovers with renamed commands, a broken replication link, and a server with two addresses. */
 final class UnusualServerSetupTest {
-  private static final int MAX_WAIT = 60_000;
 
   @TempDir private Path directory;
 
@@ -26,23 +27,19 @@ final class UnusualServerSetupTest {
         Stream.of(master, "--replica-priority 10 " + replica, "")
             .map(more -> List.of(("redis-server {conf} " + more).split(" ")))
             .toList();
-    return ProcessGroup.start(Product.group(1_000, servers), directory);
+    return Product.group(1_000).servers(servers).start(directory);
   }
 
   private static String ask(ServerProcess server, String request) throws IOException {
-    try (RespClient client = new RespClient(server.port, MAX_WAIT)) {
-      client.send(request.split(" "));
-      return RespClient.text(client.receive(MAX_WAIT));
-    }
+    return Query.text(server.port, request.split(" "));
   }
 
   @Test
   void aReplicaThatRefusesItsPromotionIsPassedOver() throws Exception {
     try (ProcessGroup group = start("", "--rename-command SLAVEOF hidden")) {
       group.primary().kill();
-      Await.until(
+      until(
           "the other replica is promoted",
-          MAX_WAIT,
           () -> ask(group.servers().get(2), "INFO").contains("role:master"));
     }
   }
@@ -56,7 +53,7 @@ final class UnusualServerSetupTest {
       ask(former, "SET a 1");
       assertThat(ask(group.supervisors().get(0), "SENTINEL SWITCHOVER " + ProcessGroup.NAME))
           .isEqualTo("OK");
-      assertThat(group.awaitSwitch(MAX_WAIT)).isEqualTo(group.servers().get(2).port);
+      assertThat(group.awaitSwitch(WAIT_MILLIS)).isEqualTo(group.servers().get(2).port);
       assertThat(ask(group.servers().get(2), "GET a")).isEqualTo("1");
     }
   }
@@ -67,10 +64,7 @@ final class UnusualServerSetupTest {
       ask(group.servers().get(1), "CONFIG SET replica-announce-ip 127.0.0.2");
       ask(group.servers().get(1), "CLIENT KILL TYPE master");
       for (ServerProcess supervisor : group.supervisors()) {
-        Await.until(
-            "the duplicate address is removed",
-            MAX_WAIT,
-            () -> supervisor.output().contains("-duplicate-slave slave 127.0.0.1"));
+        untilLogged(supervisor, "-duplicate-slave slave 127.0.0.1");
       }
     }
   }

@@ -1,15 +1,19 @@
 package io.sentinelha.it.guard;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
+import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * changed, and report when it makes the master refuse writes.
  */
 class GuardTest {
-
-  private static final int WAIT_MILLIS = 60_000;
 
   /**
    * Each supervisor checks the settings once a second and repairs them at most once a second. The
@@ -69,7 +71,7 @@ class GuardTest {
     client.call("SLOWLOG", "RESET");
     long start = System.nanoTime();
     assertThat(RespClient.text(client.call("CONFIG", "SET", setting, value))).isEqualTo("OK");
-    Await.until(setting + " is repaired", WAIT_MILLIS, () -> WriteGuardFixture.has(client));
+    until(setting + " is repaired", () -> WriteGuardFixture.has(client));
     long millis = (System.nanoTime() - start) / 1_000_000;
     assertThat(checksBefore("config set " + setting + " " + wanted, client))
         .as("checks by each supervisor before %s was repaired", setting)
@@ -169,24 +171,20 @@ class GuardTest {
       for (ServerProcess replica : replicas) {
         replica.pause();
       }
-      Await.until(
+      until(
           "all supervisors log +guard-unsatisfied",
-          WAIT_MILLIS,
           () ->
               supervisorsThatLogged(group, "+guard-unsatisfied" + subject + " good-replicas 0/1")
                       .size()
                   == 3);
       assertThat(supervisorsThatLogged(group, "-guard-unsatisfied" + subject)).isEmpty();
-      try (RespClient client = new RespClient(group.primary().port, WAIT_MILLIS)) {
-        assertThat(WriteGuardFixture.isRefusal(client.call("SET", "key", "value"))).isTrue();
-      }
+      assertThat(Query.text(group.primary().port, "SET", "key", "value")).startsWith("NOREPLICAS ");
 
       for (ServerProcess replica : replicas) {
         replica.resume();
       }
-      Await.until(
+      until(
           "all supervisors log -guard-unsatisfied",
-          WAIT_MILLIS,
           () ->
               supervisorsThatLogged(group, "-guard-unsatisfied" + subject + " good-replicas ")
                       .size()
@@ -198,21 +196,15 @@ class GuardTest {
   @CsvSource({"2, 1000, true", "2, 2000, false"})
   void lagWindowLongerThanDownAfterIsWarnedAboutAtStart(int lag, int downAfter, boolean warned)
       throws Exception {
-    List<Integer> ports = Ports.free(2);
-    Path conf = directory.resolve("sentinel.conf");
-    Files.write(
-        conf,
-        List.of(
-            "port " + ports.get(0),
-            "bind 127.0.0.1",
-            "sentinel monitor orders 127.0.0.1 " + ports.get(1) + " 2",
+    try (ServerProcess supervisor =
+        Standalone.start(
+            directory,
+            Product.SUPERVISOR,
+            "sentinel monitor orders 127.0.0.1 " + Ports.free(1).get(0) + " 2",
             "sentinel down-after-milliseconds orders " + downAfter,
             "sentinel min-replicas-to-write orders 1",
-            "sentinel min-replicas-max-lag orders " + lag));
-    List<String> command = List.of(WriteGuardFixture.program(), conf.toString());
-    try (ServerProcess supervisor =
-        ServerProcess.start(command, directory, "supervisor", ports.get(0))) {
-      Await.until("monitoring starts", WAIT_MILLIS, () -> supervisor.output().contains("+monitor"));
+            "sentinel min-replicas-max-lag orders " + lag)) {
+      untilLogged(supervisor, "+monitor");
       List<String> warnings =
           supervisor.output().lines().filter(l -> l.contains("min-replicas-max-lag")).toList();
       if (warned) {
@@ -224,19 +216,12 @@ class GuardTest {
   }
 
   private ProcessGroup guardedGroup() throws IOException {
-    List<String> command = List.of(WriteGuardFixture.program(), "{conf}");
     ProcessGroup group =
-        ProcessGroup.start(
-            new ProcessGroup.Setup(
-                List.of(command, command, command),
-                ProcessGroup.REDIS_SERVERS,
-                WriteGuardFixture.DOWN_AFTER_MILLIS,
-                WriteGuardFixture.FAILOVER_TIMEOUT_MILLIS,
-                WriteGuardFixture.lines()),
-            directory);
-    Await.until(
+        Product.group(WriteGuardFixture.DOWN_AFTER_MILLIS)
+            .lines(WriteGuardFixture.lines().toArray(String[]::new))
+            .start(directory);
+    until(
         "the master is guarded",
-        WAIT_MILLIS,
         () -> {
           try (RespClient client = new RespClient(group.primary().port, WAIT_MILLIS)) {
             return WriteGuardFixture.has(client);

@@ -1,10 +1,8 @@
 package io.sentinelha.it.guard;
 
 import io.sentinelha.group.ProcessGroup;
-import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -15,8 +13,6 @@ public final class WriteGuardFixture {
 
   /** Not shorter than the lag window, as the supervisors advise. */
   public static final int DOWN_AFTER_MILLIS = 1_000 * LAG_SECONDS;
-
-  static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
 
   private static final String MIN_REPLICAS = "min-replicas-to-write";
   private static final String MAX_LAG = "min-replicas-max-lag";
@@ -29,10 +25,6 @@ public final class WriteGuardFixture {
         "sentinel " + MAX_LAG + " " + ProcessGroup.NAME + " " + LAG_SECONDS);
   }
 
-  static String program() {
-    return Path.of("..", "bin", "sentinel").toAbsolutePath().normalize().toString();
-  }
-
   public static boolean has(RespClient server) throws IOException {
     return setting(server, MIN_REPLICAS).equals("1")
         && setting(server, MAX_LAG).equals(Integer.toString(LAG_SECONDS));
@@ -41,9 +33,5 @@ public final class WriteGuardFixture {
   private static String setting(RespClient server, String name) throws IOException {
     Map<String, String> reply = RespClient.toMap(server.call("CONFIG", "GET", name));
     return reply.getOrDefault(name, "");
-  }
-
-  static boolean isRefusal(RespValue reply) {
-    return reply instanceof RespValue.ErrorReply error && error.code().equals("NOREPLICAS");
   }
 }

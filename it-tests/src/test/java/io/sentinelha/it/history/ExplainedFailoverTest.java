@@ -9,6 +9,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,8 +34,7 @@ final class ExplainedFailoverTest {
 
   @Test
   void leaderVotesAndReplicaAreReportedAndSurviveARestart() throws Exception {
-    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (ProcessGroup group = ProcessGroup.start(setup, directory.resolve("group"))) {
+    try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).start(directory.resolve("group"))) {
       int killed = group.primary().port;
       group.primary().kill();
       int promoted = group.awaitSwitch(WAIT_MILLIS);
@@ -58,14 +57,7 @@ final class ExplainedFailoverTest {
       assertThat(leader.terminate(30)).isZero();
       leader.restart();
       Await.until(
-          "the leader has reloaded its history",
-          WAIT_MILLIS,
-          () -> {
-            try (RespClient client = group.supervisorAt(leader.port)) {
-              return !RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME))
-                  .isEmpty();
-            }
-          });
+          "the leader has reloaded its history", WAIT_MILLIS, () -> !history(leader).isEmpty());
       assertThat(lines(leader, "history")).isEqualTo(before);
       for (int i = 0; i < group.supervisors().size(); i++) {
         Path file = directory.resolve("group/supervisor" + i + "/sentinel.conf.history.json");
@@ -83,7 +75,7 @@ final class ExplainedFailoverTest {
           for (ServerProcess supervisor : group.supervisors()) {
             if (supervisor.output().contains("+failover-end ")) {
               leaders.add(supervisor);
-              return remembered(group, supervisor);
+              return hasRecordedItsFailover(supervisor);
             }
           }
           return false;
@@ -91,15 +83,16 @@ final class ExplainedFailoverTest {
     return leaders.get(0);
   }
 
-  private static boolean remembered(ProcessGroup group, ServerProcess supervisor)
-      throws IOException {
-    try (RespClient client = group.supervisorAt(supervisor.port)) {
-      List<RespValue> all =
-          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME, "COUNT", "1"));
-      return all.size() == 1
-          && "switched".equals(RespClient.toMap(all.get(0)).get("outcome"))
-          && "leader".equals(RespClient.toMap(all.get(0)).get("standing"));
-    }
+  private static boolean hasRecordedItsFailover(ServerProcess supervisor) throws IOException {
+    return history(supervisor).stream()
+        .limit(1)
+        .anyMatch(
+            last ->
+                "switched".equals(last.get("outcome")) && "leader".equals(last.get("standing")));
+  }
+
+  private static List<Map<String, String>> history(ServerProcess supervisor) throws IOException {
+    return Query.entries(supervisor.port, "SENTINEL", "HISTORY", ProcessGroup.NAME);
   }
 
   /** Compares the reported votes with each supervisor's own log. */
@@ -112,15 +105,13 @@ final class ExplainedFailoverTest {
     String epoch = account.path("epoch").asText();
     Map<String, String> logged = new HashMap<>();
     for (ServerProcess supervisor : group.supervisors()) {
-      try (RespClient client = group.supervisorAt(supervisor.port)) {
-        String id = RespClient.text(client.call("SENTINEL", "MYID"));
-        supervisor
-            .output()
-            .lines()
-            .filter(l -> l.contains("+vote-for-leader ") && l.endsWith(" " + epoch))
-            .map(l -> l.split(" ", -1))
-            .forEach(words -> logged.put(id, words[words.length - 2]));
-      }
+      String id = Query.text(supervisor.port, "SENTINEL", "MYID");
+      supervisor
+          .output()
+          .lines()
+          .filter(l -> l.contains("+vote-for-leader ") && l.endsWith(" " + epoch))
+          .map(l -> l.split(" ", -1))
+          .forEach(words -> logged.put(id, words[words.length - 2]));
     }
     int told = 0;
     for (JsonNode vote : account.path("votes")) {
@@ -136,9 +127,7 @@ final class ExplainedFailoverTest {
   private static void theCommandRepliesAgree(ProcessGroup group, ServerProcess leader, int promoted)
       throws IOException {
     try (RespClient client = group.supervisorAt(leader.port)) {
-      List<RespValue> all =
-          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME));
-      Map<String, String> fields = RespClient.toMap(all.get(0));
+      Map<String, String> fields = history(leader).get(0);
       assertThat(fields)
           .containsEntry("outcome", "switched")
           .containsEntry("new-address", "127.0.0.1:" + promoted);
@@ -154,9 +143,7 @@ final class ExplainedFailoverTest {
               "EXPLAIN nosuch",
               "HISTORY mymaster COUNT 0",
               "HISTORY mymaster COUNT")) {
-        List<String> words = new ArrayList<>(List.of("SENTINEL"));
-        words.addAll(List.of(wrong.split(" ")));
-        assertThat(client.call(words.toArray(String[]::new)))
+        assertThat(client.call(("SENTINEL " + wrong).split(" ")))
             .as(wrong)
             .isInstanceOf(RespValue.ErrorReply.class);
       }
@@ -169,29 +156,22 @@ final class ExplainedFailoverTest {
 
   @Test
   void everySupervisorRecordsASwitchoverAsOrdered() throws Exception {
-    try (ProcessGroup group =
-        ProcessGroup.start(Product.group(5_000), directory.resolve("group"))) {
+    try (ProcessGroup group = Product.group(5_000).start(directory.resolve("group"))) {
       lines(group.supervisors().get(0), "switchover", ProcessGroup.NAME);
 
       for (ServerProcess supervisor : group.supervisors()) {
         Await.until(
             "the supervisor knows the cause",
             WAIT_MILLIS,
-            () -> {
-              try (RespClient client = group.supervisorAt(supervisor.port)) {
-                return RespClient.text(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME))
-                    .contains("\"cause\":\"ordered\"");
-              }
-            });
+            () ->
+                Query.text(supervisor.port, "SENTINEL", "EXPLAIN", ProcessGroup.NAME)
+                    .contains("\"cause\":\"ordered\""));
       }
     }
   }
 
-  private List<String> lines(ServerProcess supervisor, String... words)
-      throws IOException, InterruptedException {
-    List<String> all = new ArrayList<>(List.of(words));
-    all.addAll(List.of("--port", Integer.toString(supervisor.port)));
-    Cli.Outcome outcome = Cli.run(directory, all.toArray(String[]::new));
+  private static List<String> lines(ServerProcess supervisor, String... words) throws IOException {
+    Cli.Outcome outcome = Cli.at(supervisor.port, String.join(" ", words));
     assertThat(outcome.status()).as(outcome.err().toString()).isZero();
     return outcome.out();
   }

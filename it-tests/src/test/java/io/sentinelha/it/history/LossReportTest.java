@@ -7,6 +7,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,13 +43,10 @@ final class LossReportTest {
     }
   }
 
-  private static Map<String, String> newest(ProcessGroup group, ServerProcess supervisor)
-      throws IOException {
-    try (RespClient client = group.supervisorAt(supervisor.port)) {
-      List<RespValue> all =
-          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME, "COUNT", "1"));
-      return all.isEmpty() ? Map.of() : RespClient.toMap(all.get(0));
-    }
+  private static Map<String, String> newest(ServerProcess supervisor) throws IOException {
+    List<Map<String, String>> all =
+        Query.entries(supervisor.port, "SENTINEL", "HISTORY", ProcessGroup.NAME, "COUNT", "1");
+    return all.isEmpty() ? Map.of() : all.get(0);
   }
 
   private static void awaitLoss(ProcessGroup group, String outcome, String certainty) {
@@ -58,7 +55,7 @@ final class LossReportTest {
           "a loss that is " + certainty,
           WAIT_MILLIS,
           () -> {
-            Map<String, String> reported = newest(group, supervisor);
+            Map<String, String> reported = newest(supervisor);
             return outcome.equals(reported.get("outcome"))
                 && certainty.equals(reported.get("loss"));
           });
@@ -67,8 +64,7 @@ final class LossReportTest {
 
   @Test
   void writesThatNoReplicaGotAreCountedWhenTheOldMasterIsBack() throws Exception {
-    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (ProcessGroup group = ProcessGroup.start(setup, directory.resolve("group"))) {
+    try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).start(directory)) {
       ServerProcess old = group.primary();
       try (RespClient client = group.serverAt(old.port)) {
         client.call("ACL", "SETUSER", "default", "-psync", "-sync");
@@ -77,9 +73,7 @@ final class LossReportTest {
       write(group, old.port);
       old.pause();
       int promoted = group.awaitSwitch(WAIT_MILLIS);
-      try (RespClient client = group.serverAt(promoted)) {
-        assertThat(client.call("DBSIZE")).isEqualTo(new RespValue.Int(0));
-      }
+      assertThat(Query.call(promoted, "DBSIZE")).isEqualTo(new RespValue.Int(0));
       awaitLoss(group, "switched", "unknown");
 
       old.resume();
@@ -102,7 +96,7 @@ final class LossReportTest {
         WAIT_MILLIS,
         () -> {
           for (ServerProcess supervisor : group.supervisors()) {
-            Map<String, String> reported = newest(group, supervisor);
+            Map<String, String> reported = newest(supervisor);
             if ("exact".equals(reported.get("loss"))) {
               exact.putAll(reported);
               return true;
@@ -114,19 +108,15 @@ final class LossReportTest {
   }
 
   private List<String> explain(ServerProcess supervisor) throws Exception {
-    return Cli.run(directory, "explain", "--details", "--port", Integer.toString(supervisor.port))
-        .out();
+    return Cli.at(supervisor.port, "explain --details").out();
   }
 
   @Test
   void aMasterThatComesBackEmptyIsALossWithoutAFailover() throws Exception {
-    ProcessGroup.Setup setup = Product.group(LONG_DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (ProcessGroup group = ProcessGroup.start(setup, directory.resolve("group"))) {
+    try (ProcessGroup group = Product.group(LONG_DOWN_AFTER_MILLIS).start(directory)) {
       // Otherwise a replica could be promoted before it syncs from the empty master.
       for (ServerProcess server : group.servers()) {
-        try (RespClient client = group.serverAt(server.port)) {
-          client.call("CONFIG", "SET", "replica-priority", "0");
-        }
+        Query.ok(server.port, "CONFIG", "SET", "replica-priority", "0");
       }
       write(group, group.primary().port);
       long written = System.nanoTime();
@@ -134,7 +124,9 @@ final class LossReportTest {
         Await.until(
             "the supervisor has an INFO reply from after the writes",
             WAIT_MILLIS,
-            () -> infoAge(group, supervisor) < (System.nanoTime() - written) / 1_000_000 - 100);
+            () ->
+                Long.parseLong(Query.master(supervisor.port).getOrDefault("info-refresh", "0"))
+                    < (System.nanoTime() - written) / 1_000_000 - 100);
       }
       group.primary().kill();
       group.primary().restart();
@@ -144,14 +136,6 @@ final class LossReportTest {
           .anyMatch(line -> line.endsWith(" and was not failed over"))
           .anyMatch(line -> line.matches("  lost    at least \\d+ bytes of .*"))
           .anyMatch(line -> line.contains(WRITES + " keys before, 0 keys now"));
-    }
-  }
-
-  private static long infoAge(ProcessGroup group, ServerProcess supervisor) throws IOException {
-    try (RespClient client = group.supervisorAt(supervisor.port)) {
-      Map<String, String> master =
-          RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
-      return Long.parseLong(master.getOrDefault("info-refresh", "0"));
     }
   }
 }

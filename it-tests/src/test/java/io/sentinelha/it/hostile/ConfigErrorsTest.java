@@ -2,8 +2,8 @@ package io.sentinelha.it.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.it.Cli;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -16,7 +16,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,6 @@ final class ConfigErrorsTest {
   private static final String MODE = "rw-r-----";
   private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000_000_000L);
   private static final int AT_ONCE = 4;
-  private static final int WAIT_SECONDS = 120;
 
   /** The content of the file, and the message expected after the file name. */
   private static final Map<String, String> CASES = new LinkedHashMap<>();
@@ -39,6 +37,8 @@ final class ConfigErrorsTest {
   static {
     CASES.put("nosuch-directive 1", ":1: nosuch-directive is not a known directive");
     CASES.put("\n\nsentinel nosuch orders 1", ":3: nosuch is not a known directive");
+    CASES.put(
+        "# a comment\n" + MASTER + "sentinle monitor", ":3: sentinle is not a known directive");
     CASES.put("port", ":1: port takes <port>: got 0 arguments");
     CASES.put("port 1 2", ":1: port takes <port>: got 2 arguments");
     CASES.put("port x", ":1: port must be a whole number: got x");
@@ -98,8 +98,6 @@ final class ConfigErrorsTest {
         ":1: resolve-hostnames must be yes or no: got perhaps");
   }
 
-  private record Verdict(int status, String output) {}
-
   @Test
   void everyClassOfErrorIsExplainedAndNothingIsTouched(@TempDir Path directory) throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE);
@@ -114,17 +112,26 @@ final class ConfigErrorsTest {
     }
   }
 
-  private static String check(Path directory, String content, String text)
-      throws IOException, InterruptedException {
+  @Test
+  void missingFileIsNamed(@TempDir Path directory) throws IOException {
+    Path conf = directory.resolve("nowhere.conf");
+
+    Cli.Outcome outcome = Cli.run(directory, conf.toString());
+
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.err()).anyMatch(line -> line.startsWith(conf + ": cannot be read"));
+  }
+
+  private static String check(Path directory, String content, String text) throws IOException {
     Path home = Files.createTempDirectory(directory, "home");
     Path conf = home.resolve("sentinel.conf");
     Files.writeString(conf, content + "\n");
     Files.setPosixFilePermissions(conf, PosixFilePermissions.fromString(MODE));
     Files.setLastModifiedTime(conf, LONG_AGO);
 
-    Verdict verdict = run(home, conf, Files.createTempFile(directory, "out", ".txt"));
+    Cli.Outcome verdict = Cli.run(home, conf.toString());
 
-    assertThat(verdict.output()).as(content).contains(conf + text);
+    assertThat(verdict.err()).as(content).anyMatch(line -> line.startsWith(conf + text));
     assertThat(verdict.status()).as(content).isEqualTo(1);
     assertThat(Files.readString(conf)).isEqualTo(content + "\n");
     assertThat(Files.getLastModifiedTime(conf)).isEqualTo(LONG_AGO);
@@ -132,24 +139,6 @@ final class ConfigErrorsTest {
     try (Stream<Path> files = Files.list(home)) {
       assertThat(files).as(content).containsExactly(conf);
     }
-    return verdict.output();
-  }
-
-  private static Verdict run(Path home, Path conf, Path out)
-      throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(StandaloneSupervisor.LAUNCHER, conf.toString())
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(out.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS))
-          .as("the supervisor exits")
-          .isTrue();
-      return new Verdict(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8));
-    } finally {
-      process.destroyForcibly();
-    }
+    return text;
   }
 }

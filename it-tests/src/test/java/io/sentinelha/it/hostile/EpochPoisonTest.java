@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,11 +36,7 @@ final class EpochPoisonTest {
 
   @Test
   void aGroupStillFailsOverAfterOutOfRangeEpochs(@TempDir Path directory) throws Exception {
-    List<String> ours = List.of(StandaloneSupervisor.LAUNCHER, "{conf}");
-    ProcessGroup.Setup setup =
-        new ProcessGroup.Setup(
-            Collections.nCopies(3, ours), ProcessGroup.REDIS_SERVERS, 1_000, 10_000, List.of());
-    try (ProcessGroup group = ProcessGroup.start(setup, directory)) {
+    try (ProcessGroup group = Product.group(1_000).start(directory)) {
       int old = group.primary().port;
       for (ServerProcess supervisor : group.supervisors()) {
         poison(supervisor.port, old);
@@ -58,7 +53,7 @@ final class EpochPoisonTest {
       for (int i = 0; i < group.supervisors().size(); i++) {
         int port = group.supervisors().get(i).port;
         Path conf = directory.resolve("supervisor" + i).resolve("sentinel.conf");
-        Await.until("a failover", WAIT_MILLIS, () -> hasMoved(port, old));
+        Await.until("a failover", WAIT_MILLIS, () -> Query.masterPort(port).orElse(old) != old);
         Await.until("its epoch is saved", WAIT_MILLIS, () -> savedEpoch(conf) > 0);
         assertThat(savedEpoch(conf)).isLessThanOrEqualTo(SMALL);
       }
@@ -80,13 +75,6 @@ final class EpochPoisonTest {
   private static String hello(String epoch, String version, int master) {
     return "publish __sentinel__:hello \"127.0.0.1,1,%s,%s,mymaster,127.0.0.1,%d,%s\""
         .formatted("e".repeat(40), epoch, master, version);
-  }
-
-  private static boolean hasMoved(int port, int old) throws IOException {
-    try (RespClient client = new RespClient(port, 500)) {
-      Optional<Integer> now = ProcessGroup.primaryAt(client);
-      return now.isPresent() && now.get() != old;
-    }
   }
 
   private static long savedEpoch(Path conf) throws IOException {

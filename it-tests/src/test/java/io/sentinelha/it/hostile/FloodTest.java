@@ -1,8 +1,9 @@
 package io.sentinelha.it.hostile;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
+import io.sentinelha.it.Product;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -32,25 +33,16 @@ final class FloodTest {
   /** Twice the size of all partial requests, and less than the unread replies would need. */
   private static final long GROWTH_KIB = 512 << 10;
 
-  private StandaloneSupervisor daemon;
-  private LatencyProbeClient bystander;
+  @AutoClose private StandaloneSupervisor daemon;
+  @AutoClose private LatencyProbeClient bystander;
   private long residentBefore;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     // Without a heap limit, resident memory would depend on GC timing. A leak ends the process.
-    daemon =
-        StandaloneSupervisor.startBy(
-            List.of("env", "SENTINEL_JAVA_OPTS=-Xmx384m", StandaloneSupervisor.LAUNCHER),
-            directory);
+    daemon = StandaloneSupervisor.startBy(Product.withJavaOptions("-Xmx384m", "{conf}"), directory);
     bystander = new LatencyProbeClient(daemon.port());
     residentBefore = daemon.process.residentKib();
-  }
-
-  @AfterEach
-  void end() {
-    bystander.close();
-    daemon.close();
   }
 
   private void assertBounded(TestReporter reporter) throws IOException, InterruptedException {
@@ -108,10 +100,7 @@ final class FloodTest {
       }
       // Keep writing until no connection has accepted data for a while.
       Idle idle = new Idle();
-      Await.until(
-          "no connection takes more",
-          StandaloneSupervisor.WAIT_MILLIS,
-          () -> idle.since(writeAll(channels, pending)));
+      until("no connection takes more", () -> idle.since(writeAll(channels, pending)));
       assertBounded(reporter);
     } finally {
       for (SocketChannel channel : channels) {

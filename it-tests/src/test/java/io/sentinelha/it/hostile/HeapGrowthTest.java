@@ -3,6 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,8 +25,7 @@ final class HeapGrowthTest {
 
   @Test
   void garbageInTheOldGenerationIsReleased(@TempDir Path directory) throws IOException {
-    List<String> command =
-        List.of("env", "SENTINEL_JAVA_OPTS=-Xmx2g", StandaloneSupervisor.LAUNCHER);
+    List<String> command = Product.withJavaOptions("-Xmx2g", "{conf}");
     List<RespClient> clients = new ArrayList<>();
     try (StandaloneSupervisor daemon = StandaloneSupervisor.startBy(command, directory)) {
       long before = daemon.process.residentKib();

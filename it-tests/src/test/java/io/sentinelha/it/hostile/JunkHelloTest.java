@@ -1,8 +1,8 @@
 package io.sentinelha.it.hostile;
 
+import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,10 +56,7 @@ final class JunkHelloTest {
     try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory);
         RawClient wire = daemon.wire()) {
       wire.callInline("sentinel is-master-down-by-addr 127.0.0.1 0 5 \"x\\r\\nFORGED\"");
-      Await.until(
-          "the vote is logged",
-          StandaloneSupervisor.WAIT_MILLIS,
-          () -> daemon.process.output().contains("FORGED"));
+      untilLogged(daemon.process, "FORGED");
       assertThat(daemon.process.output().lines())
           .anyMatch(line -> line.contains("+vote-for-leader x\\x0d\\x0aFORGED 5"))
           .noneMatch(line -> line.startsWith("FORGED"));

@@ -1,5 +1,6 @@
 package io.sentinelha.it.hostile;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.client.RespClient;
@@ -21,7 +22,7 @@ final class LatencyProbeClient implements AutoCloseable {
   private volatile String failure = "";
 
   LatencyProbeClient(int port) throws IOException {
-    client = new RespClient(port, StandaloneSupervisor.WAIT_MILLIS);
+    client = new RespClient(port, WAIT_MILLIS);
     thread.start();
   }
 
@@ -30,7 +31,7 @@ final class LatencyProbeClient implements AutoCloseable {
       while (!done) {
         long begin = System.nanoTime();
         client.send("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster");
-        if (RespClient.elements(client.receive(StandaloneSupervisor.WAIT_MILLIS)).size() != 2) {
+        if (RespClient.elements(client.receive(WAIT_MILLIS)).size() != 2) {
           throw new IOException("the reply is not an address");
         }
         slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);

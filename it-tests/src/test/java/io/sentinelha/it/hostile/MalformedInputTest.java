@@ -1,8 +1,8 @@
 package io.sentinelha.it.hostile;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,9 +28,9 @@ final class MalformedInputTest {
   private static final int HALVES = 500;
   private static final int GARBAGE_BYTES = 1 << 16;
 
-  private StandaloneSupervisor daemon;
-  private StandaloneSupervisor guarded;
-  private LatencyProbeClient bystander;
+  @AutoClose private StandaloneSupervisor daemon;
+  @AutoClose private StandaloneSupervisor guarded;
+  @AutoClose private LatencyProbeClient bystander;
 
   @BeforeAll
   void start(@TempDir Path directory, @TempDir Path other) throws IOException {
@@ -40,13 +41,7 @@ final class MalformedInputTest {
 
   @AfterAll
   void othersWereServed() throws InterruptedException {
-    try {
-      bystander.assertServed();
-    } finally {
-      bystander.close();
-      daemon.close();
-      guarded.close();
-    }
+    bystander.assertServed();
   }
 
   static List<Arguments> fatal() {
@@ -147,9 +142,6 @@ final class MalformedInputTest {
     for (RawClient wire : halves) {
       wire.close();
     }
-    Await.until(
-        "the connections are closed",
-        StandaloneSupervisor.WAIT_MILLIS,
-        () -> daemon.connectedClients() <= before);
+    until("the connections are closed", () -> daemon.connectedClients() <= before);
   }
 }

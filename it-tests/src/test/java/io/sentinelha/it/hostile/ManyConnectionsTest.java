@@ -1,10 +1,11 @@
 package io.sentinelha.it.hostile;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.sentinelha.group.Await;
+import io.sentinelha.it.Product;
 import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -48,10 +49,7 @@ final class ManyConnectionsTest {
           sockets.get(i).getOutputStream().write(HALF);
         }
       }
-      Await.until(
-          "all are connected",
-          StandaloneSupervisor.WAIT_MILLIS,
-          () -> daemon.connectedClients() > MANY);
+      until("all are connected", () -> daemon.connectedClients() > MANY);
 
       long after = daemon.process.residentKib();
       double each = (after - before) / (double) MANY;
@@ -81,10 +79,7 @@ final class ManyConnectionsTest {
   @Test
   void aClientBeyondMaxclientsGetsAnError(@TempDir Path directory) throws IOException {
     try (StandaloneSupervisor daemon = StandaloneSupervisor.start(directory, "maxclients 5")) {
-      Await.until(
-          "no other client is connected",
-          StandaloneSupervisor.WAIT_MILLIS,
-          () -> daemon.connectedClients() == 1);
+      until("no other client is connected", () -> daemon.connectedClients() == 1);
       List<RawClient> wires = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
         wires.add(daemon.wire());
@@ -97,10 +92,7 @@ final class ManyConnectionsTest {
         assertThat(wire.callInline("ping")).isEqualTo("+PONG\r\n");
         wire.close();
       }
-      Await.until(
-          "the connections are closed",
-          StandaloneSupervisor.WAIT_MILLIS,
-          () -> daemon.connectedClients() == 1);
+      until("the connections are closed", () -> daemon.connectedClients() == 1);
     }
   }
 
@@ -108,7 +100,7 @@ final class ManyConnectionsTest {
   @Test
   void clientsLeaveFileDescriptorsForSavingState(@TempDir Path directory) throws IOException {
     List<String> limited =
-        List.of("sh", "-c", "ulimit -n 256; exec \"$0\" \"$1\"", StandaloneSupervisor.LAUNCHER);
+        List.of("sh", "-c", "ulimit -n 256; exec \"$0\" \"$1\"", Product.launcher(), "{conf}");
     List<RawClient> crowd = new ArrayList<>();
     try (StandaloneSupervisor daemon = StandaloneSupervisor.startBy(limited, directory);
         RawClient early = daemon.wire()) {

@@ -1,8 +1,9 @@
 package io.sentinelha.it.hostile;
 
+import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
+import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +21,7 @@ final class SlowStartTest {
   private static final int MOST = 200;
 
   private static final String JAR =
-      Path.of("..", "sentinel-cli", "target", "sentinel.jar")
-          .toAbsolutePath()
-          .normalize()
-          .toString();
+      CheckedCommand.ROOT.resolve("sentinel-cli/target/sentinel.jar").toString();
 
   /**
    * The first connection loads over a thousand classes. On the engine thread that can take long
@@ -39,15 +37,13 @@ final class SlowStartTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xlog:class+load:file=" + loaded,
             "-jar",
-            JAR);
+            JAR,
+            "{conf}");
     String watched = "sentinel monitor other 127.0.0.1 7 1";
     String impatience = "sentinel down-after-milliseconds other 500";
     try (StandaloneSupervisor daemon =
         StandaloneSupervisor.startBy(program, directory, watched, impatience)) {
-      Await.until(
-          "it has tried to connect",
-          StandaloneSupervisor.WAIT_MILLIS,
-          () -> daemon.process.output().contains("+sdown master other"));
+      untilLogged(daemon.process, "+sdown master other");
     }
     List<String> lines = Files.readAllLines(loaded);
     List<String> late =

@@ -44,19 +44,14 @@ final class BreakableGroup implements AutoCloseable {
             directory.resolve("users.acl"),
             List.of("user default" + rules, "user " + USER + rules));
     List<Integer> ports = Ports.free(ProcessGroup.NODES);
-    ProcessGroup.Setup setup =
-        new ProcessGroup.Setup(
-            ports.stream()
-                .map(port -> List.of(Product.launcher(), "{conf}", "--metrics-port", "" + port))
-                .toList(),
-            DataServers.REDIS.commands("--aclfile", users.toString()),
-            PATIENT_MILLIS,
-            10_000,
-            List.of(
-                "sentinel auth-user " + NAME + " " + USER,
-                "sentinel auth-pass " + NAME + " " + NODE_PASSWORD),
-            Optional.of(new GroupSettings.Secrets(SUPERVISOR_PASSWORD, NODE_PASSWORD)));
-    processes = ProcessGroup.start(setup, directory);
+    processes =
+        Product.group(PATIENT_MILLIS)
+            .metricsPorts(ports)
+            .servers(DataServers.REDIS.commands("--aclfile", users.toString()))
+            .secrets(new GroupSettings.Secrets(SUPERVISOR_PASSWORD, NODE_PASSWORD))
+            .lines("sentinel auth-user " + NAME + " " + USER)
+            .lines("sentinel auth-pass " + NAME + " " + NODE_PASSWORD)
+            .start(directory);
     console = new OperatorConsole(supervisor(0).port, ports, directory);
     processes.supervisors().forEach(this::tune);
   }

@@ -7,13 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Resources;
+import io.sentinelha.it.Standalone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Status, alerts and remedies for the faults of a supervisor cluster. */
@@ -22,16 +23,11 @@ final class BrokenClusterTest {
   private static final String SECRET = "the-secret-of-the-cluster";
 
   @TempDir private Path directory;
-  private final List<Integer> ports = Ports.free(9);
-  private final List<Integer> metricsPorts = ports.subList(3, 6);
+  private final List<Integer> ports = Ports.free(3);
+  private final List<Integer> metricsPorts = Ports.free(3);
   private final List<String> names =
-      ports.subList(6, 9).stream().map(port -> "s" + port + "@127.0.0.1:" + port).toList();
-  private final List<ServerProcess> started = new ArrayList<>();
-
-  @AfterEach
-  void stop() {
-    started.forEach(ServerProcess::close);
-  }
+      Ports.free(3).stream().map(port -> "s" + port + "@127.0.0.1:" + port).toList();
+  @RegisterExtension final Resources resources = new Resources();
 
   @Test
   void fromAWrongSecretToTheDeathOfTheLastMember() throws Exception {
@@ -60,24 +56,18 @@ final class BrokenClusterTest {
   }
 
   private ServerProcess start(int index, String secret) throws IOException {
-    Path home = Files.createTempDirectory(directory, "supervisor");
-    Path conf =
-        Files.write(
-            home.resolve("sentinel.conf"),
-            List.of(
-                "port " + ports.get(index),
-                "bind 127.0.0.1",
-                "requirepass " + OperatorConsole.SUPERVISOR_PASSWORD,
-                "metrics-port " + metricsPorts.get(index),
-                "node.name " + names.get(index),
-                "cluster.secret " + secret,
-                "cluster.discovery static",
-                "cluster.static.seeds " + String.join(",", names),
-                "cluster.retry 500ms"));
-    ServerProcess process =
-        ServerProcess.start(
-            List.of(Product.launcher(), conf.toString()), home, "supervisor", ports.get(index));
-    started.add(process);
-    return process;
+    int port = ports.get(index);
+    return resources.add(
+        Standalone.start(
+            Files.createTempDirectory(directory, "supervisor"),
+            Product.SUPERVISOR,
+            port,
+            List.of("port " + port, "bind 127.0.0.1", "metrics-port " + metricsPorts.get(index)),
+            "requirepass " + OperatorConsole.SUPERVISOR_PASSWORD,
+            "node.name " + names.get(index),
+            "cluster.secret " + secret,
+            "cluster.discovery static",
+            "cluster.static.seeds " + String.join(",", names),
+            "cluster.retry 500ms"));
   }
 }

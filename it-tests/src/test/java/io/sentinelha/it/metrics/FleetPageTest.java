@@ -7,8 +7,8 @@ import io.sentinelha.bench.supervisor.FakeMasters;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Standalone;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,8 +54,7 @@ final class FleetPageTest {
   /** The dead master is the last by name and in the file; the first one has a lesser problem. */
   private ServerProcess supervisor(int httpPort, FakeMasters healthy, FakeMasters withoutReplica)
       throws IOException {
-    int port = Ports.free(1).get(0);
-    List<String> lines = new ArrayList<>(List.of("port " + port, "metrics-port " + httpPort));
+    List<String> lines = new ArrayList<>(List.of("metrics-port " + httpPort));
     lines.add(monitor("accounts", withoutReplica.ports().get(0)));
     List<Integer> ports = healthy.ports();
     for (int i = 0; i < ports.size(); i++) {
@@ -63,9 +62,7 @@ final class FleetPageTest {
     }
     lines.add(monitor("users", Ports.free(1).get(0)));
     lines.add("sentinel down-after-milliseconds users 1000");
-    Path file = Files.write(directory.resolve("sentinel.conf"), lines);
-    return ServerProcess.start(
-        List.of(Product.launcher(), file.toString()), directory, "supervisor", port);
+    return Standalone.start(directory, Product.SUPERVISOR, lines.toArray(String[]::new));
   }
 
   private static String monitor(String name, int port) {

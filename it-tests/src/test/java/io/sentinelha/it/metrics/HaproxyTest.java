@@ -8,6 +8,8 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.Query;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +31,7 @@ final class HaproxyTest {
   @Test
   void oneAddressFollowsTheMasterThoughASupervisorIsGone() throws Exception {
     try (HttpGroup http = HttpGroup.start(directory);
-        ServerProcess proxy = proxy(http)) {
+        ServerProcess proxy = proxy(http.example("haproxy.cfg"))) {
       ProcessGroup group = http.group();
       awaitWrite(proxy, group.master());
       ServerProcess second = group.switchover();
@@ -40,28 +42,22 @@ final class HaproxyTest {
       ServerProcess third = group.awaitFailover(group.killMaster());
       awaitWrite(proxy, third);
 
-      try (RespClient direct = group.connect(third)) {
-        assertThat(RespClient.text(direct.call("GET", "through"))).isEqualTo(third.name());
-      }
+      assertThat(Query.text(third.port, "GET", "through")).isEqualTo(third.name());
     }
   }
 
   /** The supervisors accept connections and never reply, so no check ever succeeds. */
   @Test
   void noClientReachesANodeThatNoSupervisorHasConfirmed() throws Exception {
-    List<Integer> ports = Ports.free(2);
-    List<String> redis =
-        List.of("redis-server", "--bind", "127.0.0.1", "--port", "" + ports.get(1));
     try (ServerSocket supervisors = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        ServerProcess node = ServerProcess.start(redis, directory, "redis", ports.get(1))) {
-      Await.ready(node.port);
+        ServerProcess node = Standalone.redis(directory)) {
       String text =
           Files.readString(CheckedCommand.ROOT.resolve("deploy/haproxy.cfg"))
               .replaceAll("10\\.0\\.0\\.1\\d:9121", "127.0.0.1:" + supervisors.getLocalPort())
               .replaceAll("10\\.0\\.0\\.\\d:6379", "127.0.0.1:" + node.port)
               // Keep the first checks pending for the whole test.
               .replace("timeout check 1s", "timeout check 1h");
-      try (ServerProcess proxy = proxy(text, ports.get(0))) {
+      try (ServerProcess proxy = proxy(text)) {
         assertThat(firstReplyByte(proxy.port)).isEqualTo(-1);
       }
     }
@@ -88,11 +84,8 @@ final class HaproxyTest {
     return first.get();
   }
 
-  private ServerProcess proxy(HttpGroup http) throws IOException {
-    return proxy(http.example("haproxy.cfg"), Ports.free(1).get(0));
-  }
-
-  private ServerProcess proxy(String configuration, int port) throws IOException {
+  private ServerProcess proxy(String configuration) throws IOException {
+    int port = Ports.free(1).get(0);
     Files.writeString(
         directory.resolve("haproxy.cfg"),
         configuration.replace("bind :6379", "bind 127.0.0.1:" + port));

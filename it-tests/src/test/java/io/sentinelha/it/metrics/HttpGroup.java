@@ -17,16 +17,8 @@ record HttpGroup(ProcessGroup group, List<Integer> ports) implements AutoCloseab
 
   static HttpGroup start(Path directory, String... lines) throws IOException {
     List<Integer> ports = Ports.free(ProcessGroup.NODES);
-    List<List<String>> supervisors =
-        ports.stream()
-            .map(port -> List.of(Product.launcher(), "{conf}", "--metrics-port", "" + port))
-            .toList();
     return new HttpGroup(
-        ProcessGroup.start(
-            new ProcessGroup.Setup(
-                supervisors, ProcessGroup.REDIS_SERVERS, DOWN_AFTER_MILLIS, 10_000, List.of(lines)),
-            directory),
-        ports);
+        Product.group(DOWN_AFTER_MILLIS).metricsPorts(ports).lines(lines).start(directory), ports);
   }
 
   /** A file of deploy/ with this group's addresses in place of the example's. */

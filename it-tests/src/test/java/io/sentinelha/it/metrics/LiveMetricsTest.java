@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,17 +53,15 @@ final class LiveMetricsTest {
   void metricsAreValidAndCorrectBeforeAndAfterAFailover(@TempDir Path directory)
       throws IOException, InterruptedException {
     List<Integer> ports = Ports.free(SUPERVISORS);
-    try (ProcessGroup group = ProcessGroup.start(setup(ports), directory)) {
-      boolean ended = false;
+    try (ProcessGroup group =
+        Product.group(1_000).failoverTimeout(20_000).metricsPorts(ports).start(directory)) {
       try {
         checkAcrossFailover(group, ports);
-        ended = true;
-      } finally {
-        if (!ended) {
-          for (ServerProcess supervisor : group.supervisors()) {
-            System.err.println("---- " + supervisor.port + "\n" + supervisor.output());
-          }
+      } catch (Exception | AssertionError e) {
+        for (ServerProcess supervisor : group.supervisors()) {
+          System.err.println("---- " + supervisor.port + "\n" + supervisor.output());
         }
+        throw e;
       }
     }
   }
@@ -91,16 +88,6 @@ final class LiveMetricsTest {
       Await.until(
           "both replicas are healthy at " + port, FAILOVER_MILLIS, () -> okReplicas(port) == 2);
     }
-  }
-
-  private static ProcessGroup.Setup setup(List<Integer> ports) {
-    List<List<String>> supervisors = new ArrayList<>();
-    for (int port : ports) {
-      supervisors.add(
-          List.of(Product.launcher(), "{conf}", "--metrics-port", Integer.toString(port)));
-    }
-    return new ProcessGroup.Setup(
-        supervisors, ProcessGroup.REDIS_SERVERS, 1_000, 20_000, List.of());
   }
 
   private static void assertHealth(int port) throws IOException, InterruptedException {

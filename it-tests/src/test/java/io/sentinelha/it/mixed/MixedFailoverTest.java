@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.mixed.MixedGroup.Agreement;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,26 +35,22 @@ class MixedFailoverTest {
             group -> Stream.of(SupervisorKind.values()).map(leader -> Arguments.of(group, leader)));
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("groups")
-  void everySupervisorListsTheOthersAndHasAQuorum(List<SupervisorKind> kinds) throws Exception {
-    try (MixedGroup group = MixedGroup.start(directory, kinds)) {
-      List<String> ids = new ArrayList<>();
-      for (int i : group.all().toArray()) {
-        ids.add(group.idOf(i));
-      }
-      assertThat(ids).doesNotHaveDuplicates();
+  private static void assertEachListsTheOthersAndHasAQuorum(MixedGroup group) throws IOException {
+    List<String> ids = new ArrayList<>();
+    for (int i : group.all().toArray()) {
+      ids.add(group.idOf(i));
+    }
+    assertThat(ids).doesNotHaveDuplicates();
 
-      for (int i : group.all().toArray()) {
-        List<String> others = ids.stream().filter(id -> !id.equals(ids.get(i))).toList();
-        assertThat(group.each(i, "SENTINELS", "runid"))
-            .as("peers that %s knows", group.kind(i))
-            .containsExactlyInAnyOrderElementsOf(others);
-        assertThat(group.each(i, "SENTINELS", "flags")).containsOnly("sentinel");
-        assertThat(group.line(i, "SENTINEL", "CKQUORUM", ProcessGroup.NAME))
-            .as("quorum at %s", group.kind(i))
-            .startsWith("OK 3 usable Sentinels.");
-      }
+    for (int i : group.all().toArray()) {
+      List<String> others = ids.stream().filter(id -> !id.equals(ids.get(i))).toList();
+      assertThat(group.each(i, "SENTINELS", "runid"))
+          .as("peers that %s knows", group.kind(i))
+          .containsExactlyInAnyOrderElementsOf(others);
+      assertThat(group.each(i, "SENTINELS", "flags")).containsOnly("sentinel");
+      assertThat(group.line(i, "SENTINEL", "CKQUORUM", ProcessGroup.NAME))
+          .as("quorum at %s", group.kind(i))
+          .startsWith("OK 3 usable Sentinels.");
     }
   }
 
@@ -86,8 +83,10 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void manualFailoverIsAcceptedByTheOtherKind(List<SupervisorKind> kinds) throws Exception {
+  void bothKindsDiscoverEachOtherAndAcceptAManualFailover(List<SupervisorKind> kinds)
+      throws Exception {
     try (MixedGroup group = MixedGroup.start(directory, kinds)) {
+      assertEachListsTheOthersAndHasAQuorum(group);
       for (SupervisorKind ordered :
           List.of(SupervisorKind.OURS, SupervisorKind.THEIRS, SupervisorKind.OURS)) {
         int leader = group.first(ordered);

@@ -3,8 +3,8 @@ package io.sentinelha.it.mixed;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.RespValue;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,6 @@ final class MixedGroup implements AutoCloseable {
    */
   private static final int DOWN_AFTER_MILLIS = 2_000;
 
-  private static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
   private static final int LONG_MILLIS = 90_000;
 
   /** What all supervisors say about the primary. */
@@ -40,14 +39,9 @@ final class MixedGroup implements AutoCloseable {
 
   /** Returns when the supervisors have discovered all nodes. */
   static MixedGroup start(Path directory, List<SupervisorKind> kinds) throws IOException {
-    ProcessGroup.Setup setup =
-        new ProcessGroup.Setup(
-            kinds.stream().map(SupervisorKind::command).toList(),
-            ProcessGroup.REDIS_SERVERS,
-            DOWN_AFTER_MILLIS,
-            FAILOVER_TIMEOUT_MILLIS,
-            List.of());
-    return new MixedGroup(ProcessGroup.start(setup, directory), directory, kinds);
+    List<List<String>> commands = kinds.stream().map(SupervisorKind::command).toList();
+    return new MixedGroup(
+        Product.group(DOWN_AFTER_MILLIS).supervisors(commands).start(directory), directory, kinds);
   }
 
   IntStream all() {
@@ -75,15 +69,9 @@ final class MixedGroup implements AutoCloseable {
     return directory.resolve("supervisor" + index).resolve("sentinel.conf");
   }
 
-  RespValue ask(int index, String... words) throws IOException {
-    try (RespClient client = new RespClient(supervisor(index).port, LONG_MILLIS)) {
-      return client.call(words);
-    }
-  }
-
   /** Sends a command and returns its reply as text. */
   String line(int index, String... words) throws IOException {
-    return RespClient.text(ask(index, words));
+    return Query.text(supervisor(index).port, words);
   }
 
   String idOf(int index) throws IOException {
@@ -91,13 +79,12 @@ final class MixedGroup implements AutoCloseable {
   }
 
   Map<String, String> masterFields(int index) throws IOException {
-    return RespClient.toMap(ask(index, "SENTINEL", "MASTER", ProcessGroup.NAME));
+    return Query.master(supervisor(index).port);
   }
 
   /** One field of every entry of SENTINEL SENTINELS or SENTINEL REPLICAS. */
   List<String> each(int index, String list, String field) throws IOException {
-    return RespClient.elements(ask(index, "SENTINEL", list, ProcessGroup.NAME)).stream()
-        .map(RespClient::toMap)
+    return Query.entries(supervisor(index).port, "SENTINEL", list, ProcessGroup.NAME).stream()
         .map(fields -> fields.getOrDefault(field, ""))
         .toList();
   }
@@ -109,17 +96,11 @@ final class MixedGroup implements AutoCloseable {
    */
   void onlyLeader(int leader, int seconder) throws IOException {
     for (int i : all().filter(i -> i != leader).toArray()) {
-      set(i, "quorum", "3");
+      int port = supervisor(i).port;
+      Query.ok(port, "SENTINEL", "SET", ProcessGroup.NAME, "quorum", "3");
       if (i != seconder) {
-        set(i, "down-after-milliseconds", "600000");
+        Query.ok(port, "SENTINEL", "SET", ProcessGroup.NAME, "down-after-milliseconds", "600000");
       }
-    }
-  }
-
-  private void set(int index, String option, String value) throws IOException {
-    String reply = line(index, "SENTINEL", "SET", ProcessGroup.NAME, option, value);
-    if (!reply.equals("OK")) {
-      throw new IOException("SET " + option + " was refused: " + reply);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sentinelha.it.process;
 
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +10,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +27,7 @@ final class OutageRecoveryTest {
 
   @Test
   void everyCommandLeadsWithTheOutageAndItsRemedyWorks() throws Exception {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), directory)) {
+    try (ProcessGroup group = Product.group(2_000).start(directory)) {
       port = group.supervisors().get(0).port;
       expect("status", 0, "OK  every master is up", "3 of 3 supervisors", "up, lag ");
       expect("ckquorum mymaster", 0, "OK 3 usable");
@@ -73,7 +75,7 @@ final class OutageRecoveryTest {
 
   @Test
   void aChangedPasswordIsNamedAndReplacesOnlyAMasterWithoutReplicas() throws Exception {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), directory);
+    try (ProcessGroup group = Product.group(2_000).start(directory);
         RespClient master = group.connect(group.primary())) {
       port = group.supervisors().get(0).port;
       master.call("CONFIG", "SET", "requirepass", "changed");
@@ -91,7 +93,7 @@ final class OutageRecoveryTest {
 
   @Test
   void aManualFailoverThatCannotDemoteTheOldMasterReportsAProblem() throws Exception {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), directory);
+    try (ProcessGroup group = Product.group(2_000).start(directory);
         RespClient master = group.connect(group.primary())) {
       port = group.supervisors().get(0).port;
       master.call("CONFIG", "SET", "requirepass", "changed");
@@ -108,22 +110,20 @@ final class OutageRecoveryTest {
 
   @Test
   void doctorWarnsOfALosslessGroupThatMayBeUnableToFailOver() throws Exception {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), directory);
+    try (ProcessGroup group = Product.group(2_000).start(directory);
         RespClient replica = group.connect(group.servers().get(1))) {
       port = group.supervisors().get(0).port;
       replica.call("CONFIG", "SET", "replica-priority", "0");
 
       expect("set --all mymaster write-safety lossless", 0, "" + port);
 
-      await()
-          .atMost(MAX_WAIT)
-          .until(() -> run("doctor").toString().contains("priority 0 confirms"));
+      until("doctor warns", () -> run("doctor").toString().contains("priority 0 confirms"));
     }
   }
 
   @Test
   void aRefusedPromotionIsAnOutageAlsoAmongOtherMasters() throws Exception {
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), directory);
+    try (ProcessGroup group = Product.group(2_000).start(directory);
         RespClient supervisor = group.connect(group.supervisors().get(0))) {
       port = supervisor.port;
       for (ServerProcess server : group.servers()) {
@@ -140,8 +140,8 @@ final class OutageRecoveryTest {
     }
   }
 
-  private Cli.Outcome run(String line) throws Exception {
-    return Cli.run(directory, (line + " -p " + port).split(" "));
+  private Cli.Outcome run(String line) throws IOException {
+    return Cli.at(port, line);
   }
 
   private void expect(String line, int status, String... parts) {

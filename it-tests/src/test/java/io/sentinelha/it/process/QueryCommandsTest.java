@@ -35,27 +35,27 @@ final class QueryCommandsTest {
 
   @BeforeAll
   void start(@TempDir Path groupFolder) throws IOException {
-    group = ProcessGroup.start(Product.group(30_000), groupFolder);
+    group = Product.group(30_000).start(groupFolder);
   }
 
   private int port() {
     return group.supervisors().get(0).port;
   }
 
-  private Cli.Outcome ask(int port, String... words) throws IOException, InterruptedException {
+  private Cli.Outcome ask(int port, String... words) throws IOException {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--host", "127.0.0.1", "--port", Integer.toString(port)));
     return Cli.run(directory, all.toArray(String[]::new));
   }
 
-  private List<String> lines(String... words) throws IOException, InterruptedException {
+  private List<String> lines(String... words) throws IOException {
     Cli.Outcome outcome = ask(port(), words);
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.status()).isZero();
     return outcome.out();
   }
 
-  private JsonNode json(String... words) throws IOException, InterruptedException {
+  private JsonNode json(String... words) throws IOException {
     List<String> all = new ArrayList<>(List.of(words));
     all.add("--json");
     return new ObjectMapper().readTree(String.join("\n", lines(all.toArray(String[]::new))));
@@ -73,7 +73,7 @@ final class QueryCommandsTest {
   }
 
   @Test
-  void mastersAreListed() throws IOException, InterruptedException {
+  void mastersAreListed() throws IOException {
     List<String> table = lines("masters");
 
     assertThat(table).hasSize(2);
@@ -87,7 +87,7 @@ final class QueryCommandsTest {
   }
 
   @Test
-  void replicasAreListed() throws IOException, InterruptedException {
+  void replicasAreListed() throws IOException {
     Integer[] replicas = portsWhere(group.servers(), s -> s.port != group.primary().port);
 
     List<String> table = lines("replicas", ProcessGroup.NAME);
@@ -99,7 +99,7 @@ final class QueryCommandsTest {
   }
 
   @Test
-  void otherSupervisorsAreListed() throws IOException, InterruptedException {
+  void otherSupervisorsAreListed() throws IOException {
     Integer[] others = portsWhere(group.supervisors(), s -> s.port != port());
 
     List<String> table = lines("sentinels", ProcessGroup.NAME);
@@ -110,7 +110,7 @@ final class QueryCommandsTest {
   }
 
   @Test
-  void masterAddressIsReadyForAScript() throws IOException, InterruptedException {
+  void masterAddressIsReadyForAScript() throws IOException {
     assertThat(lines("master-addr", ProcessGroup.NAME))
         .containsExactly("127.0.0.1 " + group.primary().port);
     assertThat(portsOf(json("master-addr", ProcessGroup.NAME)))
@@ -119,8 +119,7 @@ final class QueryCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "sentinels", "master-addr --json"})
-  void unknownNameIsOneLineWithItsOwnStatus(String command)
-      throws IOException, InterruptedException {
+  void unknownNameIsOneLineWithItsOwnStatus(String command) throws IOException {
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.add(1, "nobody");
 
@@ -133,8 +132,7 @@ final class QueryCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"masters --json", "replicas x", "master-addr x"})
-  void supervisorThatIsNotThereIsOneLineWithItsOwnStatus(String command)
-      throws IOException, InterruptedException {
+  void supervisorThatIsNotThereIsOneLineWithItsOwnStatus(String command) throws IOException {
     int nobody = Ports.free(1).get(0);
 
     Cli.Outcome outcome = ask(nobody, command.split(" "));

@@ -1,18 +1,18 @@
 package io.sentinelha.it.process;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SupervisorProcessTest {
 
-  private static final int WAIT_MILLIS = 60_000;
-
   /** Shutdown should take a second; the rest allows for a loaded machine. */
   private static final int END_SECONDS = 30;
 
@@ -33,30 +31,23 @@ final class SupervisorProcessTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    group = ProcessGroup.start(Product.group(1_000), directory);
+    group = Product.group(1_000).start(directory);
   }
 
   /** What a supervisor says about itself and the group. */
   private record Knowledge(String id, String masterPort, Set<String> peers, Set<String> replicas) {
     static Knowledge of(int port) throws IOException {
-      try (RespClient client = new RespClient(port, WAIT_MILLIS)) {
-        Map<String, String> master =
-            RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
-        return new Knowledge(
-            RespClient.text(client.call("SENTINEL", "MYID")),
-            master.getOrDefault("port", ""),
-            each(client, "SENTINELS", "runid"),
-            each(client, "REPLICAS", "name"));
-      }
+      return new Knowledge(
+          Query.text(port, "SENTINEL", "MYID"),
+          Query.master(port).getOrDefault("port", ""),
+          each(port, "SENTINELS", "runid"),
+          each(port, "REPLICAS", "name"));
     }
 
-    private static Set<String> each(RespClient client, String command, String field)
-        throws IOException {
-      Set<String> values = new TreeSet<>();
-      for (var item : RespClient.elements(client.call("SENTINEL", command, ProcessGroup.NAME))) {
-        values.add(RespClient.toMap(item).getOrDefault(field, ""));
-      }
-      return values;
+    private static Set<String> each(int port, String list, String field) throws IOException {
+      return Query.entries(port, "SENTINEL", list, ProcessGroup.NAME).stream()
+          .map(entry -> entry.getOrDefault(field, ""))
+          .collect(Collectors.toSet());
     }
   }
 
@@ -90,10 +81,7 @@ final class SupervisorProcessTest {
       supervisor.kill();
       supervisor.restart();
 
-      Await.until(
-          "the supervisor answers",
-          WAIT_MILLIS,
-          () -> Knowledge.of(supervisor.port).id().equals(before.id()));
+      until("the supervisor answers", () -> Knowledge.of(supervisor.port).id().equals(before.id()));
       assertThat(Knowledge.of(supervisor.port)).isEqualTo(before);
     } finally {
       for (ServerProcess other : others) {
@@ -105,10 +93,7 @@ final class SupervisorProcessTest {
 
   /** Moves the master away from the address that the operator configured. */
   private void failOver() throws IOException {
-    try (RespClient operator = new RespClient(group.supervisors().get(0).port, WAIT_MILLIS)) {
-      assertThat(RespClient.text(operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME)))
-          .isEqualTo("OK");
-    }
+    Query.ok(group.supervisors().get(0).port, "SENTINEL", "FAILOVER", ProcessGroup.NAME);
     group.awaitSwitch(WAIT_MILLIS);
     group.awaitHealthy(WAIT_MILLIS);
   }

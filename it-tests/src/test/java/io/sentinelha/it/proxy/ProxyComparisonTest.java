@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.LocalGroup;
 import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
@@ -36,14 +37,16 @@ final class ProxyComparisonTest {
     // Redis ends a blocking command at its next tick.
     var servers = ProcessGroup.alike(List.of("redis-server", "{conf}", "--hz", "200"));
     var supervisor = List.of(List.of(LAUNCHER, "{conf}"));
-    var setup =
-        new ProcessGroup.Setup(supervisor, servers, TIMEOUT_MILLIS, TIMEOUT_MILLIS, List.of());
+    GroupBuilder builder =
+        Product.group(TIMEOUT_MILLIS)
+            .failoverTimeout(TIMEOUT_MILLIS)
+            .supervisors(supervisor)
+            .servers(servers);
     List<String> differences = new ArrayList<>();
     try (RealServer reference =
             RealServer.start(Files.createDirectory(directory.resolve("direct")), "--hz", "200");
-        ProcessGroup group = ProcessGroup.start(setup, directory);
-        RespClient leader = group.supervisorAt(group.supervisors().get(0).port)) {
-      leader.call("SENTINEL", "SET", LocalGroup.NAME, "quorum", "1");
+        ProcessGroup group = builder.start(directory)) {
+      Query.ok(group.supervisors().get(0).port, "SENTINEL", "SET", LocalGroup.NAME, "quorum", "1");
       // With one thread, a reply to any client shows that all clients have been released.
       String options =
           "--io-threads 1 --hold-timeout %1$s --server-timeout %1$s".formatted(TIMEOUT_MILLIS);

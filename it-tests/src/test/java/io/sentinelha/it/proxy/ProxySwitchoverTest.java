@@ -14,12 +14,12 @@ import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ final class ProxySwitchoverTest {
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
     int port = FreePorts.next();
     int metricsPort = FreePorts.next();
-    try (ProcessGroup group = ProcessGroup.start(setup(), directory);
+    try (ProcessGroup group = startGroup(directory);
         RunningProxy other = RunningProxy.start(group);
         ServerProcess proxy = launch(group, directory, port, metricsPort)) {
       RunningProxy.awaitRegistered(group, 2);
@@ -57,13 +57,15 @@ final class ProxySwitchoverTest {
     }
   }
 
-  private static ProcessGroup.Setup setup() {
+  private static ProcessGroup startGroup(Path directory) throws IOException {
     List<List<String>> servers =
         SERVERS.equals("BUNDLED")
             ? DataServers.BUNDLED.commands()
             : ProcessGroup.alike(List.of(ServerBinary.valueOf(SERVERS).path(), "{conf}"));
-    return Product.group(
-        5_000, servers, List.of("sentinel write-safety mymaster " + SAFETY), Optional.empty());
+    return Product.group(5_000)
+        .servers(servers)
+        .lines("sentinel write-safety mymaster " + SAFETY)
+        .start(directory);
   }
 
   private static ServerProcess launch(ProcessGroup group, Path directory, int port, int metricsPort)

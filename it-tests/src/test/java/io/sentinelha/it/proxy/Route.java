@@ -3,12 +3,12 @@ package io.sentinelha.it.proxy;
 import static io.sentinelha.it.proxy.RunningProxy.TIMEOUT_MILLIS;
 import static io.sentinelha.it.proxy.RunningProxy.call;
 import static io.sentinelha.it.proxy.RunningProxy.until;
-import static io.sentinelha.resp.client.RespClient.text;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.LocalGroup;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.List;
@@ -91,25 +91,20 @@ interface Route {
     }
 
     private void replace(ServerProcess dead) throws Exception {
-      try (RespClient leader = group.supervisorAt(group.supervisors().get(0).port)) {
-        until(() -> text(call(leader, "SENTINEL", "FAILOVER", LocalGroup.NAME)).equals("OK"));
-      }
+      int leader = group.supervisors().get(0).port;
+      until(() -> Query.text(leader, "SENTINEL", "FAILOVER", LocalGroup.NAME).equals("OK"));
       int next = group.awaitFailover(dead).port;
       for (ServerProcess server : group.servers()) {
         until(() -> !server.isAlive() || server.port == next || group.follows(server.port, next));
       }
       dead.restart();
       Await.ready(dead.port);
-      try (RespClient admin = new RespClient(dead.port, TIMEOUT_MILLIS)) {
-        call(admin, "REPLICAOF", dead.host(), Integer.toString(next));
-      }
+      Query.call(dead.port, "REPLICAOF", dead.host(), Integer.toString(next));
     }
 
     private void awaitService() throws Exception {
       group.heal();
-      try (RespClient client = new RespClient(clientPort, TIMEOUT_MILLIS)) {
-        call(client, "PING");
-      }
+      Query.call(clientPort, "PING");
     }
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.it.proxy;
 
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -32,13 +33,10 @@ final class ScriptedClient implements AutoCloseable {
 
   /** Sends commands in one write. Their words are separated by spaces. */
   void send(List<String> commands) throws IOException {
-    StringBuilder bytes = new StringBuilder();
-    for (String command : commands) {
-      List<String> words = List.of(command.split(" ", -1));
-      bytes.append('*').append(words.size()).append("\r\n");
-      words.forEach(w -> bytes.append('$').append(w.length()).append("\r\n" + w + "\r\n"));
-    }
-    sendRaw(bytes.toString());
+    sendRaw(
+        commands.stream()
+            .map(command -> RawClient.encode(command.split(" ", -1)))
+            .collect(Collectors.joining()));
   }
 
   void sendRaw(String bytes) throws IOException {

@@ -7,17 +7,18 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
-import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.it.Resources;
+import io.sentinelha.it.Standalone;
 import io.sentinelha.testkit.ServerBinary;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,20 +30,13 @@ final class SecuredProxyTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
-  private final List<ServerProcess> processes = new ArrayList<>();
+  @RegisterExtension final Resources resources = new Resources();
+
+  private TestAuthority certificate;
 
   @BeforeEach
-  void makeCertificate() throws IOException {
-    CheckedCommand.run(
-        directory,
-        ("openssl req -x509 -newkey rsa:2048 -nodes -keyout node.key -out node.crt -days 2"
-                + " -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1")
-            .split(" "));
-  }
-
-  @AfterEach
-  void stop() {
-    processes.forEach(ServerProcess::close);
+  void makeCertificate() throws Exception {
+    certificate = TestAuthority.loopback(directory, "localhost");
   }
 
   @ParameterizedTest
@@ -55,9 +49,7 @@ final class SecuredProxyTest {
     String user = documentedUser("Configure the supervisors");
     ServerProcess sentinel =
         start(
-            isRedisSentinel
-                ? List.of("redis-server", "node.conf", "--sentinel")
-                : List.of(Product.launcher(), "node.conf"),
+            isRedisSentinel ? Product.REDIS_SENTINEL : Product.SUPERVISOR,
             isRedisSentinel ? user.replace(" +sentinel|proxy", "") : user,
             "requirepass secret-of-sentinel",
             "sentinel monitor orders 127.0.0.1 " + master.port + " 1",
@@ -65,7 +57,7 @@ final class SecuredProxyTest {
             "sentinel down-after-milliseconds orders 60000");
     ServerProcess proxy =
         start(
-            List.of(Product.launcher(), "proxy", "node.conf"),
+            Product.PROXY,
             "loglevel debug",
             "master orders",
             "sentinels 127.0.0.1:" + sentinel.port,
@@ -101,19 +93,14 @@ final class SecuredProxyTest {
   void clientDoesNotGetTheUserThatTheProxysCertificateNames() throws Exception {
     ServerProcess master =
         start(
-            List.of(ServerBinary.VALKEY_9.path(), "node.conf"),
+            List.of(ServerBinary.VALKEY_9.path(), "{conf}"),
             "tls-auth-clients-user CN",
             "requirepass secret-of-admin",
             "user localhost on ~* &* +@all");
     ServerProcess sentinel =
-        start(
-            List.of("redis-server", "node.conf", "--sentinel"),
-            "sentinel monitor orders 127.0.0.1 " + master.port + " 1");
+        start(Product.REDIS_SENTINEL, "sentinel monitor orders 127.0.0.1 " + master.port + " 1");
     ServerProcess proxy =
-        start(
-            List.of(Product.launcher(), "proxy", "node.conf"),
-            "master orders",
-            "sentinels 127.0.0.1:" + sentinel.port);
+        start(Product.PROXY, "master orders", "sentinels 127.0.0.1:" + sentinel.port);
 
     awaitReply(proxy, "--pass secret-of-admin PING", "PONG");
     assertThat(call(master, "ACL WHOAMI")).startsWith("localhost");
@@ -124,18 +111,18 @@ final class SecuredProxyTest {
   void sighupReloadsPasswordsAndSurvivesAnInvalidFile() throws Exception {
     ServerProcess master = startServer("");
     ServerProcess sentinel =
-        start(
-            List.of("redis-server", "node.conf", "--sentinel"),
-            "sentinel monitor orders 127.0.0.1 " + master.port + " 1");
+        start(Product.REDIS_SENTINEL, "sentinel monitor orders 127.0.0.1 " + master.port + " 1");
+    Path home = directory.resolve("proxy");
     ServerProcess proxy =
         start(
-            List.of(Product.launcher(), "proxy", "node.conf"),
+            home,
+            Product.PROXY,
             "master orders",
             "sentinels 127.0.0.1:" + sentinel.port,
             "masteruser proxy",
             "masterauth secret-of-yesterday");
     until(() -> proxy.output().contains("WRONGPASS") && proxy.output().contains("Ready to"));
-    Path file = directory.resolve("node" + proxy.port).resolve("node.conf");
+    Path file = Standalone.conf(home);
     String valid = Files.readString(file).replace("yesterday", "proxy");
 
     reload(proxy, file, valid + "maxclients many\n");
@@ -163,7 +150,7 @@ final class SecuredProxyTest {
 
   private ServerProcess startServer(String role) throws IOException {
     return start(
-        List.of("redis-server", "node.conf"),
+        Product.REDIS_SERVER,
         role,
         "save \"\"",
         "repl-diskless-sync-delay 0",
@@ -173,24 +160,12 @@ final class SecuredProxyTest {
         documentedUser("Configure the data nodes"));
   }
 
-  private ServerProcess start(List<String> command, String... ownLines) throws IOException {
-    int port = FreePorts.next();
-    List<String> lines =
-        new ArrayList<>(
-            List.of(
-                "bind 127.0.0.1",
-                "port 0",
-                "tls-port " + port,
-                "tls-replication yes",
-                "tls-cert-file " + directory.resolve("node.crt"),
-                "tls-key-file " + directory.resolve("node.key"),
-                "tls-ca-cert-file " + directory.resolve("node.crt")));
-    lines.addAll(List.of(ownLines));
-    Path home = Files.createDirectory(directory.resolve("node" + port));
-    Files.write(home.resolve("node.conf"), lines);
-    ServerProcess process = ServerProcess.start(command, home, "node", port);
-    processes.add(process);
-    return process;
+  private ServerProcess start(List<String> command, String... lines) throws IOException {
+    return start(Files.createTempDirectory(directory, "node"), command, lines);
+  }
+
+  private ServerProcess start(Path home, List<String> command, String... lines) throws IOException {
+    return resources.add(Standalone.startWithTls(home, command, certificate, lines));
   }
 
   private void awaitReply(ServerProcess to, String arguments, String part) {
@@ -203,7 +178,8 @@ final class SecuredProxyTest {
 
   private String call(ServerProcess to, String arguments) throws IOException {
     String client =
-        "redis-cli --no-auth-warning --tls --cacert node.crt --cert node.crt --key node.key -p ";
-    return CheckedCommand.run(directory, (client + to.port + " " + arguments).split(" "));
+        "redis-cli --no-auth-warning --tls --cacert %1$s.crt --cert %1$s.crt --key %1$s.key -p %2$d ";
+    return CheckedCommand.run(
+        directory, (client.formatted("localhost", to.port) + arguments).split(" "));
   }
 }

@@ -1,21 +1,19 @@
 package io.sentinelha.it.recorder;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
-import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
+import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,9 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class RecordedFailoverTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
-  private static final int WAIT_MILLIS = 60_000;
-  private static final GroupSettings.Secrets SECRETS =
-      new GroupSettings.Secrets("pw-supervisors", "pw-servers");
 
   /** What follows pid, time and level in a line of the log, or the time in a line of a replay. */
   private static final Pattern EVENT = Pattern.compile(" ([+-][a-z][a-z-]* .*)$");
@@ -40,11 +35,7 @@ final class RecordedFailoverTest {
   }
 
   /** All supervisors record, each with {@code --record} at a different position. */
-  private ProcessGroup.Setup setup() {
-    List<String> lines =
-        List.of(
-            "sentinel auth-pass " + ProcessGroup.NAME + " " + SECRETS.server(), "loglevel verbose");
-    ProcessGroup.Setup plain = Product.group(DOWN_AFTER_MILLIS, lines, Optional.of(SECRETS));
+  private ProcessGroup start() throws IOException {
     String program = Product.launcher();
     List<List<String>> commands =
         List.of(
@@ -58,28 +49,18 @@ final class RecordedFailoverTest {
                 "8",
                 "--record",
                 recording(2).toString()));
-    return new ProcessGroup.Setup(
-        commands,
-        plain.servers(),
-        plain.downAfterMillis(),
-        plain.failoverTimeoutMillis(),
-        lines,
-        Optional.of(SECRETS));
+    return Product.group(DOWN_AFTER_MILLIS)
+        .supervisors(commands)
+        .withPasswords()
+        .lines("loglevel verbose")
+        .start(directory);
   }
 
   private static List<String> events(Stream<String> lines) {
-    List<String> events = new ArrayList<>();
-    lines.forEach(
-        line -> {
-          Matcher matcher = EVENT.matcher(line);
-          if (matcher.find()) {
-            events.add(matcher.group(1));
-          }
-        });
-    return events;
+    return lines.map(EVENT::matcher).filter(Matcher::find).map(found -> found.group(1)).toList();
   }
 
-  private Cli.Outcome replay(int supervisor) throws IOException, InterruptedException {
+  private Cli.Outcome replay(int supervisor) throws IOException {
     Cli.Outcome outcome = Cli.run(directory, "replay", recording(supervisor).toString());
     assertThat(outcome.status()).as("%s %s", outcome.out(), outcome.err()).isZero();
     assertThat(outcome.out()).endsWith("the replay matches the recording");
@@ -88,22 +69,17 @@ final class RecordedFailoverTest {
 
   @Test
   void allThreeRecordingsReplayToTheSameEvents() throws IOException, InterruptedException {
-    try (ProcessGroup group = ProcessGroup.start(setup(), directory)) {
+    try (ProcessGroup group = start()) {
       ServerProcess failing = group.primary();
       failing.kill();
       int master = group.awaitSwitch(WAIT_MILLIS);
       failing.restart();
-      Await.until(
-          "the former master follows the new one",
-          WAIT_MILLIS,
-          () -> group.follows(failing.port, master));
+      until("the former master follows the new one", () -> group.follows(failing.port, master));
       group.awaitHealthy(WAIT_MILLIS);
 
       ServerProcess killed = group.supervisors().get(0);
-      Await.until(
-          "the running supervisor has flushed the switch to its recording",
-          WAIT_MILLIS,
-          this::hasFirstSwitched);
+      until(
+          "the running supervisor has flushed the switch to its recording", this::hasFirstSwitched);
       killed.kill();
       group.supervisors().get(1).terminate(WAIT_MILLIS / 1_000);
       group.supervisors().get(2).terminate(WAIT_MILLIS / 1_000);
@@ -126,13 +102,8 @@ final class RecordedFailoverTest {
   }
 
   private boolean hasFirstSwitched() throws IOException {
-    try {
-      return events(replay(0).out().stream()).stream()
-          .anyMatch(event -> event.startsWith("+switch-master " + ProcessGroup.NAME));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
+    return events(replay(0).out().stream()).stream()
+        .anyMatch(event -> event.startsWith("+switch-master " + ProcessGroup.NAME));
   }
 
   private static void containsFailoverEvents(List<? extends String> events) {
@@ -146,7 +117,7 @@ final class RecordedFailoverTest {
       try (Stream<Path> files = Files.list(recording(i))) {
         for (Path file : files.toList()) {
           assertThat(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1))
-              .doesNotContain(SECRETS.server(), SECRETS.supervisor());
+              .doesNotContain(GroupBuilder.SECRETS.server(), GroupBuilder.SECRETS.supervisor());
         }
       }
     }

@@ -1,8 +1,9 @@
 package io.sentinelha.it.whatif;
 
+import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
@@ -10,7 +11,6 @@ import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class WhatIfTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_500;
-  private static final int WAIT_MILLIS = 60_000;
   private static final int WOULD_NOT = 5;
 
   /** If no failover starts this long after the master is marked as down, none will. */
@@ -35,8 +34,7 @@ final class WhatIfTest {
   @EnumSource
   void theForecastMatchesTheRealFailover(GroupCondition topology)
       throws IOException, InterruptedException {
-    try (ProcessGroup group =
-        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), directory.resolve("group"))) {
+    try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).start(directory.resolve("group"))) {
       for (ServerProcess supervisor : group.supervisors()) {
         ask(supervisor, "SENTINEL", "DEBUG", "INFO-PERIOD", "500");
         // Keeps the supervisors from repairing the topology before the forecast.
@@ -46,9 +44,8 @@ final class WhatIfTest {
       List<ServerProcess> alive =
           group.supervisors().stream().filter(ServerProcess::isAlive).toList();
       Map<String, String> predicted = new HashMap<>();
-      Await.until(
+      until(
           "the change is seen",
-          WAIT_MILLIS,
           () -> {
             predicted.clear();
             predicted.putAll(scalars(whatIf(alive.get(0))));
@@ -60,15 +57,11 @@ final class WhatIfTest {
       group.primary().kill();
 
       if (topology.outcome.equals("failover")) {
-        Await.until(
+        until(
             "the forecast comes true: " + predicted.get("headline"),
-            WAIT_MILLIS,
             () -> allName(alive, predicted.getOrDefault("promoted", "")));
       } else {
-        Await.until(
-            "the master has been down long enough",
-            WAIT_MILLIS,
-            () -> downFor(alive) > STILL_MILLIS);
+        until("the master has been down long enough", () -> downFor(alive) > STILL_MILLIS);
         assertThat(allName(alive, "127.0.0.1:" + master)).isTrue();
       }
     }
@@ -126,13 +119,7 @@ final class WhatIfTest {
   }
 
   private Cli.Outcome commandLine(ServerProcess supervisor) throws IOException {
-    try {
-      String port = Integer.toString(supervisor.port);
-      return Cli.run(directory, "what-if", "--master", ProcessGroup.NAME, "--port", port);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
+    return Cli.at(supervisor.port, "what-if --master " + ProcessGroup.NAME);
   }
 
   private static boolean allName(List<ServerProcess> supervisors, String address)

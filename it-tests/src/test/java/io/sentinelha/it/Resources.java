@@ -1,4 +1,4 @@
-package io.sentinelha.it.clients;
+package io.sentinelha.it;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -6,11 +6,11 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Closes what a test has started, in reverse order. */
-final class Resources implements AfterEachCallback {
+public final class Resources implements AfterEachCallback {
 
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-  <T extends AutoCloseable> T add(T resource) {
+  public <T extends AutoCloseable> T add(T resource) {
     open.push(resource);
     return resource;
   }

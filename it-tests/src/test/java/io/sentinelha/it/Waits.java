@@ -1,0 +1,20 @@
+package io.sentinelha.it;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Node;
+
+/** Waits with the timeout that most tests share. It is long, because tests run in parallel. */
+public final class Waits {
+
+  public static final int WAIT_MILLIS = 60_000;
+
+  private Waits() {}
+
+  public static void until(String what, Await.Condition condition) {
+    Await.until(what, WAIT_MILLIS, condition);
+  }
+
+  public static void untilLogged(Node node, String text) {
+    until(node.name() + " logs " + text, () -> node.output().contains(text));
+  }
+}
