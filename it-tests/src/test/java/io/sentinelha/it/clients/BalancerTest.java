@@ -11,7 +11,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.it.Resources;
 import io.sentinelha.it.Standalone;
-import io.sentinelha.resp.RespValue;
+import io.sentinelha.it.proxy.Switchovers;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -141,16 +141,9 @@ final class BalancerTest {
                 "redis-py behind " + balancer, PythonProgram.start("direct.py", setup))));
   }
 
-  /** Repeats a refused request, because the previous switchover may not have ended yet. */
   private int switchover(int former) throws IOException {
     try (RespClient supervisor = new RespClient(supervisorPorts.get(0), WAIT_MILLIS)) {
-      Await.until(
-          "a switchover succeeds",
-          WAIT_MILLIS,
-          () -> {
-            supervisor.send("SENTINEL", "SWITCHOVER", "mymaster");
-            return !(supervisor.receive(WAIT_MILLIS) instanceof RespValue.ErrorReply);
-          });
+      Switchovers.perform(supervisor);
       Await.until(
           "the new master is announced",
           WAIT_MILLIS,

@@ -31,9 +31,9 @@ final class OutageRecoveryTest {
       port = group.supervisors().get(0).port;
       expect("status", 0, "OK  every master is up", "3 of 3 supervisors", "up, lag ");
       expect("ckquorum mymaster", 0, "OK 3 usable");
-      expect("set mymaster quorum 3", 0, "OK");
+      execute("set mymaster quorum 3", 0, "OK");
       expect("doctor", 6, "quorum differs", "above the majority", "write-safety guarded");
-      expect("set --all mymaster quorum 3", 0, "" + group.supervisors().get(2).port);
+      execute("set --all mymaster quorum 3", 0, "" + group.supervisors().get(2).port);
 
       group.supervisors().get(2).kill();
       expect("status", 5, "no failover would happen", "sentinel set --all mymaster quorum 2");
@@ -44,7 +44,7 @@ final class OutageRecoveryTest {
             .contains(former.port + " is DOWN and cannot be failed over");
       }
 
-      expect("reset my*", 1, "is down", "--force");
+      execute("reset my*", 1, "is down", "--force");
 
       try (ServerProcess events =
           ServerProcess.start(
@@ -53,7 +53,7 @@ final class OutageRecoveryTest {
               "events",
               0)) {
         await().atMost(MAX_WAIT).until(() -> events.output().contains("waiting for events"));
-        expect("set --all mymaster quorum 2", 1, "not every supervisor applied the change");
+        execute("set --all mymaster quorum 2", 1, "not every supervisor applied the change");
         await().atMost(MAX_WAIT).until(() -> events.output().contains("+switch-master"));
       }
       expect(
@@ -62,9 +62,10 @@ final class OutageRecoveryTest {
           "was failed over",
           "applies a changed setting",
           "the master's data");
-      expect("failover mymaster --yes", 0, " now.");
-      expect("reset nosuch", 3, "no such master");
-      expect("reset mymaster", 0, ": 1");
+      expect("what-if", 0, "would be failed over"); // The remaining replica is ready.
+      execute("failover mymaster --yes", 0, " now.");
+      execute("reset nosuch", 3, "no such master");
+      execute("reset mymaster", 0, ": 1");
       expect(
           "status",
           6,
@@ -115,7 +116,7 @@ final class OutageRecoveryTest {
       port = group.supervisors().get(0).port;
       replica.call("CONFIG", "SET", "replica-priority", "0");
 
-      expect("set --all mymaster write-safety lossless", 0, "" + port);
+      execute("set --all mymaster write-safety lossless", 0, "" + port);
 
       until("doctor warns", () -> run("doctor").toString().contains("priority 0 confirms"));
     }
@@ -144,14 +145,14 @@ final class OutageRecoveryTest {
     return Cli.at(port, line);
   }
 
+  /** Waits until a command that changes nothing shows this. */
   private void expect(String line, int status, String... parts) {
-    await(line)
-        .atMost(MAX_WAIT)
-        .untilAsserted(
-            () -> {
-              Cli.Outcome outcome = run(line);
-              assertThat(outcome.toString()).contains(parts).doesNotContain("\033");
-              assertThat(outcome.status()).as(outcome.toString()).isEqualTo(status);
-            });
+    await(line).atMost(MAX_WAIT).untilAsserted(() -> execute(line, status, parts));
+  }
+
+  private void execute(String line, int status, String... parts) throws IOException {
+    Cli.Outcome outcome = run(line);
+    assertThat(outcome.toString()).contains(parts).doesNotContain("\033");
+    assertThat(outcome.status()).as(outcome.toString()).isEqualTo(status);
   }
 }

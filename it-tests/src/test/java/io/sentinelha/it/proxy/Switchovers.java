@@ -7,7 +7,7 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Set;
 
-/** Performs switchovers in which proxies take part. */
+/** Performs switchovers once a group is ready. One that begins and then fails is an error. */
 public final class Switchovers {
   /** With these errors no switchover has begun: the group has yet to settle. */
   private static final Set<String> NOT_READY = Set.of("INPROG", "NOGOODSLAVE", "TILT");
@@ -21,6 +21,11 @@ public final class Switchovers {
       RunningProxy.until(() -> switchIfReady(client, proxies));
     }
     RunningProxy.until(() -> leader.output().indexOf("-proxy-hold ", logged) >= 0);
+  }
+
+  /** Performs a switchover in a group without proxies. */
+  public static void perform(RespClient leader) {
+    RunningProxy.until(() -> switchIfReady(leader, 0));
   }
 
   private static boolean switchIfReady(RespClient leader, int proxies) throws IOException {

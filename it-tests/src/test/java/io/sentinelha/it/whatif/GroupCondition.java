@@ -1,9 +1,10 @@
 package io.sentinelha.it.whatif;
 
-import io.sentinelha.group.Await;
+import static io.sentinelha.it.Waits.until;
+
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.it.Query;
 import java.io.IOException;
 import java.util.function.Predicate;
 
@@ -16,20 +17,20 @@ enum GroupCondition {
   ONE_PREFERRED("failover") {
     @Override
     void make(ProcessGroup group) throws IOException {
-      sendExpectingOk(second(group), "CONFIG", "SET", "replica-priority", "10");
+      Query.ok(second(group).port, "CONFIG", "SET", "replica-priority", "10");
     }
   },
   ONE_NEVER_TO_BE_PROMOTED("failover") {
     @Override
     void make(ProcessGroup group) throws IOException {
-      sendExpectingOk(first(group), "CONFIG", "SET", "replica-priority", "0");
+      Query.ok(first(group).port, "CONFIG", "SET", "replica-priority", "0");
     }
   },
   NONE_TO_BE_PROMOTED("no-good-replica") {
     @Override
     void make(ProcessGroup group) throws IOException {
-      sendExpectingOk(first(group), "CONFIG", "SET", "replica-priority", "0");
-      sendExpectingOk(second(group), "CONFIG", "SET", "replica-priority", "0");
+      Query.ok(first(group).port, "CONFIG", "SET", "replica-priority", "0");
+      Query.ok(second(group).port, "CONFIG", "SET", "replica-priority", "0");
     }
   },
   ONE_REPLICA_DEAD("failover") {
@@ -55,11 +56,13 @@ enum GroupCondition {
     @Override
     void make(ProcessGroup group) throws IOException {
       // An empty replica would be excluded, whatever its offset.
-      sendExpectingOk(group.primary(), "SET", "first", "value");
-      Await.until("the replica has a key", CONNECT_MILLIS, () -> hasKey(first(group), "first"));
-      sendExpectingOk(first(group), "REPLICAOF", "127.0.0.1", "1");
+      Query.ok(group.primary().port, "SET", "first", "value");
+      until(
+          "the replica has a key",
+          () -> Query.text(first(group).port, "EXISTS", "first").equals("1"));
+      Query.ok(first(group).port, "REPLICAOF", "127.0.0.1", "1");
       for (int i = 0; i < 100; i++) {
-        sendExpectingOk(group.primary(), "SET", "key" + i, "value");
+        Query.ok(group.primary().port, "SET", "key" + i, "value");
       }
     }
   },
@@ -77,13 +80,16 @@ enum GroupCondition {
     }
   };
 
-  private static final int CONNECT_MILLIS = 5_000;
-
   /** The expected outcome of a failover from this state. */
   final String outcome;
 
   GroupCondition(String outcome) {
     this.outcome = outcome;
+  }
+
+  /** Whether this process of the group replies in this state. */
+  boolean answers(ProcessGroup group, ServerProcess process) {
+    return process.isAlive() && !(this == ONE_REPLICA_HANGS && process == second(group));
   }
 
   abstract void make(ProcessGroup group) throws IOException, InterruptedException;
@@ -99,20 +105,5 @@ enum GroupCondition {
 
   static ServerProcess second(ProcessGroup group) {
     return replica(group, 1);
-  }
-
-  private static boolean hasKey(ServerProcess server, String key) throws IOException {
-    try (RespClient client = new RespClient(server.port, CONNECT_MILLIS)) {
-      return !RespClient.elements(client.call("KEYS", key)).isEmpty();
-    }
-  }
-
-  private static void sendExpectingOk(ServerProcess server, String... words) throws IOException {
-    try (RespClient client = new RespClient(server.port, CONNECT_MILLIS)) {
-      String answer = RespClient.text(client.call(words));
-      if (!answer.equals("OK")) {
-        throw new IOException(server.port + " refused " + String.join(" ", words));
-      }
-    }
   }
 }

@@ -1,6 +1,6 @@
 package io.sentinelha.it.whatif;
 
-import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.group.LocalGroup.NAME;
 import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Query;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +30,9 @@ final class WhatIfTest {
   /** If no failover starts this long after the master is marked as down, none will. */
   private static final int STILL_MILLIS = 4_000;
 
+  /** Longer than the usual hello period. */
+  private static final int HELLO_SILENCE_MILLIS = 3_000;
+
   @TempDir private Path directory;
 
   @ParameterizedTest
@@ -35,23 +40,33 @@ final class WhatIfTest {
   void theForecastMatchesTheRealFailover(GroupCondition topology)
       throws IOException, InterruptedException {
     try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).start(directory.resolve("group"))) {
+      // Hellos and pings advance the offsets, by which each supervisor would choose at another
+      // moment.
+      Query.ok(group.primary().port, "CONFIG", "SET", "repl-ping-replica-period", "60");
       for (ServerProcess supervisor : group.supervisors()) {
-        ask(supervisor, "SENTINEL", "DEBUG", "INFO-PERIOD", "500");
+        String periods = "info-period 500 publish-period 60000 tilt-trigger 60000";
+        Query.ok(supervisor.port, ("SENTINEL DEBUG " + periods).split(" "));
         // Keeps the supervisors from repairing the topology before the forecast.
-        ask(supervisor, "SENTINEL", "SET", ProcessGroup.NAME, "failover-timeout", "60000");
+        Query.ok(supervisor.port, "SENTINEL", "SET", NAME, "failover-timeout", "60000");
       }
       topology.make(group);
       List<ServerProcess> alive =
           group.supervisors().stream().filter(ServerProcess::isAlive).toList();
-      Map<String, String> predicted = new HashMap<>();
-      until(
-          "the change is seen",
-          () -> {
-            predicted.clear();
-            predicted.putAll(scalars(whatIf(alive.get(0))));
-            return isSettled(alive, topology, predicted)
-                && doesTheCommandLineAgree(alive.get(0), predicted);
-          });
+      until("every supervisor knows the group's state", () -> knowState(alive, group, topology));
+
+      Map<String, String> predicted = scalars(whatIf(alive.get(0)));
+      assertThat(predicted).containsEntry("outcome", topology.outcome);
+      for (ServerProcess supervisor : alive) {
+        RespValue forecast = whatIf(supervisor);
+        assertThat(scalars(forecast)).isEqualTo(predicted);
+        assertThat(reasonsMatch(forecast, topology))
+            .as("reasons in %s", items(forecast, "replicas"))
+            .isTrue();
+      }
+      Cli.Outcome printed = Cli.at(alive.get(0).port, "what-if --master " + NAME);
+      assertThat(printed.err()).isEmpty();
+      assertThat(printed.out().get(0)).endsWith(predicted.get("headline"));
+      assertThat(printed.status()).isEqualTo(topology.outcome.equals("failover") ? 0 : WOULD_NOT);
       int master = group.primary().port;
 
       group.primary().kill();
@@ -67,21 +82,47 @@ final class WhatIfTest {
     }
   }
 
-  /** Whether all supervisors give the same, expected forecast. */
-  private static boolean isSettled(
-      List<ServerProcess> alive, GroupCondition topology, Map<String, String> predicted)
-      throws IOException {
+  /**
+   * Whether the hellos have stopped, and each supervisor lists its peers and replicas as they are.
+   */
+  private static boolean knowState(
+      List<ServerProcess> alive, ProcessGroup group, GroupCondition topology) throws IOException {
+    boolean knows = true;
     for (ServerProcess supervisor : alive) {
-      Map<String, String> said = scalars(whatIf(supervisor));
-      boolean same = said.equals(predicted) && reasonsMatch(whatIf(supervisor), topology);
-      if (!same || !topology.outcome.equals(said.get("outcome"))) {
-        return false;
+      for (Map<String, String> peer :
+          Query.entries(supervisor.port, "SENTINEL", "SENTINELS", NAME)) {
+        boolean isAlive = alive.stream().anyMatch(other -> other.port == number(peer, "port"));
+        knows &=
+            hasFlags(peer, "sentinel", isAlive)
+                && number(peer, "last-hello-message") > HELLO_SILENCE_MILLIS;
+      }
+      for (Map<String, String> listed :
+          Query.entries(supervisor.port, "SENTINEL", "REPLICAS", NAME)) {
+        ServerProcess replica = group.server((int) number(listed, "port"));
+        boolean answers = topology.answers(group, replica);
+        knows &=
+            hasFlags(listed, "slave", answers)
+                && (!answers || isCurrent(listed, Query.info(replica.port)));
       }
     }
-    return true;
+    return knows;
   }
 
-  /** Whether the forecast's reasons reflect the topology, which rules out a stale forecast. */
+  private static boolean hasFlags(Map<String, String> listed, String role, boolean isUp) {
+    String flags = listed.getOrDefault("flags", "");
+    return isUp ? flags.equals(role) : flags.contains("s_down");
+  }
+
+  private static boolean isCurrent(Map<String, String> listed, Map<String, String> info) {
+    return Stream.of("master-port", "slave-priority", "slave-repl-offset")
+        .allMatch(field -> number(listed, field) == number(info, field.replace('-', '_')));
+  }
+
+  private static long number(Map<String, String> fields, String name) {
+    return Long.parseLong(fields.getOrDefault(name, "0"));
+  }
+
+  /** Whether the forecast's reasons reflect the topology. */
   private static boolean reasonsMatch(RespValue forecast, GroupCondition topology) {
     List<String> reasons =
         items(forecast, "replicas").stream().map(r -> r.getOrDefault("text", "")).toList();
@@ -104,30 +145,12 @@ final class WhatIfTest {
     return reasons.stream().anyMatch(reason -> reason.startsWith(words));
   }
 
-  /** A mismatch is retried, because the replicas' offsets change between the two queries. */
-  private boolean doesTheCommandLineAgree(ServerProcess supervisor, Map<String, String> predicted)
-      throws IOException {
-    Cli.Outcome outcome = commandLine(supervisor);
-    assertThat(outcome.err()).isEmpty();
-    assertThat(outcome.out()).isNotEmpty();
-    int status = "failover".equals(predicted.get("outcome")) ? 0 : WOULD_NOT;
-    if (outcome.status() != status
-        || !outcome.out().get(0).endsWith(predicted.getOrDefault("headline", "?"))) {
-      throw new IOException("the command line printed " + outcome + " after " + predicted);
-    }
-    return true;
-  }
-
-  private Cli.Outcome commandLine(ServerProcess supervisor) throws IOException {
-    return Cli.at(supervisor.port, "what-if --master " + ProcessGroup.NAME);
-  }
-
   private static boolean allName(List<ServerProcess> supervisors, String address)
       throws IOException {
     for (ServerProcess supervisor : supervisors) {
       List<RespValue> found =
           RespClient.elements(
-              ask(supervisor, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", ProcessGroup.NAME));
+              Query.call(supervisor.port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
       String named = RespClient.text(found.get(0)) + ":" + RespClient.text(found.get(1));
       if (!named.equals(address)) {
         return false;
@@ -140,22 +163,13 @@ final class WhatIfTest {
   private static long downFor(List<ServerProcess> supervisors) throws IOException {
     long shortest = Long.MAX_VALUE;
     for (ServerProcess supervisor : supervisors) {
-      Map<String, String> fields =
-          RespClient.toMap(ask(supervisor, "SENTINEL", "MASTER", ProcessGroup.NAME));
-      shortest = Math.min(shortest, Long.parseLong(fields.getOrDefault("s-down-time", "0")));
+      shortest = Math.min(shortest, number(Query.master(supervisor.port), "s-down-time"));
     }
     return shortest;
   }
 
   private static RespValue whatIf(ServerProcess supervisor) throws IOException {
-    return ask(supervisor, "SENTINEL", "WHATIF", ProcessGroup.NAME);
-  }
-
-  private static RespValue ask(ServerProcess supervisor, String... words) throws IOException {
-    try (RespClient client = new RespClient(supervisor.port, WAIT_MILLIS)) {
-      client.send(words);
-      return client.receive(WAIT_MILLIS);
-    }
+    return Query.call(supervisor.port, "SENTINEL", "WHATIF", NAME);
   }
 
   private static Map<String, String> scalars(RespValue forecast) {

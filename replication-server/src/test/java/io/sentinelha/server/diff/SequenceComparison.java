@@ -15,10 +15,23 @@ import java.util.concurrent.locks.LockSupport;
 final class SequenceComparison {
 
   private static final int PIPELINE_DEPTH = 200;
-  private static final int DATA_CHECK_ATTEMPTS = 3;
+  private static final int MAX_EXPIRY_POLLS = 1_000;
   private static final long REST_NANOS = 4_000_000;
 
   private static final byte[] QUEUED = "+QUEUED\r\n".getBytes(ISO_8859_1);
+
+  /** Returns 1 if a key of any database expires within half a second. */
+  private static final String EXPIRES_SOON =
+      """
+      for database = 0, 15 do
+        redis.call('select', database)
+        for _, key in ipairs(redis.call('keys', '*')) do
+          local left = redis.call('pttl', key)
+          if left >= 0 and left < 500 then return 1 end
+        end
+      end
+      return 0
+      """;
 
   private final ReplyComparator judge;
 
@@ -81,14 +94,20 @@ final class SequenceComparison {
     }
   }
 
-  /** Retries, because a key may expire between the queries to the two servers. */
+  /** Waits first, because a key must not expire between the queries to the two servers. */
   private Optional<Difference> data(int steps, ServerConnections real, ServerConnections ours)
       throws IOException {
-    Optional<Difference> found = Optional.empty();
-    for (int look = 0; look == 0 || (look < DATA_CHECK_ATTEMPTS && found.isPresent()); look++) {
-      found = new DataCheck(judge, steps, real.admin, ours.admin).run();
+    for (int polls = 0; expiresSoon(real) || expiresSoon(ours); polls++) {
+      if (polls == MAX_EXPIRY_POLLS) {
+        throw new IOException("a key is about to expire, but does not");
+      }
+      rest();
     }
-    return found;
+    return new DataCheck(judge, steps, real.admin, ours.admin).run();
+  }
+
+  private static boolean expiresSoon(ServerConnections server) throws IOException {
+    return server.admin.call("EVAL_RO", EXPIRES_SOON, "0").equals(":1\r\n");
   }
 
   private Optional<Difference> replies(
