@@ -129,7 +129,7 @@ record ContainerFaults(
     setQuorum(others(leader), 2);
   }
 
-  private static void setQuorum(ContainerNode[] supervisors, int quorum) throws IOException {
+  static void setQuorum(ContainerNode[] supervisors, int quorum) throws IOException {
     for (ContainerNode supervisor : supervisors) {
       ContainerScenarios.sendExpectingOk(
           supervisor, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "" + quorum);

@@ -73,10 +73,7 @@ final class ContainerPartitionTest {
           ContainerNode old = group.servers().get(0);
           ContainerNode minority = group.supervisors().get(0);
           ContainerNode[] majority = {group.supervisors().get(1), group.supervisors().get(2)};
-          ContainerNode[] replicas = {group.servers().get(1), group.servers().get(2)};
-          for (ContainerNode cut : List.of(old, minority)) {
-            cut.cutFrom(replicas[0], replicas[1], majority[0], majority[1]);
-          }
+          group.partition(old, minority);
 
           ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS, majority);
           Await.until(
@@ -112,14 +109,7 @@ final class ContainerPartitionTest {
 
     static Cut of(ContainerGroup group, PinnedWriter writer, ContainerNode old) throws Exception {
       Await.until("writes flow", FAILOVER_MILLIS, () -> writer.acknowledged().size() > 100);
-      ContainerNode[] others = {
-        group.servers().get(1),
-        group.servers().get(2),
-        group.supervisors().get(0),
-        group.supervisors().get(1),
-        group.supervisors().get(2)
-      };
-      old.cutFrom(others);
+      group.partition(old);
       return new Cut(group, writer, old, System.nanoTime());
     }
 

@@ -9,6 +9,7 @@ import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.Image;
 import io.sentinelha.group.DockerEngine;
 import io.sentinelha.group.ScratchDirectory;
+import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public record Images(String supervisor, String redis, String network) {
 
   private static final String PREFIX = "sentinel-ha-test/";
   private static final String PROGRAM = "sentinel-cli/target/sentinel.jar";
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = CheckedCommand.ROOT;
   private static final Duration KEPT = Duration.ofDays(1);
   private static final int BUILD_MINUTES = 5;
 

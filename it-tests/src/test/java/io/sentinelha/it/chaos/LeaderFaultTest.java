@@ -2,9 +2,7 @@ package io.sentinelha.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.ContainerGroup;
 import io.sentinelha.group.ContainerNode;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,22 +20,15 @@ final class LeaderFaultTest {
         group -> {
           ContainerNode old = group.servers().get(0);
           ContainerNode leader = group.supervisors().get(0);
-          List<ContainerNode> others = group.supervisors().subList(1, 3);
+          ContainerNode[] others = {group.supervisors().get(1), group.supervisors().get(2)};
           // With an unreachable quorum, the other supervisors vote but never start an election.
-          for (ContainerNode other : others) {
-            ContainerScenarios.sendExpectingOk(
-                other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "4");
-          }
+          ContainerFaults.setQuorum(others, 4);
           ContainerScenarios.sendExpectingOk(leader, "SENTINEL", "SIMULATE-FAILURE", moment);
 
           old.kill();
           leader.awaitEnd();
-          for (ContainerNode other : others) {
-            ContainerScenarios.sendExpectingOk(
-                other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "2");
-          }
-          ContainerNode master =
-              group.awaitOtherPrimary(old, FAILOVER_MILLIS, others.toArray(ContainerNode[]::new));
+          ContainerFaults.setQuorum(others, 2);
+          ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS, others);
           assertThat(leader.output()).contains("+elected-leader").doesNotContain("+switch-master");
 
           leader.restart();

@@ -2,6 +2,7 @@ package io.sentinelha.it.checker;
 
 import static io.sentinelha.it.checker.OperationHistory.seconds;
 
+import io.sentinelha.group.Await;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -186,8 +187,8 @@ final class CheckerRun {
   /** Waits until a majority of the supervisors agrees on a master, and returns it. */
   GroupProcess awaitMaster() throws InterruptedException {
     List<GroupProcess> found = new ArrayList<>();
-    require(
-        Polling.until(STUCK_TIMEOUT, () -> group.master().map(found::add).isPresent()),
+    requireInTime(
+        () -> group.master().map(found::add).isPresent(),
         "the supervisors do not agree on a master");
     return found.get(0);
   }
@@ -201,9 +202,7 @@ final class CheckerRun {
   /** Waits until that many more writes are acknowledged. */
   void awaitWrites(int count) throws InterruptedException {
     int target = log.acknowledged() + count;
-    require(
-        Polling.until(STUCK_TIMEOUT, () -> log.acknowledged() >= target),
-        "writes are not acknowledged");
+    requireInTime(() -> log.acknowledged() >= target, "writes are not acknowledged");
   }
 
   /** Waits until a server other than the given one acknowledges a write; false on timeout. */
@@ -217,14 +216,17 @@ final class CheckerRun {
     group.heal();
     long healed = log.addHeal();
     report("healed");
-    require(
-        Polling.until(STUCK_TIMEOUT, () -> log.hasAcknowledged(group.servers(), healed)),
-        "the group is not writable");
+    requireInTime(() -> log.hasAcknowledged(group.servers(), healed), "the group is not writable");
     report(
         "writable; so far %d acknowledged writes, %d promotions"
             .formatted(
                 log.acknowledged(),
                 HistoryAnalyzer.countPromotions(log.toHistory(Map.of()).appends())));
+  }
+
+  /** Waits for a condition, and aborts the run if the group is stuck. */
+  static void requireInTime(Await.Condition condition, String problem) throws InterruptedException {
+    require(Polling.until(STUCK_TIMEOUT, condition), problem);
   }
 
   static void require(boolean condition, String problem) {

@@ -111,12 +111,8 @@ final class CombinedSchedule {
   /** The cluster applies the option to all members. */
   private void set(String option, String value) throws InterruptedException {
     GroupProcess supervisor = group.supervisors().get(0);
-    CheckerRun.require(
-        Polling.until(
-            CheckerRun.STUCK_TIMEOUT,
-            () ->
-                RespClient.text(supervisor.call("SENTINEL", "SET", NAME, option, value))
-                    .equals("OK")),
+    CheckerRun.requireInTime(
+        () -> RespClient.text(supervisor.call("SENTINEL", "SET", NAME, option, value)).equals("OK"),
         supervisor + " has not accepted " + option);
   }
 
@@ -147,9 +143,7 @@ final class CombinedSchedule {
   /** Waits until every part works again, then rests. The master must keep its role from here on. */
   private void settle() throws InterruptedException {
     run.awaitHealthy();
-    CheckerRun.require(
-        Polling.until(CheckerRun.STUCK_TIMEOUT, this::isClusterWhole),
-        "the cluster lacks a member");
+    CheckerRun.requireInTime(this::isClusterWhole, "the cluster lacks a member");
     for (GroupProcess proxy : group.proxies()) {
       proxy.awaitReady();
     }

@@ -200,12 +200,7 @@ final class GroupProcess {
 
   /** A field of INFO, or an empty string if it is absent. */
   String info(String field) throws IOException {
-    return RespClient.text(call("INFO"))
-        .lines()
-        .filter(line -> line.startsWith(field + ":"))
-        .map(line -> line.substring(field.length() + 1))
-        .findFirst()
-        .orElse("");
+    return RespClient.info(call("INFO")).getOrDefault(field, "");
   }
 
   private Path conf() {

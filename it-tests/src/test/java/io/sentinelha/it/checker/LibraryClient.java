@@ -120,9 +120,8 @@ final class LibraryClient implements AutoCloseable {
   /** Waits until an append that began after the given time has succeeded on every route. */
   void awaitEveryRoute(long since) throws InterruptedException {
     for (String route : routes) {
-      CheckerRun.require(
-          Polling.until(
-              CheckerRun.STUCK_TIMEOUT, () -> lastSuccess.getOrDefault(route, -1L) >= since),
+      CheckerRun.requireInTime(
+          () -> lastSuccess.getOrDefault(route, -1L) >= since,
           name + " cannot write via " + route + " (see " + name + ".out)");
     }
   }

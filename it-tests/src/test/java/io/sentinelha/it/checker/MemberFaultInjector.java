@@ -89,9 +89,8 @@ final class MemberFaultInjector {
   private void killDuringRewrite() throws IOException, InterruptedException {
     replica.call("CONFIG", "SET", "rdb-key-save-delay", "600000000");
     forceFullSync();
-    CheckerRun.require(
-        Polling.until(
-            CheckerRun.STUCK_TIMEOUT, () -> replica.info("aof_rewrite_in_progress").equals("1")),
+    CheckerRun.requireInTime(
+        () -> replica.info("aof_rewrite_in_progress").equals("1"),
         replica + " has not begun a rewrite");
     if (fault.masterFails()) {
       master.kill();
@@ -139,8 +138,8 @@ final class MemberFaultInjector {
   /** A server that lost its data counts against the one tolerated loss until this returns. */
   private static void awaitMembers(CheckerRun run) throws InterruptedException {
     run.awaitHealthy();
-    CheckerRun.require(
-        Polling.until(CheckerRun.STUCK_TIMEOUT, () -> allAreMembers(run.group())),
+    CheckerRun.requireInTime(
+        () -> allAreMembers(run.group()),
         "the replica set does not consist of the running servers");
   }
 

@@ -72,10 +72,8 @@ final class SyncFaultRound {
     inject(fault, order);
     run.heal();
     long healed = run.now();
-    CheckerRun.require(
-        Polling.until(
-            CheckerRun.STUCK_TIMEOUT, () -> alarms.isQuietSince(healed) && run.group().isHealthy()),
-        "the group has not settled");
+    CheckerRun.requireInTime(
+        () -> alarms.isQuietSince(healed) && run.group().isHealthy(), "the group has not settled");
     alarms.check(hasMasterEnded ? Optional.of(master) : Optional.empty());
   }
 
@@ -159,10 +157,8 @@ final class SyncFaultRound {
   private void exemptWritesMissingOn(List<GroupProcess> survivors) throws InterruptedException {
     Set<Long> surviving = new HashSet<>();
     for (GroupProcess survivor : survivors) {
-      CheckerRun.require(
-          Polling.until(
-              CheckerRun.STUCK_TIMEOUT,
-              () -> hasAppliedAll(survivor) && readAll(survivor, surviving)),
+      CheckerRun.requireInTime(
+          () -> hasAppliedAll(survivor) && readAll(survivor, surviving),
           survivor + " cannot be read");
     }
     run.log().exempt(master.name(), began, surviving);

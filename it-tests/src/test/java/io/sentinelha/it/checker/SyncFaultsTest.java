@@ -87,10 +87,8 @@ final class SyncFaultsTest {
       throws IOException, InterruptedException {
     if (run.spec().level() == ConsistencyLevel.LOSSLESS) {
       for (GroupProcess server : run.group().servers()) {
-        CheckerRun.require(
-            Polling.until(
-                CheckerRun.STUCK_TIMEOUT, () -> !server.info("replication_view").isEmpty()),
-            server + " is in no replica set");
+        CheckerRun.requireInTime(
+            () -> !server.info("replication_view").isEmpty(), server + " is in no replica set");
       }
     }
     // Similar seeds would give Random almost the same first value.

@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker;
 
+import static io.sentinelha.it.Waits.until;
 import static io.sentinelha.it.checker.NamespaceGroup.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,6 @@ final class ZonesTest {
 
   private static final List<String> ZONES = List.of("a", "b", "c", "a");
   private static final List<String> PRIORITIES = List.of("100", "10", "20", "100");
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
@@ -88,39 +87,30 @@ final class ZonesTest {
 
     // A master that stays proves nothing until the loss has been noticed.
     GroupProcess survivor = NamespaceGroup.without(group.supervisors(), lost).get(0);
-    assertThat(
-            Polling.until(
-                TIMEOUT, () -> call(survivor, "SENTINEL", "CKQUORUM", NAME).startsWith("OK 2 ")))
-        .as("the loss of zone %s is noticed", zone)
-        .isTrue();
+    until(
+        "the loss of zone " + zone + " is noticed",
+        () -> call(survivor, "SENTINEL", "CKQUORUM", NAME).startsWith("OK 2 "));
     awaitWritable(group, master);
     reconnect(group);
   }
 
-  private static void awaitWritable(NamespaceGroup group, GroupProcess master)
-      throws InterruptedException {
-    assertThat(
-            Polling.until(
-                TIMEOUT,
-                () ->
-                    group.master().equals(Optional.of(master))
-                        && call(master, "SET", "key", "value").equals("OK")))
-        .as("%s is the master and takes writes", master)
-        .isTrue();
+  private static void awaitWritable(NamespaceGroup group, GroupProcess master) {
+    until(
+        master + " is the master and takes writes",
+        () ->
+            group.master().equals(Optional.of(master))
+                && call(master, "SET", "key", "value").equals("OK"));
   }
 
   private static void reconnect(NamespaceGroup group) throws Exception {
     group.reconnect();
-    assertThat(group.awaitHealthy(TIMEOUT)).as("the group is whole again").isTrue();
+    until("the group is whole again", group::isHealthy);
     for (GroupProcess supervisor : group.supervisors()) {
-      assertThat(
-              Polling.until(
-                  TIMEOUT,
-                  () ->
-                      !call(supervisor, "SENTINEL", "STATUS", NAME)
-                          .matches(".*\"state\":\"(down|unlinked)\".*")))
-          .as("%s sees all processes", supervisor)
-          .isTrue();
+      until(
+          supervisor + " sees all processes",
+          () ->
+              !call(supervisor, "SENTINEL", "STATUS", NAME)
+                  .matches(".*\"state\":\"(down|unlinked)\".*"));
     }
   }
 

@@ -4,7 +4,6 @@ import static io.sentinelha.it.Waits.WAIT_MILLIS;
 import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
@@ -20,9 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Supervisors log in to the data servers as an ACL user with minimal permissions. */
 final class LimitedUserTest {
-
-  private static final GroupSettings.Secrets SECRETS =
-      new GroupSettings.Secrets("for-supervisors", "for-servers");
 
   /** Exactly the permissions that the Redis Sentinel documentation lists. */
   private static final List<String> PERMITTED =

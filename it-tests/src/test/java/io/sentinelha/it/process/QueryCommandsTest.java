@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import java.io.IOException;
@@ -30,7 +31,6 @@ final class QueryCommandsTest {
   private static final int NO_SUCH_MASTER = 3;
   private static final int UNREACHABLE = 4;
 
-  @TempDir private Path directory;
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
@@ -42,23 +42,19 @@ final class QueryCommandsTest {
     return group.supervisors().get(0).port;
   }
 
-  private Cli.Outcome ask(int port, String... words) throws IOException {
-    List<String> all = new ArrayList<>(List.of(words));
-    all.addAll(List.of("--host", "127.0.0.1", "--port", Integer.toString(port)));
-    return Cli.run(directory, all.toArray(String[]::new));
-  }
-
   private List<String> lines(String... words) throws IOException {
-    Cli.Outcome outcome = ask(port(), words);
+    Cli.Outcome outcome = ask(port(), String.join(" ", words));
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.status()).isZero();
     return outcome.out();
   }
 
+  private static Cli.Outcome ask(int port, String line) throws IOException {
+    return Cli.run(CheckedCommand.ROOT, (line + " --host 127.0.0.1 --port " + port).split(" "));
+  }
+
   private JsonNode json(String... words) throws IOException {
-    List<String> all = new ArrayList<>(List.of(words));
-    all.add("--json");
-    return new ObjectMapper().readTree(String.join("\n", lines(all.toArray(String[]::new))));
+    return new ObjectMapper().readTree(String.join("\n", lines(String.join(" ", words), "--json")));
   }
 
   private static List<Integer> portsOf(JsonNode document) {
@@ -118,12 +114,9 @@ final class QueryCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"replicas", "sentinels", "master-addr --json"})
+  @ValueSource(strings = {"replicas nobody", "sentinels nobody", "master-addr nobody --json"})
   void unknownNameIsOneLineWithItsOwnStatus(String command) throws IOException {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.add(1, "nobody");
-
-    Cli.Outcome outcome = ask(port(), words.toArray(String[]::new));
+    Cli.Outcome outcome = ask(port(), command);
 
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.err()).singleElement().asString().startsWith("no such master");
@@ -135,7 +128,7 @@ final class QueryCommandsTest {
   void supervisorThatIsNotThereIsOneLineWithItsOwnStatus(String command) throws IOException {
     int nobody = Ports.free(1).get(0);
 
-    Cli.Outcome outcome = ask(nobody, command.split(" "));
+    Cli.Outcome outcome = ask(nobody, command);
 
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.err())
