@@ -9,6 +9,7 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.Eviction;
@@ -363,11 +364,18 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   // --- Propagation to the AOF and replicas ---
 
-  /** Propagates this command instead of the original request. May be called repeatedly. */
-  public void propagate(byte[]... instead) {
-    engine.executor().budget.beforeEffect(attempt, instead);
+  /**
+   * Propagates this command instead of the original request. May be called repeatedly.
+   *
+   * @param instead as for {@link OutgoingCommand#of}
+   */
+  public void propagate(Object... instead) {
     rewritten = true;
-    engine.propagator().append(db.index(), instead);
+    if (engine.propagator().isActive()) {
+      OutgoingCommand effect = OutgoingCommand.of(instead);
+      engine.executor().budget.beforeEffect(attempt, effect);
+      engine.propagator().append(db.index(), effect);
+    }
   }
 
   /** Propagates the original request without selecting a database, as PUBLISH needs. */

@@ -4,12 +4,14 @@ import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.OutputGate;
 import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.Eviction;
 import java.util.function.LongConsumer;
@@ -147,14 +149,14 @@ final class MemoryBudget {
   }
 
   /** Applies to the master's commands too: a full sync needs less memory than such an effect. */
-  void beforeEffect(CommandAttempt attempt, byte[][] effect) {
-    if (!attempt.isRefusable() || !engine.propagator().isActive()) {
+  void beforeEffect(CommandAttempt attempt, OutgoingCommand effect) {
+    if (!attempt.isRefusable()) {
       return;
     }
     attempt.markEffects();
     long bytes = 0;
-    for (byte[] argument : effect) {
-      bytes += argument.length;
+    for (Slice argument : effect.arguments()) {
+      bytes += argument.length();
     }
     if (attempt.effectBytes() + bytes > 2 * attempt.requestCost() + TRIVIAL_BYTES
         && !heap.fitsWrite(engine.propagator().pendingBytes() + bytes)) {

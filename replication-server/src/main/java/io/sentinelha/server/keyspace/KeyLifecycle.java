@@ -1,10 +1,9 @@
 package io.sentinelha.server.keyspace;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.observe.DataStats;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  * runs active expiry.
  */
 public final class KeyLifecycle {
-
-  private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
-  private static final byte[] HDEL = "HDEL".getBytes(ISO_8859_1);
-  private static final byte[] UNLINK = "UNLINK".getBytes(ISO_8859_1);
 
   /** Table segments scanned for expired keys between two checks of the time budget. */
   private static final int SEGMENTS_PER_TIME_CHECK = 16;
@@ -150,7 +144,7 @@ public final class KeyLifecycle {
     executor.beforeExpiry();
     db.keys().remove();
     stats.expired++;
-    propagator.appendUnmuted(db.index(), lazyExpiry ? UNLINK : DEL, key);
+    propagator.appendUnmuted(db.index(), lazyExpiry ? "UNLINK" : "DEL", key);
     invalidations.changed(key, null); // Not attributed to the client that happened to find it.
     noteChange(db, key, true);
     ready(db, key);
@@ -167,8 +161,7 @@ public final class KeyLifecycle {
    */
   public void fieldsExpired(Database db, byte[] key, HashValue hash, List<byte[]> names) {
     stats.expiredFields += names.size();
-    propagator.appendUnmuted(
-        db.index(), Stream.concat(Stream.of(HDEL, key), names.stream()).toArray(byte[][]::new));
+    propagator.appendUnmuted(db.index(), "HDEL", key, names);
     invalidations.changed(key, null);
     changed(db, key);
     notifications.send(NotificationClass.HASH, "hexpired", key, db);
@@ -230,7 +223,7 @@ public final class KeyLifecycle {
     remove(db, key);
     stats.evicted++;
     notifications.send(NotificationClass.EVICTED, "evicted", key, db);
-    propagator.append(db.index(), isLazy ? UNLINK : DEL, key);
+    propagator.append(db.index(), OutgoingCommand.of(isLazy ? "UNLINK" : "DEL", key));
     propagator.flush();
     invalidations.send(); // Before the reply to the command that triggered the eviction.
   }

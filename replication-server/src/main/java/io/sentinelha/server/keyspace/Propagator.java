@@ -3,8 +3,8 @@ package io.sentinelha.server.keyspace;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.RequestEncoder;
+import io.sentinelha.server.codec.OutgoingCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,6 @@ import java.util.List;
 public final class Propagator {
   private static final byte[] MULTI = "*1\r\n$5\r\nMULTI\r\n".getBytes(ISO_8859_1);
   private static final byte[] EXEC = "*1\r\n$4\r\nEXEC\r\n".getBytes(ISO_8859_1);
-  private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
 
   private final List<PropagationSink> sinks = new ArrayList<>();
   private final RequestEncoder pending = new RequestEncoder();
@@ -73,13 +72,10 @@ public final class Propagator {
   }
 
   /** Adds an effect of the command that is running. */
-  public void append(int db, byte[]... command) {
+  public void append(int db, OutgoingCommand command) {
     if (!isMuted && isActive()) {
       select(db);
-      pending.array(command.length);
-      for (byte[] argument : command) {
-        pending.bulk(argument);
-      }
+      command.encode(pending);
       effects++;
     }
   }
@@ -100,17 +96,19 @@ public final class Propagator {
     if (lastDb == PropagationSink.NO_DATABASE) {
       firstDb = db;
     } else if (lastDb != db) {
-      pending.array(2).bulk(SELECT).bulk(Numbers.text(db));
+      OutgoingCommand.of("SELECT", db).encode(pending);
     }
     lastDb = db;
   }
 
   /** Adds an effect even if a script has suppressed propagation. */
-  void appendUnmuted(int db, byte[]... command) {
-    boolean was = isMuted;
-    isMuted = false;
-    append(db, command);
-    isMuted = was;
+  void appendUnmuted(int db, Object... command) {
+    if (isActive()) {
+      boolean was = isMuted;
+      isMuted = false;
+      append(db, OutgoingCommand.of(command));
+      isMuted = was;
+    }
   }
 
   /** Propagates a finished command verbatim, without copying if it has no other effects. */

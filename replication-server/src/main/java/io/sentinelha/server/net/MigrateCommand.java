@@ -1,11 +1,9 @@
 package io.sentinelha.server.net;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.netty.util.NetUtil;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -34,8 +32,8 @@ public final class MigrateCommand {
 
   private final DataCall call;
   private final Args args;
-  private final List<byte[]> removal = new ArrayList<>(List.of(ascii("DEL")));
-  private List<byte[]> authCommand = List.of();
+  private final List<byte[]> removed = new ArrayList<>();
+  private List<Slice> credentials = List.of();
   private int firstKey = KEY;
   private boolean copies;
   private boolean replaces;
@@ -59,9 +57,9 @@ public final class MigrateCommand {
       } else if (args.is(i, "REPLACE")) {
         replaces = true;
       } else if (args.is(i, "AUTH") && i + 1 < args.count()) {
-        authCommand = List.of(ascii("AUTH"), args.bytes(++i));
+        credentials = List.of(args.slice(++i));
       } else if (args.is(i, "AUTH2") && i + 2 < args.count()) {
-        authCommand = List.of(ascii("AUTH"), args.bytes(++i), args.bytes(++i));
+        credentials = List.of(args.slice(++i), args.slice(++i));
       } else if (!args.is(i, "KEYS")) {
         throw CommandError.SYNTAX;
       } else if (args.length(KEY) > 0) {
@@ -98,8 +96,8 @@ public final class MigrateCommand {
     } catch (IOException e) {
       throw CommandError.of("IOERR error or timeout " + step);
     } finally {
-      if (removal.size() > 1) {
-        call.propagate(removal.toArray(byte[][]::new));
+      if (!removed.isEmpty()) {
+        call.propagate("DEL", removed);
       }
     }
     call.reply().ok();
@@ -133,11 +131,11 @@ public final class MigrateCommand {
 
   /** Waits for the replies to AUTH and SELECT, so that no key lands in the wrong database. */
   private void prepare(MigrateTarget target, long database) throws IOException {
-    if (!authCommand.isEmpty()) {
-      target.send(authCommand);
+    if (!credentials.isEmpty()) {
+      target.send("AUTH", credentials);
       requireOk(target.receive());
     }
-    target.send(List.of(ascii("SELECT"), Numbers.text(database)));
+    target.send("SELECT", database);
     requireOk(target.receive());
   }
 
@@ -145,12 +143,7 @@ public final class MigrateCommand {
     long expireAt = Items.expireAt(item);
     long ttl = expireAt == Items.NEVER ? 0 : Math.max(1, expireAt - call.now());
     byte[] payload = DumpPayload.of(item, RdbVersion.dialect(call.engine().settings()), true);
-    List<byte[]> arguments =
-        new ArrayList<>(List.of(ascii("RESTORE"), Items.key(item), Numbers.text(ttl), payload));
-    if (replaces) {
-      arguments.add(ascii("REPLACE"));
-    }
-    target.send(arguments);
+    target.send("RESTORE", Items.keySlice(item), ttl, payload, replaces ? "REPLACE" : List.of());
   }
 
   private void transfer(MigrateTarget target, Map<Integer, Object> items) throws IOException {
@@ -176,7 +169,7 @@ public final class MigrateCommand {
       if (reply.equals("+OK") && !copies) {
         call.remove(key);
         call.changed(key, NotificationClass.GENERIC, "del");
-        removal.add(args.bytes(key));
+        removed.add(args.bytes(key));
       }
     }
     replies.forEach(MigrateCommand::requireOk);
@@ -188,9 +181,5 @@ public final class MigrateCommand {
           "ERR Target instance replied with error: "
               + (reply.startsWith("-") ? reply.substring(1) : "not a reply of Redis"));
     }
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(ISO_8859_1);
   }
 }

@@ -1,8 +1,6 @@
 package io.sentinelha.server.net;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import java.io.ByteArrayOutputStream;
+import io.sentinelha.server.persist.snapshot.CommandOutput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.util.List;
 
 /** A blocking connection to the target of one MIGRATE. The timeout applies to each operation. */
 final class MigrateTarget implements AutoCloseable {
@@ -21,6 +18,7 @@ final class MigrateTarget implements AutoCloseable {
   private final SocketChannel channel;
   private final Selector selector;
   private final int timeoutMillis;
+  private final ByteBuffer unsent = ByteBuffer.allocate(WRITE_BYTES);
   private final ByteBuffer received = ByteBuffer.allocate(MAX_REPLY_BYTES).flip();
 
   MigrateTarget(SocketChannel channel, InetSocketAddress address, int timeoutMillis)
@@ -33,28 +31,29 @@ final class MigrateTarget implements AutoCloseable {
     selector = Selector.open();
   }
 
-  void send(List<byte[]> arguments) throws IOException {
-    ByteArrayOutputStream request = new ByteArrayOutputStream();
-    request.writeBytes(("*" + arguments.size()).getBytes(ISO_8859_1));
-    for (byte[] argument : arguments) {
-      request.writeBytes(("\r\n$" + argument.length + "\r\n").getBytes(ISO_8859_1));
-      if (argument.length < WRITE_BYTES) {
-        request.writeBytes(argument);
-      } else { // Do not copy a large argument: the heap may be nearly full.
-        write(request.toByteArray());
-        request.reset();
-        write(argument);
-      }
-    }
-    request.writeBytes("\r\n".getBytes(ISO_8859_1));
-    write(request.toByteArray());
+  /** Sends a command, given as for {@link OutgoingCommand#of}. */
+  void send(Object... command) throws IOException {
+    new CommandOutput(this::buffer).write(command);
+    flush();
   }
 
-  private void write(byte[] bytes) throws IOException {
-    for (int at = 0; at < bytes.length; ) {
-      await(SelectionKey.OP_WRITE);
-      at += channel.write(ByteBuffer.wrap(bytes, at, Math.min(WRITE_BYTES, bytes.length - at)));
+  /** A large argument passes through in parts, because the heap may be nearly full. */
+  private void buffer(byte[] bytes, int from, int length) throws IOException {
+    for (int done = 0; done < length; ) {
+      int part = Math.min(length - done, unsent.remaining());
+      unsent.put(bytes, from + done, part);
+      done += part;
+      if (!unsent.hasRemaining()) {
+        flush();
+      }
     }
+  }
+
+  private void flush() throws IOException {
+    for (unsent.flip(); unsent.hasRemaining(); channel.write(unsent)) {
+      await(SelectionKey.OP_WRITE);
+    }
+    unsent.clear();
   }
 
   /** Reads the next single-line reply. */

@@ -2,9 +2,9 @@ package io.sentinelha.server.persist;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.PropagationSink;
@@ -32,7 +32,6 @@ import org.slf4j.LoggerFactory;
 final class AofWriter implements PropagationSink {
 
   private static final Logger log = LoggerFactory.getLogger(AofWriter.class);
-  private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
   private static final long SYNC_NANOS = 1_000_000_000L;
   private static final long MAX_DELAY_NANOS = 2_000_000_000L;
   private static final long MAX_UNWRITTEN_BYTES =
@@ -122,7 +121,7 @@ final class AofWriter implements PropagationSink {
     }
     if (db != database) {
       select.clear();
-      select.array(2).bulk(SELECT).bulk(Numbers.text(db));
+      OutgoingCommand.of("SELECT", db).encode(select);
       to.append(select.array(), 0, select.length());
     }
     database = lastDb;

@@ -1,8 +1,6 @@
 package io.sentinelha.server.replication;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import io.sentinelha.resp.RequestEncoder;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.persist.load.LoadListener;
@@ -22,13 +20,11 @@ import org.slf4j.LoggerFactory;
 final class ReplicationRestorer implements LoadListener {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicationRestorer.class);
-  private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
 
   private final ReplicationContext parts;
   private final RoleManager upstream;
   private final SynchronousWrites synced;
   private final MasterDataLossDetector claims;
-  private final RequestEncoder encoder = new RequestEncoder();
 
   ReplicationRestorer(
       ReplicationContext parts,
@@ -66,9 +62,8 @@ final class ReplicationRestorer implements LoadListener {
       return;
     }
     parts.stream().createIfAbsent();
-    encoder.clear();
-    encoder.array(2).bulk(DEL).bulk(key);
-    parts.masterStream().write(database, database, encoder.array(), 0, encoder.length());
+    byte[] removal = OutgoingCommand.of("DEL", key).toBytes();
+    parts.masterStream().write(database, database, removal, 0, removal.length);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.rdb.DumpPayload;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -135,10 +134,8 @@ final class FunctionCommands {
     existing.addAll(restored);
     call.changed();
     if (!DumpPayload.isPortable(call.args().slice(2))) {
-      byte[][] arguments = new byte[call.args().count()][];
-      Arrays.setAll(arguments, call.args()::bytes);
-      arguments[2] = DumpPayload.ofLibraries(restored.sources());
-      call.propagate(arguments);
+      byte[] payload = DumpPayload.ofLibraries(restored.sources());
+      call.propagate(args.slice(0), args.slice(1), payload, more ? args.slice(3) : List.of());
     }
     call.reply().ok();
   }

@@ -1,8 +1,8 @@
 package io.sentinelha.server.warmup;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import io.sentinelha.server.codec.OutgoingCommand;
 import java.io.ByteArrayOutputStream;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** Generates a deterministic mix of typical requests, and buffers them as RESP. */
@@ -23,11 +23,7 @@ final class WarmUpRequests {
   private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
 
   void add(String... arguments) {
-    StringBuilder request = new StringBuilder().append('*').append(arguments.length).append("\r\n");
-    for (String argument : arguments) {
-      request.append('$').append(argument.length()).append("\r\n").append(argument).append("\r\n");
-    }
-    collected.writeBytes(request.toString().getBytes(US_ASCII));
+    collected.writeBytes(OutgoingCommand.of(List.of(arguments)).toBytes());
   }
 
   /** Adds a random request, usually a write. */

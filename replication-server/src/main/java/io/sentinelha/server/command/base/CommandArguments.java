@@ -80,13 +80,13 @@ public final class CommandArguments {
         "ERR wrong number of arguments for '" + call.command().name() + "' command");
   }
 
-  /** Copies a range of arguments into a modifiable list, to propagate a rewritten command. */
-  public static List<byte[]> copies(Args args, int from, int to) {
-    List<byte[]> copies = new ArrayList<>();
+  /** A range of arguments as a modifiable list, to propagate a rewritten command. */
+  public static List<Object> range(Args args, int from, int to) {
+    List<Object> range = new ArrayList<>();
     for (int i = from; i < to; i++) {
-      copies.add(args.bytes(i));
+      range.add(args.slice(i));
     }
-    return copies;
+    return range;
   }
 
   /** The arguments from an index on, as text. */

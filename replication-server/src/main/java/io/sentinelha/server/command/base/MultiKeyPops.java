@@ -1,9 +1,6 @@
 package io.sentinelha.server.command.base;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
@@ -81,7 +78,7 @@ public record MultiKeyPops<V extends Value>(
         long count = Math.min(limit, value.size());
         call.reply().array(2).bulk(name).array(count);
         popper.take(call, key, value, fromHigh, count, true);
-        call.propagate(command(fromHigh), name, Numbers.text(count));
+        call.propagate(command(fromHigh), name, count);
         return true;
       }
     }
@@ -93,7 +90,7 @@ public record MultiKeyPops<V extends Value>(
         args, keys.requireArgumentAfterKeys(args), high.keyword(), low.keyword());
   }
 
-  private byte[] command(boolean fromHigh) {
-    return (fromHigh ? high : low).command().getBytes(ISO_8859_1);
+  private String command(boolean fromHigh) {
+    return (fromHigh ? high : low).command();
   }
 }

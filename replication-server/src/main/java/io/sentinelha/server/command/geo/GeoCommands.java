@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements GEOADD, GEODIST, GEOHASH and GEOPOS on sorted sets whose scores are geohashes. */
 public final class GeoCommands implements CommandFamily {
-  private static final byte[] ZADD = "zadd".getBytes(ISO_8859_1);
 
   @Override
   public void register(DataCommandRegistry registry) {
@@ -111,13 +109,13 @@ public final class GeoCommands implements CommandFamily {
     if (count % 3 != 0 || (onlyNew && onlyOld)) {
       throw CommandError.SYNTAX;
     }
-    List<byte[]> rewritten = CommandArguments.copies(args, 0, at);
-    rewritten.set(0, ZADD);
+    List<Object> rewritten = CommandArguments.range(args, 0, at);
+    rewritten.set(0, "zadd");
     long[] scores = new long[count / 3];
     for (int i = 0; i < scores.length; i++) {
       double[] place = place(args, at + 3 * i);
       scores[i] = GeoGrid.encode(place[0], place[1], GeoGrid.STEPS);
-      rewritten.add(Numbers.text(scores[i]));
+      rewritten.add(scores[i]);
       rewritten.add(args.bytes(at + 3 * i + 2));
     }
     if (scores.length == 0) {
@@ -144,7 +142,7 @@ public final class GeoCommands implements CommandFamily {
     if (added + updated > 0) {
       call.changed(1, ZSET, "zadd", (long) added + updated);
       call.engine().keys().ready(call.db(), args.bytes(1));
-      call.propagate(rewritten.toArray(byte[][]::new));
+      call.propagate(rewritten);
     }
     call.reply().integer(countChanged ? added + updated : added);
   }

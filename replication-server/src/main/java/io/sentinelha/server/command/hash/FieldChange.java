@@ -5,7 +5,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.HASH;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.ExpiryTimes;
-import io.sentinelha.server.command.base.FieldEffects;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.HashValue;
@@ -59,21 +58,25 @@ final class FieldChange {
     return true;
   }
 
-  /** Notifies clients, propagates the change, and deletes the hash if it is empty. */
+  /**
+   * Notifies clients, propagates the change in the form that Redis and Valkey share (absolute
+   * times, no conditions, FIELDS last), and deletes the hash if it is empty.
+   */
   void publish() {
     if (hash == null || affected.isEmpty()) {
       return;
     }
+    Slice key = call.args().slice(1);
     if (deletes) {
       call.changed(1, HASH, "hdel", affected.size());
-      FieldEffects.propagate(call, "HDEL", List.of(), affected);
+      call.propagate("HDEL", key, affected);
       CollectionCommandSupport.removeIfEmpty(call, 1, hash);
     } else if (expireAt == Items.NEVER) {
       call.changed(1, HASH, "hpersist", affected.size());
-      FieldEffects.propagate(call, "HPERSIST", List.of("FIELDS", affected.size()), affected);
+      call.propagate("HPERSIST", key, "FIELDS", affected.size(), affected);
     } else {
       call.changed(1, HASH, "hexpire", affected.size());
-      FieldEffects.propagateExpiry(call, expireAt, affected);
+      call.propagate("HPEXPIREAT", key, expireAt, "FIELDS", affected.size(), affected);
     }
   }
 }

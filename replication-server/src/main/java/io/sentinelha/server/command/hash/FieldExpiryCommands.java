@@ -5,7 +5,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.HASH;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.FieldEffects;
 import io.sentinelha.server.command.hash.FieldOptions.Option;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -185,16 +184,16 @@ final class FieldExpiryCommands {
 
   private static void publishSet(DataCall call, HashValue hash, FieldOptions options) {
     FieldArguments fields = options.fields();
-    List<byte[]> pairs = CommandArguments.copies(call.args(), fields.first(), fields.end());
+    Slice key = call.args().slice(1);
+    List<Object> pairs = CommandArguments.range(call.args(), fields.first(), fields.end());
     if (options.expireAt() != Items.NEVER) {
       call.notify(1, HASH, "hexpire");
-      FieldEffects.propagate(
-          call, "HSETEX", List.of("PXAT", options.expireAt(), "FIELDS", fields.count()), pairs);
+      call.propagate("HSETEX", key, "PXAT", options.expireAt(), "FIELDS", fields.count(), pairs);
     } else if (options.has(Option.KEEPTTL) && hash.hasExpiringFields()) {
-      FieldEffects.propagate(call, "HSETEX", List.of("KEEPTTL", "FIELDS", fields.count()), pairs);
+      call.propagate("HSETEX", key, "KEEPTTL", "FIELDS", fields.count(), pairs);
     } else {
       // Redis 8 propagates every HINCRBYFLOAT as HSETEX, and the AOF must stay readable by 7.0.
-      FieldEffects.propagate(call, "HSET", List.of(), pairs);
+      call.propagate("HSET", key, pairs);
     }
   }
 }

@@ -11,7 +11,6 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
-import io.sentinelha.server.command.base.FieldEffects;
 import io.sentinelha.server.command.base.LongDouble;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
@@ -19,11 +18,9 @@ import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
-import java.util.List;
 
 /** Implements the hash commands: HSET, HGET, HINCRBY and the rest. */
 public final class HashCommands implements CommandFamily {
-  private static final byte[] HSET = "HSET".getBytes(ISO_8859_1);
   private static final CommandError NO_INTEGER =
       CommandError.of("ERR hash value is not an integer");
   private static final CommandError NO_FLOAT = CommandError.of("ERR hash value is not a float");
@@ -171,10 +168,10 @@ public final class HashCommands implements CommandFamily {
     byte[] text = sum.text().getBytes(ISO_8859_1);
     HashAccess.orCreate(call, hash).put(args.slice(2), Slice.of(text));
     call.changed(1, HASH, "hincrbyfloat");
-    call.propagate(HSET, args.bytes(1), args.bytes(2), text);
+    call.propagate("HSET", args.bytes(1), args.bytes(2), text);
     long at = hash == null ? Items.NEVER : hash.expiryOf(args.slice(2));
     if (at != Items.NEVER) { // The HSET removes the expiry time.
-      FieldEffects.propagateExpiry(call, at, List.of(args.bytes(2)));
+      call.propagate("HPEXPIREAT", args.slice(1), at, "FIELDS", 1, args.slice(2));
     }
     call.reply().bulk(text);
   }

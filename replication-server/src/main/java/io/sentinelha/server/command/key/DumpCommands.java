@@ -3,7 +3,6 @@ package io.sentinelha.server.command.key;
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
@@ -68,7 +67,7 @@ public final class DumpCommands implements CommandFamily {
     Object item = item(call, expireAt);
     boolean hasExpired = expireAt != Items.NEVER && ExpiryTimes.deletesImmediately(call, expireAt);
     if (!hasExpired) {
-      new RestoreEffects(call, item).propagate(expireAt, time > 0 && !options.absolute());
+      RestoreEffects.propagate(call, item, time > 0 && !options.absolute());
     }
     if (old != null) {
       call.find(1);
@@ -115,7 +114,7 @@ public final class DumpCommands implements CommandFamily {
   private static void expired(DataCall call, boolean wasThere) {
     if (wasThere) {
       call.changed(1, GENERIC, "del");
-      call.propagate(ByteText.toBytes("DEL"), call.args().bytes(1));
+      call.propagate("DEL", call.args().bytes(1));
     }
     call.reply().ok();
   }

@@ -3,21 +3,15 @@ package io.sentinelha.server.command.key;
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Implements EXPIRE, TTL, PERSIST and their variants. */
 final class ExpiryCommands {
-  private static final byte[] DEL = ByteText.toBytes("DEL");
-  private static final byte[] PEXPIREAT = ByteText.toBytes("PEXPIREAT");
 
   private static final class Conditions {
     boolean nx;
@@ -60,19 +54,13 @@ final class ExpiryCommands {
     if (ExpiryTimes.deletesImmediately(call, at)) {
       call.remove(1);
       call.changed(1, GENERIC, "del");
-      call.propagate(DEL, key);
+      call.propagate("DEL", key);
     } else {
       call.put(item, Items.withExpireAt(item, at));
       call.changed(1, GENERIC, "expire");
-      propagate(call, key, at);
+      call.propagate("PEXPIREAT", key, at, CommandArguments.range(args, 3, args.count()));
     }
     call.reply().integer(1);
-  }
-
-  private static void propagate(DataCall call, byte[] key, long at) {
-    List<byte[]> words = new ArrayList<>(List.of(PEXPIREAT, key, Numbers.text(at)));
-    words.addAll(CommandArguments.copies(call.args(), 3, call.args().count()));
-    call.propagate(words.toArray(byte[][]::new));
   }
 
   private static Conditions conditions(Args args) {

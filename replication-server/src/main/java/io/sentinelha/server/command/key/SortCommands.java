@@ -1,7 +1,6 @@
 package io.sentinelha.server.command.key;
 
 import static io.sentinelha.server.keyspace.NotificationClass.LIST;
-import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.CommandError;
@@ -29,8 +28,6 @@ public final class SortCommands implements CommandFamily {
   private static final CommandError NOT_A_NUMBER =
       CommandError.of("ERR One or more scores can't be converted into double");
   private static final byte[] NOTHING = new byte[0];
-  private static final byte[] DEL = "DEL".getBytes(US_ASCII);
-  private static final byte[] RPUSH = "RPUSH".getBytes(US_ASCII);
 
   /** An element with its sort key. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared with equals.
@@ -174,9 +171,9 @@ public final class SortCommands implements CommandFamily {
   }
 
   private static void propagateResult(DataCall call, byte[] key, List<byte @Nullable []> result) {
-    call.propagate(DEL, key);
+    call.propagate("DEL", key);
     for (byte @Nullable [] each : result) {
-      call.propagate(RPUSH, key, each == null ? NOTHING : each);
+      call.propagate("RPUSH", key, each == null ? NOTHING : each);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.sentinelha.server.command.list;
 
 import static io.sentinelha.server.keyspace.NotificationClass.LIST;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ReplyBuffer;
@@ -16,8 +15,6 @@ import java.util.List;
 
 /** Implements RPOPLPUSH, LMOVE and their blocking forms. */
 final class ListMoves {
-  private static final byte[] RPOPLPUSH = "RPOPLPUSH".getBytes(ISO_8859_1);
-  private static final byte[] LMOVE = "LMOVE".getBytes(ISO_8859_1);
 
   void register(DataCommandRegistry registry) {
     registry
@@ -61,7 +58,7 @@ final class ListMoves {
   private void brpoplpush(DataCall call) {
     long millis = CommandArguments.timeout(call.args(), 3, call.now());
     if (move(call, true, false)) {
-      call.propagate(RPOPLPUSH, call.args().bytes(1), call.args().bytes(2));
+      call.propagate("RPOPLPUSH", call.args().bytes(1), call.args().bytes(2));
     } else {
       waitForSource(call, millis);
     }
@@ -73,7 +70,7 @@ final class ListMoves {
     boolean toTail = isTail(args, 4);
     long millis = CommandArguments.timeout(args, 5, call.now());
     if (move(call, fromTail, toTail)) {
-      call.propagate(LMOVE, args.bytes(1), args.bytes(2), args.bytes(3), args.bytes(4));
+      call.propagate("LMOVE", args.bytes(1), args.bytes(2), args.bytes(3), args.bytes(4));
     } else {
       waitForSource(call, millis);
     }

@@ -2,7 +2,6 @@ package io.sentinelha.server.command.set;
 
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.SET;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements the set commands, except those in {@link SetAlgebra}. */
 public final class SetCommands implements CommandFamily {
-  private static final byte[] SREM = "SREM".getBytes(ISO_8859_1);
-  private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
 
   @Override
   public void register(DataCommandRegistry registry) {
@@ -148,7 +145,7 @@ public final class SetCommands implements CommandFamily {
     byte[] member = found.toArray();
     set.remove(member, 0, member.length);
     call.changed(1, SET, "spop");
-    call.propagate(SREM, args.bytes(1), member);
+    call.propagate("SREM", args.bytes(1), member);
     CollectionCommandSupport.removeIfEmpty(call, 1, set);
     call.reply().bulk(member);
   }
@@ -169,7 +166,7 @@ public final class SetCommands implements CommandFamily {
       call.changed(1, SET, "spop", set.size());
       call.remove(1);
       call.notify(1, GENERIC, "del");
-      call.propagate(DEL, args.bytes(1));
+      call.propagate("DEL", args.bytes(1));
       return;
     }
     List<byte[]> taken = choose(call, set, count);
@@ -178,7 +175,7 @@ public final class SetCommands implements CommandFamily {
     for (byte[] member : taken) {
       set.remove(member, 0, member.length);
       call.reply().bulk(member);
-      call.propagate(SREM, name, member);
+      call.propagate("SREM", name, member);
     }
     call.changed(1, SET, "spop", count);
   }

@@ -1,8 +1,6 @@
 package io.sentinelha.server.command.stream;
 
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.stream.ConsumerGroup;
@@ -14,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +19,6 @@ import org.jspecify.annotations.Nullable;
  * propagated as XACK, XDEL and XTRIM, which Redis 7.0 can run.
  */
 final class EntryRemover {
-
-  private static final byte[] XACK = ByteText.toBytes("XACK");
-  private static final byte[] XDEL = ByteText.toBytes("XDEL");
-  private static final byte[] XTRIM = ByteText.toBytes("XTRIM");
-  private static final byte[] MAXLEN = ByteText.toBytes("MAXLEN");
 
   private final DataCall call;
   private final byte[] key;
@@ -134,7 +126,7 @@ final class EntryRemover {
     }
     if (oldest > 0) {
       stream.trimToLength(stream.size() - oldest, false, 0);
-      call.propagate(XTRIM, key, MAXLEN, Numbers.text(stream.size()));
+      call.propagate("XTRIM", key, "MAXLEN", stream.size());
     }
     others.forEach(this::delete);
     propagate();
@@ -142,16 +134,11 @@ final class EntryRemover {
 
   /** Propagates the acknowledgements and deletions since the last call. */
   void propagate() {
-    acknowledged.forEach((group, ids) -> propagate(List.of(XACK, key, group.toArray()), ids));
+    acknowledged.forEach((group, ids) -> call.propagate("XACK", key, group.toArray(), ids));
     acknowledged.clear();
     if (!deleted.isEmpty()) {
-      propagate(List.of(XDEL, key), deleted);
+      call.propagate("XDEL", key, deleted);
       deleted.clear();
     }
-  }
-
-  private void propagate(List<byte[]> command, List<StreamId> ids) {
-    call.propagate(
-        Stream.concat(command.stream(), ids.stream().map(StreamIds::bytes)).toArray(byte[][]::new));
   }
 }

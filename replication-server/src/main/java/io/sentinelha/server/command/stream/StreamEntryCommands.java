@@ -98,7 +98,7 @@ public final class StreamEntryCommands implements CommandFamily {
     StreamReplies.id(call.reply(), id);
     call.changed(1, STREAM, "xadd");
     if (trim.propagatesEffects()) {
-      propagateWithoutOptions(call, idAt, id);
+      call.propagate(args.slice(0), args.slice(1), id, pairs);
     }
     if (trim.apply(call, stream) > 0) {
       call.notify(1, STREAM, "xtrim");
@@ -124,25 +124,17 @@ public final class StreamEntryCommands implements CommandFamily {
     return last.seq() == -1 ? null : last.next();
   }
 
-  private static void propagateWithoutOptions(DataCall call, int idAt, StreamId id) {
-    Args args = call.args();
-    List<byte[]> arguments = CommandArguments.copies(args, 0, 2);
-    arguments.add(StreamIds.bytes(id));
-    arguments.addAll(CommandArguments.copies(args, idAt + 1, args.count()));
-    call.propagate(arguments.toArray(byte[][]::new));
-  }
-
   private static void propagate(
       DataCall call, StreamTrim trim, StreamValue stream, @Nullable StreamId id) {
     if (trim.propagatesEffects() || (id == null && !trim.needsRewriting())) {
       return;
     }
-    List<byte[]> arguments = CommandArguments.copies(call.args(), 0, call.args().count());
+    List<Object> arguments = CommandArguments.range(call.args(), 0, call.args().count());
     if (id != null) {
-      arguments.set(trim.idArgument(), StreamIds.bytes(id));
+      arguments.set(trim.idArgument(), id);
     }
     trim.rewrite(arguments, stream);
-    call.propagate(arguments.toArray(byte[][]::new));
+    call.propagate(arguments);
   }
 
   /** Wakes the clients blocked on the stream. */

@@ -3,9 +3,7 @@ package io.sentinelha.server.command.stream;
 import static io.sentinelha.server.keyspace.NotificationClass.STREAM;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.server.engine.DataCall;
@@ -19,18 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements XGROUP and XACK, and the helpers that all consumer group commands share. */
 final class StreamGroups {
-
-  private static final byte[] XCLAIM = ByteText.toBytes("XCLAIM");
-  private static final byte[] XGROUP = ByteText.toBytes("XGROUP");
-  private static final byte[] SETID = ByteText.toBytes("SETID");
-  private static final byte[] CREATECONSUMER = ByteText.toBytes("CREATECONSUMER");
-  private static final byte[] ENTRIESREAD = ByteText.toBytes("ENTRIESREAD");
-  private static final byte[] ZERO = ByteText.toBytes("0");
-  private static final byte[] TIME = ByteText.toBytes("TIME");
-  private static final byte[] RETRYCOUNT = ByteText.toBytes("RETRYCOUNT");
-  private static final byte[] FORCE = ByteText.toBytes("FORCE");
-  private static final byte[] JUSTID = ByteText.toBytes("JUSTID");
-  private static final byte[] LASTID = ByteText.toBytes("LASTID");
 
   private StreamGroups() {}
 
@@ -66,37 +52,15 @@ final class StreamGroups {
 
   /** Propagates the owner of a pending entry as XCLAIM. */
   static void propagateClaim(DataCall call, byte[] key, ConsumerGroup group, PendingEntry entry) {
-    call.propagate(
-        XCLAIM,
-        key,
-        group.name().toArray(),
-        entry.consumer().toArray(),
-        ZERO,
-        StreamIds.bytes(entry.id()),
-        TIME,
-        Numbers.text(entry.deliveredAt()),
-        RETRYCOUNT,
-        Numbers.text(entry.count()),
-        FORCE,
-        JUSTID,
-        LASTID,
-        StreamIds.bytes(group.lastId()));
+    List<Object> delivery = List.of("TIME", entry.deliveredAt(), "RETRYCOUNT", entry.count());
+    List<Object> options = List.of("FORCE", "JUSTID", "LASTID", group.lastId());
+    call.propagate("XCLAIM", key, group.name(), entry.consumer(), 0, entry.id(), delivery, options);
   }
 
   /** Propagates a group's last delivered ID as XGROUP SETID. */
   static void propagatePosition(DataCall call, byte[] key, ConsumerGroup group) {
     call.propagate(
-        XGROUP,
-        SETID,
-        key,
-        group.name().toArray(),
-        StreamIds.bytes(group.lastId()),
-        ENTRIESREAD,
-        Numbers.text(group.entriesRead()));
-  }
-
-  static void propagateConsumer(DataCall call, byte[] key, ConsumerGroup group, Slice consumer) {
-    call.propagate(XGROUP, CREATECONSUMER, key, group.name().toArray(), consumer.toArray());
+        "XGROUP", "SETID", key, group.name(), group.lastId(), "ENTRIESREAD", group.entriesRead());
   }
 
   /**

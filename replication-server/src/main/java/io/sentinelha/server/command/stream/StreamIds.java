@@ -81,10 +81,6 @@ final class StreamIds {
     return id.previous();
   }
 
-  static byte[] bytes(StreamId id) {
-    return id.toString().getBytes(ISO_8859_1);
-  }
-
   private static boolean isExclusive(Slice text) {
     return text.length() > 1 && text.array()[text.start()] == '(';
   }

@@ -1,12 +1,11 @@
 package io.sentinelha.server.command.stream;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -29,8 +28,6 @@ final class StreamRead {
 
   /** The default COUNT for a client that was blocked. */
   private static final long DEFAULT_COUNT_AFTER_BLOCK = 1_000;
-
-  private static final byte[] STREAMS = "STREAMS".getBytes(ISO_8859_1);
 
   private final DataCall call;
   private final Args args;
@@ -240,7 +237,7 @@ final class StreamRead {
     }
     StreamGroups.addConsumer(call, key, members, consumer());
     if (noAck) {
-      StreamGroups.propagateConsumer(call, args.bytes(key), members, consumer());
+      call.propagate("XGROUP", "CREATECONSUMER", args.slice(key), groupName(), consumer());
     }
   }
 
@@ -308,10 +305,9 @@ final class StreamRead {
   /** Blocks the client, replacing {@code $} with the current last ID for the retry. */
   private void block(List<StreamId> after) {
     if (!grouped) {
-      List<byte[]> words = CommandArguments.copies(args, 0, firstKey + streams);
-      words.set(firstKey - 1, STREAMS);
-      after.forEach(id -> words.add(StreamIds.bytes(id)));
-      call.retryWith(Args.of(words.toArray(byte[][]::new)));
+      List<Object> options = CommandArguments.range(args, 0, firstKey - 1);
+      List<Object> names = CommandArguments.range(args, firstKey, firstKey + streams);
+      call.retryWith(OutgoingCommand.of(options, "STREAMS", names, after).toArgs());
     }
     List<Bytes> keys =
         IntStream.range(0, streams).mapToObj(i -> args.value(firstKey + i)).distinct().toList();

@@ -38,7 +38,7 @@ final class StreamReplies {
   }
 
   static void id(ReplyBuffer reply, StreamId id) {
-    reply.bulk(StreamIds.bytes(id));
+    reply.bulk(id.toString());
   }
 
   /** Writes one entry; returns false and writes nothing if it does not exist. */

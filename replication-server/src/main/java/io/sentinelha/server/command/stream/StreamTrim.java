@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.stream.StreamId;
@@ -169,14 +168,10 @@ final class StreamTrim {
   }
 
   /** Replaces an approximate threshold with the exact result, and removes KEEPREF. */
-  void rewrite(List<byte[]> arguments, StreamValue stream) {
+  void rewrite(List<Object> arguments, StreamValue stream) {
     if (approximate) {
       arguments.set(bound - 1, EXACTLY);
-      arguments.set(
-          bound,
-          strategy == Strategy.LENGTH
-              ? Numbers.text(stream.size())
-              : StreamIds.bytes(stream.firstNodeId()));
+      arguments.set(bound, strategy == Strategy.LENGTH ? stream.size() : stream.firstNodeId());
     }
     if (policyArgument > 0) {
       arguments.remove(policyArgument);

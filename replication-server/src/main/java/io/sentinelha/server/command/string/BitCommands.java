@@ -4,7 +4,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
@@ -17,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. Bit 0 is a byte's most significant. */
 public final class BitCommands implements CommandFamily {
-  private static final byte[] SET = ByteText.toBytes("SET");
-  private static final byte[] DEL = ByteText.toBytes("DEL");
   private static final CommandError BAD_OFFSET =
       CommandError.of("ERR bit offset is not an integer or out of range");
   private static final CommandError BAD_BIT =
@@ -194,7 +191,7 @@ public final class BitCommands implements CommandFamily {
     Object old = call.find(2);
     if (length > 0) {
       if (propagatesResult) {
-        call.propagate(SET, args.bytes(2), result);
+        call.propagate("SET", args.bytes(2), result);
       }
       call.put(old, Items.adoptString(args.slice(2), result, Items.NEVER, true));
       call.changed(2, STRING, "set");
@@ -202,7 +199,7 @@ public final class BitCommands implements CommandFamily {
       call.remove(2);
       call.changed(2, GENERIC, "del");
       if (propagatesResult) {
-        call.propagate(DEL, args.bytes(2));
+        call.propagate("DEL", args.bytes(2));
       }
     }
     call.reply().integer(length);

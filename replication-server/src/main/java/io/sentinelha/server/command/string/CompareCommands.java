@@ -1,7 +1,6 @@
 package io.sentinelha.server.command.string;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
@@ -14,7 +13,6 @@ import io.sentinelha.server.store.Items;
  */
 final class CompareCommands {
 
-  private static final byte[] DEL = ByteText.toBytes("DEL");
   private static final CommandError NO_CONDITION =
       CommandError.of("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
 
@@ -53,7 +51,7 @@ final class CompareCommands {
     if (holds) {
       call.remove(1);
       call.changed(1, NotificationClass.GENERIC, "del");
-      call.propagate(DEL, call.args().bytes(1));
+      call.propagate("DEL", call.args().bytes(1));
     }
     call.reply().integer(holds ? 1 : 0);
   }

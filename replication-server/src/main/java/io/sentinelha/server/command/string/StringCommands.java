@@ -4,26 +4,19 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
-import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements GET, SET and their variants, and registers the other string commands. */
 public final class StringCommands implements CommandFamily {
-  private static final byte[] SET = ByteText.toBytes("SET");
-  private static final byte[] DEL = ByteText.toBytes("DEL");
-  private static final byte[] PXAT = ByteText.toBytes("PXAT");
-  private static final byte[] KEEPTTL = ByteText.toBytes("KEEPTTL");
-  private static final byte[] PERSIST = ByteText.toBytes("PERSIST");
-  private static final byte[] PEXPIREAT = ByteText.toBytes("PEXPIREAT");
 
   @Override
   public void register(DataCommandRegistry registry) {
@@ -81,12 +74,16 @@ public final class StringCommands implements CommandFamily {
     }
     put(call, old, 2, options.keepTtl && old != null ? Items.expireAt(old) : expireAt);
     if (options.expire != 0) {
-      propagateWithTime(call, 2, expireAt);
       call.notify(1, GENERIC, "expire");
-    } else if (options.condition != null) {
+    }
+    if (options.expire != 0 || options.condition != null) {
       propagateAsSet(call, 1, options, expireAt);
     } else if (options.get) {
-      propagateWithoutGet(call);
+      call.propagate(
+          IntStream.range(0, args.count())
+              .filter(i -> i < 3 || !args.is(i, "GET"))
+              .mapToObj(args::slice)
+              .toList());
     }
     if (!options.get) {
       call.reply().ok();
@@ -100,34 +97,17 @@ public final class StringCommands implements CommandFamily {
     call.changed(1, STRING, "set");
   }
 
-  private static void propagateWithTime(DataCall call, int text, long expireAt) {
-    Args args = call.args();
-    call.propagate(SET, args.bytes(1), args.bytes(text), PXAT, Numbers.text(expireAt));
-  }
-
   /** Propagates one key and the value after it as an unconditional SET, which Redis 7.0 can run. */
   private static void propagateAsSet(DataCall call, int at, SetOptions options, long expireAt) {
-    byte[] key = call.args().bytes(at);
-    byte[] value = call.args().bytes(at + 1);
+    Slice key = call.args().slice(at);
+    Slice value = call.args().slice(at + 1);
     if (options.expire != 0) {
-      call.propagate(SET, key, value, PXAT, Numbers.text(expireAt));
+      call.propagate("SET", key, value, "PXAT", expireAt);
     } else if (options.keepTtl) {
-      call.propagate(SET, key, value, KEEPTTL);
+      call.propagate("SET", key, value, "KEEPTTL");
     } else {
-      call.propagate(SET, key, value);
+      call.propagate("SET", key, value);
     }
-  }
-
-  private static void propagateWithoutGet(DataCall call) {
-    Args args = call.args();
-    byte[][] rest = new byte[args.count()][];
-    int count = 0;
-    for (int i = 0; i < args.count(); i++) {
-      if (i < 3 || !args.is(i, "GET")) {
-        rest[count++] = args.bytes(i);
-      }
-    }
-    call.propagate(Arrays.copyOf(rest, count));
   }
 
   private static void setNx(DataCall call) {
@@ -141,7 +121,7 @@ public final class StringCommands implements CommandFamily {
   private static void setWithTime(DataCall call, boolean seconds) {
     long expireAt = ExpiryTimes.positive(call, 2, seconds, false);
     put(call, call.find(1), 3, expireAt);
-    propagateWithTime(call, 3, expireAt);
+    call.propagate("SET", call.args().slice(1), call.args().slice(3), "PXAT", expireAt);
     call.notify(1, GENERIC, "expire");
     call.reply().ok();
   }
@@ -149,7 +129,7 @@ public final class StringCommands implements CommandFamily {
   private static void getSet(DataCall call) {
     reply(call, call.readString(1));
     put(call, call.find(1), 2, Items.NEVER);
-    call.propagate(SET, call.args().bytes(1), call.args().bytes(2));
+    call.propagate("SET", call.args().bytes(1), call.args().bytes(2));
   }
 
   private static void getDel(DataCall call) {
@@ -158,7 +138,7 @@ public final class StringCommands implements CommandFamily {
     if (string != null) {
       call.remove(1);
       call.changed(1, GENERIC, "del");
-      call.propagate(DEL, call.args().bytes(1));
+      call.propagate("DEL", call.args().bytes(1));
     }
   }
 
@@ -177,11 +157,11 @@ public final class StringCommands implements CommandFamily {
         call.find(1);
         call.remove(1);
         call.changed(1, GENERIC, "del");
-        call.propagate(DEL, key);
+        call.propagate("DEL", key);
       } else {
         call.put(call.find(1), Items.withExpireAt(string, at));
         call.changed(1, GENERIC, "expire");
-        call.propagate(PEXPIREAT, key, Numbers.text(at));
+        call.propagate("PEXPIREAT", key, at);
       }
       return;
     }
@@ -189,7 +169,7 @@ public final class StringCommands implements CommandFamily {
     if (options.persist && Items.expireAt(string) != Items.NEVER) {
       call.put(call.find(1), Items.withExpireAt(string, Items.NEVER));
       call.changed(1, GENERIC, "persist");
-      call.propagate(PERSIST, key);
+      call.propagate("PERSIST", key);
     }
   }
 

@@ -21,8 +21,6 @@ final class StringEditCommands {
   private static final CommandError OVERFLOW =
       CommandError.of("ERR increment or decrement would overflow");
   private static final CommandError BAD_OFFSET = CommandError.of("ERR offset is out of range");
-  private static final byte[] SET = "SET".getBytes(ISO_8859_1);
-  private static final byte[] KEEPTTL = "KEEPTTL".getBytes(ISO_8859_1);
 
   private final byte[] digits = Allocations.bytes(Numbers.MAX_LENGTH);
 
@@ -82,7 +80,7 @@ final class StringEditCommands {
     byte[] text = sum.text().getBytes(ISO_8859_1);
     call.putString(1, old, text, 0, text.length, expireAt(old), false);
     call.changed(1, STRING, "incrbyfloat");
-    call.propagate(SET, args.bytes(1), text, KEEPTTL);
+    call.propagate("SET", args.bytes(1), text, "KEEPTTL");
     call.reply().bulk(text);
   }
 

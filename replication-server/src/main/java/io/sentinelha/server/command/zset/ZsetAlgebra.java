@@ -3,7 +3,6 @@ package io.sentinelha.server.command.zset;
 import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.resp.ReplyBuffer;
@@ -21,8 +20,6 @@ import java.util.Locale;
 
 /** Implements ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. */
 final class ZsetAlgebra {
-  private static final byte[] DEL = ByteText.toBytes("DEL");
-  private static final byte[] ZADD = ByteText.toBytes("ZADD");
   private static final int MEMBERS_PER_ZADD = 512;
   private static final CommandError BAD_WEIGHT = CommandError.of("ERR weight value is not a float");
   private static final CommandError BAD_LIMIT = CommandError.of("ERR LIMIT can't be negative");
@@ -142,16 +139,16 @@ final class ZsetAlgebra {
     byte[] key = call.args().bytes(1);
     // The lookup also propagates the expiry of an old value, which must precede the ZADD.
     if (call.peek(1) != null) {
-      call.propagate(DEL, key);
+      call.propagate("DEL", key);
     }
     ZsetValue.Cursor cursor = result.cursor(0, false);
     for (long left = result.size(); left > 0; left -= MEMBERS_PER_ZADD) {
-      List<byte[]> command = new ArrayList<>(List.of(ZADD, key));
+      List<Object> members = new ArrayList<>();
       for (int i = 0; i < MEMBERS_PER_ZADD && cursor.next(); i++) {
-        command.add(ByteText.toBytes(DoubleFormat.format(cursor.score())));
-        command.add(cursor.member().toArray());
+        members.add(DoubleFormat.format(cursor.score()));
+        members.add(cursor.member().toArray());
       }
-      call.propagate(command.toArray(byte[][]::new));
+      call.propagate("ZADD", key, members);
     }
   }
 

@@ -3,28 +3,26 @@ package io.sentinelha.server.persist.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.DoubleFormat;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
-import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
+import io.sentinelha.server.store.stream.ConsumerGroup;
+import io.sentinelha.server.store.stream.PendingEntry;
+import io.sentinelha.server.store.stream.StreamConsumer;
+import io.sentinelha.server.store.stream.StreamCursor;
+import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
+import java.util.List;
 
 /** Encodes a collection as the commands that recreate it, with up to 64 elements per command. */
 final class CollectionAofEncoder {
 
   private static final long MAX_ELEMENTS = 64;
-  private static final byte[] RPUSH = ascii("RPUSH");
-  private static final byte[] SADD = ascii("SADD");
-  private static final byte[] ZADD = ascii("ZADD");
-  private static final byte[] HMSET = ascii("HMSET");
-  private static final byte[] HPEXPIREAT = ascii("HPEXPIREAT");
-  private static final byte[] FIELDS = ascii("FIELDS");
 
   private final CommandOutput out;
   private final Slice key;
@@ -34,8 +32,8 @@ final class CollectionAofEncoder {
     this.key = key;
   }
 
-  private static byte[] ascii(String text) {
-    return text.getBytes(ISO_8859_1);
+  private static Slice ascii(String text) {
+    return Slice.of(text.getBytes(ISO_8859_1));
   }
 
   void write(Value value) throws IOException {
@@ -48,40 +46,33 @@ final class CollectionAofEncoder {
     } else if (value instanceof ZsetValue zset) {
       write(zset);
     } else if (value instanceof StreamValue stream) {
-      new StreamAofEncoder(out, key).write(stream);
+      write(stream);
     } else {
       throw new IllegalStateException("no AOF encoding for " + value.getClass());
     }
   }
 
   /** Starts a new command at the first element, and whenever the current command is full. */
-  private void element(byte[] command, long index, Value value, int argumentsPerElement)
+  private void element(String command, long index, Value value, int argumentsPerElement)
       throws IOException {
     long batch =
         Math.min(MAX_ELEMENTS, 1 + CommandOutput.COMMAND_BYTES / (1 + value.largestElement()));
     if (index % batch == 0) {
       out.array((int) (2 + argumentsPerElement * Math.min(batch, value.size() - index)));
-      out.bulk(command).bulk(key.array(), key.start(), key.length());
+      out.bulk(ascii(command)).bulk(key);
     }
-  }
-
-  private void text(ElementView text) throws IOException {
-    out.bulk(text.array(), text.start(), text.length());
   }
 
   private void write(HashValue hash) throws IOException {
     long index = 0;
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); index++) {
-      element(HMSET, index, hash, 2);
-      text(cursor.name());
-      text(cursor.value());
+      element("HMSET", index, hash, 2);
+      out.bulk(cursor.name().slice()).bulk(cursor.value().slice());
     }
     for (HashValue.Cursor cursor = hash.cursor(); hash.hasExpiringFields() && cursor.next(); ) {
       long at = hash.expiryOf(cursor.name().slice());
       if (at != Items.NEVER) {
-        out.array(6).bulk(HPEXPIREAT).bulk(key.array(), key.start(), key.length());
-        out.bulk(Numbers.text(at)).bulk(FIELDS).bulk(Numbers.text(1));
-        text(cursor.name());
+        out.write("HPEXPIREAT", key, at, "FIELDS", 1, cursor.name().slice());
       }
     }
   }
@@ -89,25 +80,56 @@ final class CollectionAofEncoder {
   private void write(ListValue list) throws IOException {
     long index = 0;
     for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); index++) {
-      element(RPUSH, index, list, 1);
-      text(cursor.element());
+      element("RPUSH", index, list, 1);
+      out.bulk(cursor.element().slice());
     }
   }
 
   private void write(SetValue set) throws IOException {
     long index = 0;
     for (SetValue.Cursor cursor = set.cursor(); cursor.next(); index++) {
-      element(SADD, index, set, 1);
-      text(cursor.member());
+      element("SADD", index, set, 1);
+      out.bulk(cursor.member().slice());
     }
   }
 
   private void write(ZsetValue zset) throws IOException {
     long index = 0;
     for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); index++) {
-      element(ZADD, index, zset, 2);
-      out.bulk(ascii(DoubleFormat.format(cursor.score())));
-      text(cursor.member());
+      element("ZADD", index, zset, 2);
+      out.bulk(ascii(DoubleFormat.format(cursor.score()))).bulk(cursor.member().slice());
+    }
+  }
+
+  private void write(StreamValue stream) throws IOException {
+    for (StreamCursor cursor = stream.range(StreamId.MIN, StreamId.MAX, false); cursor.next(); ) {
+      out.array(3 + 2 * cursor.fields());
+      out.bulk(ascii("XADD")).bulk(key).bulk(ascii(cursor.id().toString()));
+      for (int i = 2 * cursor.fields(); i > 0; i--) {
+        out.bulk(cursor.nextText());
+      }
+    }
+    StreamId last = stream.lastId();
+    if (stream.size() == 0) {
+      out.write("XADD", key, "MAXLEN", 0, last.equals(StreamId.MIN) ? last.next() : last, "x", "y");
+    }
+    // XSETID rejects a MAXDELETEDID above the last ID, although XSETID can produce that state.
+    StreamId deleted = stream.maxDeletedId().isAfter(last) ? last : stream.maxDeletedId();
+    out.write("XSETID", key, last, "ENTRIESADDED", stream.entriesAdded(), "MAXDELETEDID", deleted);
+    for (ConsumerGroup group : stream.groups()) {
+      write(group);
+    }
+  }
+
+  private void write(ConsumerGroup group) throws IOException {
+    Slice name = group.name();
+    out.write("XGROUP", "CREATE", key, name, group.lastId(), "ENTRIESREAD", group.entriesRead());
+    for (StreamConsumer consumer : group.consumers()) {
+      out.write("XGROUP", "CREATECONSUMER", key, name, consumer.name());
+    }
+    for (PendingEntry each : group.pendingEntries()) {
+      List<Object> delivery = List.of("TIME", each.deliveredAt(), "RETRYCOUNT", each.count());
+      out.write("XCLAIM", key, name, each.consumer(), 0, each.id(), delivery, "JUSTID", "FORCE");
     }
   }
 }

@@ -1,11 +1,14 @@
 package io.sentinelha.server.persist.snapshot;
 
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.rdb.RdbOutput;
 import java.io.IOException;
+import java.util.List;
 
 /** Writes commands as RESP arrays to a buffered sink, without copying their arguments. */
-final class CommandOutput {
+public final class CommandOutput {
 
   /** Larger values are split, because a command is in memory twice while it is replayed. */
   static final int COMMAND_BYTES = 256 << 10;
@@ -15,8 +18,17 @@ final class CommandOutput {
   private final RdbOutput.Sink sink;
   private final byte[] header = new byte[Numbers.MAX_LENGTH + 3];
 
-  CommandOutput(RdbOutput.Sink sink) {
+  public CommandOutput(RdbOutput.Sink sink) {
     this.sink = sink;
+  }
+
+  /** Writes a command, given as for {@link OutgoingCommand#of}. */
+  public void write(Object... command) throws IOException {
+    List<Slice> arguments = OutgoingCommand.of(command).arguments();
+    array(arguments.size());
+    for (Slice argument : arguments) {
+      bulk(argument);
+    }
   }
 
   /** Starts a command with this many arguments, including its name. */
@@ -25,13 +37,9 @@ final class CommandOutput {
     return this;
   }
 
-  CommandOutput bulk(byte[] bytes) throws IOException {
-    return bulk(bytes, 0, bytes.length);
-  }
-
-  CommandOutput bulk(byte[] bytes, int from, int length) throws IOException {
-    header('$', length);
-    sink.write(bytes, from, length);
+  CommandOutput bulk(Slice argument) throws IOException {
+    header('$', argument.length());
+    sink.write(argument.array(), argument.start(), argument.length());
     sink.write(LINE_END, 0, LINE_END.length);
     return this;
   }

@@ -1,13 +1,10 @@
 package io.sentinelha.server.replication.stream;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.PropagationSink;
-import java.util.List;
 
 /**
  * Writes a master's own commands into the replication stream: client writes, PING and GETACK. A
@@ -15,15 +12,10 @@ import java.util.List;
  */
 public final class MasterStreamWriter implements PropagationSink {
 
-  private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(ISO_8859_1);
-  private static final byte[] GETACK =
-      "*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$1\r\n*\r\n".getBytes(ISO_8859_1);
-  private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
-
   private final DataEngine engine;
   private final ReplicationHistory history;
   private final ReplicationStream stream;
-  private final RequestEncoder select = new RequestEncoder();
+  private final RequestEncoder encoder = new RequestEncoder();
   private int database = NO_DATABASE;
 
   public MasterStreamWriter(
@@ -41,9 +33,7 @@ public final class MasterStreamWriter implements PropagationSink {
   @Override
   public void write(int db, int lastDb, byte[] bytes, int from, int length) {
     if (db != NO_DATABASE && db != database) {
-      select.clear();
-      select.array(2).bulk(SELECT).bulk(Numbers.text(db));
-      stream.append(select.array(), 0, select.length());
+      append("SELECT", db);
     }
     if (db != NO_DATABASE) {
       database = lastDb;
@@ -66,23 +56,24 @@ public final class MasterStreamWriter implements PropagationSink {
   }
 
   public void ping() {
-    stream.append(PING, 0, PING.length);
+    append("PING");
   }
 
   /** Appends REPLCONF GETACK. */
   public void requestAcks() {
-    stream.append(GETACK, 0, GETACK.length);
+    requestAcks("*");
   }
 
   /**
    * Appends REPLCONF GETACK with an announcement in place of the {@code *}, which Redis ignores.
    */
   public void requestAcks(String announcement) {
-    RequestEncoder command = new RequestEncoder();
-    command.array(3);
-    for (String part : List.of("REPLCONF", "GETACK", announcement)) {
-      command.bulk(part.getBytes(ISO_8859_1));
-    }
-    stream.append(command.array(), 0, command.length());
+    append("REPLCONF", "GETACK", announcement);
+  }
+
+  private void append(Object... command) {
+    encoder.clear();
+    OutgoingCommand.of(command).encode(encoder);
+    stream.append(encoder.array(), 0, encoder.length());
   }
 }
