@@ -6,6 +6,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
@@ -21,8 +22,10 @@ import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.LongString;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A handler does not check memory; {@link MemoryBudget} does. It should build a large result or
  * effect before it stores or removes a key, because it cannot be refused afterwards.
  */
-public final class DataCall extends io.sentinelha.resp.server.CommandCall {
+public final class DataCall extends CommandCall {
 
   private record Sized(HeapEntry entry, long before, @Nullable Sized next) {}
 
@@ -121,11 +124,7 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Like {@link #read(int)}, but fails with WRONGTYPE if the value is not a string. */
   public @Nullable Object readString(int key) {
-    Object item = read(key);
-    if (item != null && !Items.isString(item)) {
-      throw CommandError.WRONG_TYPE;
-    }
-    return item;
+    return requireString(read(key));
   }
 
   /** Like {@link #peek}, but counts a keyspace hit or miss. */
@@ -172,7 +171,10 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
 
   /** Like {@link #find}, but fails with WRONGTYPE if the value is not a string. */
   public @Nullable Object findString(int key) {
-    Object item = find(key);
+    return requireString(find(key));
+  }
+
+  private static @Nullable Object requireString(@Nullable Object item) {
     if (item != null && !Items.isString(item)) {
       throw CommandError.WRONG_TYPE;
     }
@@ -268,6 +270,17 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
     measure(entry);
   }
 
+  /** Returns what {@link #write} found. If that is null, adds the key with an empty collection. */
+  public <V extends Value> V orCreate(
+      int key, @Nullable V found, Function<EncodingLimits, V> empty) {
+    if (found != null) {
+      return found;
+    }
+    V value = empty.apply(engine.encodingLimits());
+    add(key, value);
+    return value;
+  }
+
   /** Stores an item in place of {@code old}, the result of the preceding {@link #find}. */
   public void put(@Nullable Object old, Object item) {
     // Keep the LRU/LFU data: a write counts as a use of the same key.
@@ -278,6 +291,11 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
   /** Stores a value under a key, replacing any existing value. */
   public void store(int key, Value value) {
     put(find(key), new HeapEntry(args().bytes(key), value, Items.NEVER));
+  }
+
+  /** Stores the argument at index {@code text} in place of {@code old}. */
+  public void putString(int key, @Nullable Object old, int text, long expireAt) {
+    putString(key, old, args().buffer(), args().start(text), args().length(text), expireAt, false);
   }
 
   /** Stores a string in place of {@code old}, the result of the preceding {@link #find}. */
@@ -314,6 +332,12 @@ public final class DataCall extends io.sentinelha.resp.server.CommandCall {
     if (item != null) {
       engine.keys().remove(db, args().bytes(key));
     }
+  }
+
+  /** Removes a key that exists, and records that change. */
+  public void delete(int key) {
+    remove(key);
+    changed(key, NotificationClass.GENERIC, "del");
   }
 
   /** Records a change to a key: notifies watchers and subscribers, and enables propagation. */

@@ -7,7 +7,6 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
-import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.Items;
@@ -167,8 +166,7 @@ public final class MigrateCommand {
       String reply = target.receive();
       replies.add(reply);
       if (reply.equals("+OK") && !copies) {
-        call.remove(key);
-        call.changed(key, NotificationClass.GENERIC, "del");
+        call.delete(key);
         removed.add(args.bytes(key));
       }
     }

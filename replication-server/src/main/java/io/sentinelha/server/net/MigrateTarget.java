@@ -50,8 +50,10 @@ final class MigrateTarget implements AutoCloseable {
   }
 
   private void flush() throws IOException {
-    for (unsent.flip(); unsent.hasRemaining(); channel.write(unsent)) {
+    unsent.flip();
+    while (unsent.hasRemaining()) {
       await(SelectionKey.OP_WRITE);
+      channel.write(unsent);
     }
     unsent.clear();
   }

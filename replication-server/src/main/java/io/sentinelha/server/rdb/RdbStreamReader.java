@@ -112,7 +112,8 @@ final class RdbStreamReader {
   private void group() throws IOException {
     byte[] name = in.string();
     StreamId last = id();
-    long read = type == RdbTypes.STREAM ? estimateEntriesRead(last) : in.length();
+    // The first stream encoding lacks entries-read.
+    long read = type == RdbTypes.STREAM ? stream.entriesUpTo(last) : in.length();
     ConsumerGroup group = stream.addGroup(Slice.of(name), last, read);
     if (group == null) {
       throw in.corrupt("duplicate consumer group in a stream");
@@ -133,21 +134,6 @@ final class RdbStreamReader {
     if (!deliveries.isEmpty()) {
       throw in.corrupt("a pending entry has no consumer");
     }
-  }
-
-  /** Derives entries-read, which the first stream encoding lacks. Possible only at either end. */
-  private long estimateEntriesRead(StreamId last) {
-    long added = stream.entriesAdded();
-    if (added == 0) {
-      return 0;
-    }
-    if (last.equals(stream.lastId()) || (stream.size() == 0 && last.isBefore(stream.lastId()))) {
-      return added;
-    }
-    if (last.isBefore(stream.firstId())) {
-      return added - stream.size();
-    }
-    return last.equals(stream.firstId()) ? added - stream.size() + 1 : ConsumerGroup.UNKNOWN;
   }
 
   private void consumer(ConsumerGroup group, Map<StreamId, Delivery> deliveries)

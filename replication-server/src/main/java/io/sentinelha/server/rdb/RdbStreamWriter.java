@@ -55,7 +55,7 @@ final class RdbStreamWriter {
     id(group.lastId());
     out.length(group.entriesRead());
     out.length(group.pendingCount());
-    for (PendingEntry each : group.pendingEntries()) {
+    for (PendingEntry each : group.pendingFrom(StreamId.MIN)) {
       raw(each.id());
       out.i64(each.deliveredAt());
       out.length(each.count());
@@ -65,7 +65,7 @@ final class RdbStreamWriter {
       string(consumer.name());
       out.i64(consumer.seenAt());
       out.length(consumer.pendingCount());
-      for (PendingEntry each : consumer.pendingEntries()) {
+      for (PendingEntry each : consumer.pendingFrom(StreamId.MIN)) {
         raw(each.id());
       }
     }

@@ -1,6 +1,5 @@
 package io.sentinelha.server.rdb;
 
-import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
@@ -128,7 +127,7 @@ final class RdbValueWriter {
   }
 
   private Encoded encoding(ZsetValue zset) {
-    byte[] packed = mayCopy(zset) ? zset.listpack(DoubleFormat::format) : null;
+    byte[] packed = mayCopy(zset) ? zset.listpack() : null;
     return packed != null
         ? new Encoded(RdbTypes.ZSET_LISTPACK, () -> out.string(packed))
         : new Encoded(RdbTypes.ZSET_2, () -> write(zset));

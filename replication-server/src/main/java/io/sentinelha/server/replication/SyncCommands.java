@@ -8,6 +8,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.master.ConnectedReplica;
@@ -129,7 +130,7 @@ final class SyncCommands {
 
   private static void option(ReplicaDeclaration announced, Args args, int at) {
     if (args.is(at, "listening-port")) {
-      announced.port = (int) number(args, at + 1, 65_535);
+      announced.port = (int) CommandArguments.between(0, 65_535, args, at + 1);
     } else if (args.is(at, "ip-address")) {
       if (args.length(at + 1) > MAX_ADDRESS_LENGTH) {
         throw CommandError.of(
@@ -142,9 +143,9 @@ final class SyncCommands {
       announced.supportsEofMark |= args.is(at + 1, "eof");
       announced.supportsPsync2 |= args.is(at + 1, "psync2");
     } else if (args.is(at, "rdb-only")) {
-      announced.snapshotOnly = number(args, at + 1, 1) == 1;
+      announced.snapshotOnly = CommandArguments.between(0, 1, args, at + 1) == 1;
     } else if (args.is(at, ReplicaFetch.OPTION)) {
-      announced.fencedIn = number(args, at + 1, Long.MAX_VALUE);
+      announced.fencedIn = CommandArguments.between(0, Long.MAX_VALUE, args, at + 1);
     } else if (args.is(at, "version")) {
       announced.readsValkeyRdb = true;
     } else {
@@ -158,14 +159,6 @@ final class SyncCommands {
       throw CommandError.of("ERR REPLCONF ip-address is neither an address nor a host name");
     }
     return text;
-  }
-
-  private static long number(Args args, int at, long max) {
-    long number = args.number(at);
-    if (number < 0 || number > max) {
-      throw CommandError.of("ERR value is out of range, value must between 0 and " + max);
-    }
-    return number;
   }
 
   private void acknowledge(DataCall call, int at) {

@@ -32,9 +32,11 @@ public interface Value {
 
   /**
    * A point-in-time view, for another thread or to undo changes. Takes constant time, using
-   * copy-on-write.
+   * copy-on-write, as the copy of a collection does.
    */
-  Value frozen();
+  default Value frozen() {
+    return copy();
+  }
 
   /** The earliest expiry time of a hash field, or {@link #NO_FIELD_EXPIRY}. */
   default long nextFieldExpiry() {

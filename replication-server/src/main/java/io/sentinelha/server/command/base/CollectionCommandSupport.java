@@ -2,11 +2,13 @@ package io.sentinelha.server.command.base;
 
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
+import org.jspecify.annotations.Nullable;
 
 /** Helpers that the hash, list, set and sorted set commands share. */
 public final class CollectionCommandSupport {
@@ -18,6 +20,27 @@ public final class CollectionCommandSupport {
       call.remove(key);
       call.notify(key, GENERIC, "del");
     }
+  }
+
+  /** Removes one element of a collection; returns whether it was there. */
+  @FunctionalInterface
+  public interface Remover<V> {
+    boolean remove(V value, byte[] element, int from, int length);
+  }
+
+  /** Implements HDEL, SREM and ZREM, given the collection that was looked up for writing. */
+  public static <V extends Value> void removeElements(
+      DataCall call, @Nullable V value, Remover<V> remover, NotificationClass kind) {
+    Args args = call.args();
+    int removed = 0;
+    for (int i = 2; value != null && i < args.count() && value.size() > 0; i++) {
+      removed += remover.remove(value, args.buffer(), args.start(i), args.length(i)) ? 1 : 0;
+    }
+    if (value != null && removed > 0) {
+      call.changed(1, kind, call.command().name(), removed);
+      removeIfEmpty(call, 1, value);
+    }
+    call.reply().integer(removed);
   }
 
   /** Implements HLEN, LLEN, SCARD, ZCARD and XLEN. */
@@ -33,8 +56,7 @@ public final class CollectionCommandSupport {
       call.store(key, result);
       call.changed(key, kind, event, changes);
     } else if (call.peek(key) != null) {
-      call.remove(key);
-      call.changed(key, GENERIC, "del");
+      call.delete(key);
     }
     call.reply().integer(result.size());
   }

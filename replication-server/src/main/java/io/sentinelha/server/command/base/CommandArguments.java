@@ -9,6 +9,8 @@ import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.DataCall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Parses numeric and keyword arguments of commands, with the same errors as Redis. */
 public final class CommandArguments {
@@ -27,6 +29,7 @@ public final class CommandArguments {
     return atLeast(0, args, index, NOT_POSITIVE);
   }
 
+  /** Parses an integer, with one error for anything that is not an integer from {@code min} on. */
   public static long atLeast(long min, Args args, int index, CommandError error) {
     long value = args.number(index, error);
     if (value < min) {
@@ -64,14 +67,48 @@ public final class CommandArguments {
     return isFirst;
   }
 
-  /** The enum constant that an argument names, ignoring case. */
-  public static <E extends Enum<E>> E choice(Args args, int index, E[] all, CommandError error) {
+  /** The enum constant that an argument names, ignoring case; null if it names none. */
+  public static <E extends Enum<E>> @Nullable E named(Args args, int index, E[] all) {
     for (E each : all) {
       if (args.is(index, each.name())) {
         return each;
       }
     }
-    throw error;
+    return null;
+  }
+
+  /** Like {@link #named}, but throws the error instead of returning null. */
+  public static <E extends Enum<E>> E choice(Args args, int index, E[] all, CommandError error) {
+    E named = named(args, index, all);
+    if (named == null) {
+      throw error;
+    }
+    return named;
+  }
+
+  /** Collects consecutive keywords; returns the index of the first argument that is none. */
+  public static <E extends Enum<E>> int flags(Args args, int from, E[] all, Set<E> into) {
+    int at = from;
+    for (E flag; at < args.count() && (flag = named(args, at, all)) != null; at++) {
+      into.add(flag);
+    }
+    return at;
+  }
+
+  /**
+   * Parses an integer, with the usual error for anything else and the given one if out of range.
+   */
+  public static long between(long min, long max, Args args, int index, String outOfRange) {
+    long value = args.number(index);
+    if (value < min || value > max) {
+      throw CommandError.of(outOfRange);
+    }
+    return value;
+  }
+
+  /** Like {@link #between(long, long, Args, int, String)}, without an upper limit. */
+  public static long numberFrom(long min, Args args, int index, String tooSmall) {
+    return between(min, Long.MAX_VALUE, args, index, tooSmall);
   }
 
   /** The error for an argument count that the command table alone cannot reject. */
@@ -106,12 +143,25 @@ public final class CommandArguments {
     return value;
   }
 
+  /** Parses a blocking timeout in milliseconds. */
+  public static long timeoutMillis(Args args, int index, long now) {
+    long millis =
+        args.number(index, CommandError.of("ERR timeout is not an integer or out of range"));
+    if (millis < 0) {
+      throw NEGATIVE_TIMEOUT;
+    }
+    if (millis > Long.MAX_VALUE - now) {
+      throw LARGE_TIMEOUT;
+    }
+    return millis;
+  }
+
   /** Parses a blocking timeout in seconds; returns milliseconds. */
   public static long timeout(Args args, int index, long now) {
     Slice text = args.slice(index);
     double seconds = FloatParser.lenient(text.array(), text.start(), text.length());
     if (Double.isInfinite(seconds)) {
-      requireNumber(text);
+      LongDouble.parse(text, BAD_TIMEOUT);
       throw NEGATIVE_TIMEOUT; // Redis's reply on overflow.
     }
     double millis = Math.ceil(FloatParser.strict(text, BAD_TIMEOUT) * 1000);
@@ -122,13 +172,5 @@ public final class CommandArguments {
       throw LARGE_TIMEOUT;
     }
     return (long) millis;
-  }
-
-  private static void requireNumber(Slice text) {
-    try {
-      LongDouble.parse(text);
-    } catch (CommandError e) {
-      throw BAD_TIMEOUT;
-    }
   }
 }

@@ -1,9 +1,11 @@
 package io.sentinelha.server.command.base;
 
-import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.keyspace.KeyLifecycle;
+import io.sentinelha.server.keyspace.NotificationClass;
+import io.sentinelha.server.store.Items;
+import java.util.List;
 
 /** Converts the expiry arguments of commands (seconds or milliseconds, relative or absolute). */
 public final class ExpiryTimes {
@@ -12,8 +14,7 @@ public final class ExpiryTimes {
 
   /** Parses a positive expiry argument; returns Unix milliseconds. */
   public static long positive(DataCall call, int index, boolean seconds, boolean absolute) {
-    Args args = call.args();
-    long value = args.number(index);
+    long value = call.args().number(index);
     if (value <= 0) {
       throw invalid(call);
     }
@@ -50,5 +51,17 @@ public final class ExpiryTimes {
   public static CommandError invalid(DataCall call) {
     return CommandError.of(
         "ERR invalid expire time in '" + call.command().fullName() + "' command");
+  }
+
+  /** Sets the expiry time of the first key, which was just looked up, and propagates that. */
+  public static void apply(DataCall call, Object item, long at, List<Object> conditions) {
+    if (deletesImmediately(call, at)) {
+      call.delete(1);
+      call.propagate("DEL", call.args().slice(1));
+    } else {
+      call.put(item, Items.withExpireAt(item, at));
+      call.changed(1, NotificationClass.GENERIC, "expire");
+      call.propagate("PEXPIREAT", call.args().slice(1), at, conditions);
+    }
   }
 }

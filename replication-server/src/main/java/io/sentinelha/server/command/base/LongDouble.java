@@ -43,21 +43,21 @@ public final class LongDouble {
   }
 
   /** Reads a number, as C's strtold does. */
-  public static LongDouble parse(Slice text) {
+  public static LongDouble parse(Slice text, CommandError refusal) {
     if (text.length() == 0 || text.length() >= MAX_LENGTH) {
-      throw CommandError.NOT_A_FLOAT;
+      throw refusal;
     }
     String digits = new String(text.array(), text.start(), text.length(), ISO_8859_1);
     if (INFINITY.matcher(digits.toLowerCase(Locale.ROOT)).matches()) {
       return INFINITE;
     }
-    BigDecimal exact = exact(digits);
+    BigDecimal exact = exact(digits, refusal);
     if (exact.signum() == 0) {
       return ZERO;
     }
     long exponent = (long) exact.precision() - exact.scale() - 1;
     if (exponent > MAX_EXPONENT || exponent < MIN_EXPONENT) {
-      throw CommandError.NOT_A_FLOAT;
+      throw refusal;
     }
     return new LongDouble(rounded(exact), true);
   }
@@ -67,7 +67,7 @@ public final class LongDouble {
     return value == 0 ? ZERO : new LongDouble(new BigDecimal(value), true);
   }
 
-  private static BigDecimal exact(String digits) {
+  private static BigDecimal exact(String digits, CommandError refusal) {
     Matcher hex = HEX.matcher(digits);
     if (hex.matches() && hex.group(2).length() + hex.group(4).length() > 0) {
       BigInteger mantissa = new BigInteger(hex.group(2) + hex.group(4), 16);
@@ -76,7 +76,7 @@ public final class LongDouble {
       return hex.group(1).equals("-") ? value.negate() : value;
     }
     if (!DECIMAL.matcher(digits).matches()) {
-      throw CommandError.NOT_A_FLOAT;
+      throw refusal;
     }
     return new BigDecimal(digits);
   }

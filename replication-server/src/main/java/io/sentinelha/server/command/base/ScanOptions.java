@@ -1,7 +1,6 @@
 package io.sentinelha.server.command.base;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.server.store.ValueType;
@@ -21,13 +20,9 @@ public record ScanOptions(
     for (int i = from; i < args.count(); i++) {
       boolean more = i + 1 < args.count();
       if (more && args.is(i, "COUNT")) {
-        count = args.number(++i);
-        if (count < 1) {
-          throw CommandError.SYNTAX;
-        }
+        count = CommandArguments.numberFrom(1, args, ++i, "ERR syntax error");
       } else if (more && args.is(i, "MATCH")) {
-        Bytes pattern = args.value(++i);
-        glob = pattern.equals(Bytes.utf8("*")) ? null : Glob.of(pattern);
+        glob = glob(args, ++i);
       } else if (more && scanned == null && args.is(i, "TYPE")) {
         type = args.text(++i);
       } else if ((scanned == ValueType.HASH && args.is(i, "NOVALUES"))
@@ -51,5 +46,10 @@ public record ScanOptions(
     } catch (NumberFormatException e) {
       throw INVALID_CURSOR;
     }
+  }
+
+  /** Parses a pattern; null if it matches everything. */
+  public static @Nullable Glob glob(Args args, int index) {
+    return args.is(index, "*") ? null : Glob.of(args.value(index));
   }
 }

@@ -69,7 +69,6 @@ record GeoArea(double longitude, double latitude, double width, double height) {
     List<long[]> ranges = new ArrayList<>();
     long last = -1;
     int[][] moves = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
-    boolean first = true;
     for (int[] move : moves) {
       boolean needed =
           (move[0] >= 0 || west)
@@ -77,13 +76,12 @@ record GeoArea(double longitude, double latitude, double width, double height) {
               && (move[1] >= 0 || south)
               && (move[1] <= 0 || north);
       long bits = GeoGrid.neighbour(middle, steps, move[0], move[1]);
-      if (!needed || (!first && last == bits && ranges.size() > 1)) {
+      if (!needed || (last == bits && ranges.size() > 1)) {
         continue;
       }
       int shift = 2 * (GeoGrid.STEPS - steps);
       ranges.add(new long[] {bits << shift, (bits + 1) << shift});
       last = bits;
-      first = false;
     }
     return ranges;
   }

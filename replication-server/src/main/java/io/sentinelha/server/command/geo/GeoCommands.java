@@ -1,28 +1,37 @@
 package io.sentinelha.server.command.geo;
 
-import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.FloatParser;
 import io.sentinelha.server.command.base.LongDouble;
+import io.sentinelha.server.command.zset.ZsetAdd;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
 import java.math.BigDecimal;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements GEOADD, GEODIST, GEOHASH and GEOPOS on sorted sets whose scores are geohashes. */
 public final class GeoCommands implements CommandFamily {
+
+  private enum Flag {
+    NX,
+    XX,
+    CH
+  }
 
   @Override
   public void register(DataCommandRegistry registry) {
@@ -88,63 +97,23 @@ public final class GeoCommands implements CommandFamily {
     }
   }
 
+  /** As in Redis, becomes a ZADD of the geohashes. */
   private static void add(DataCall call) {
     Args args = call.args();
-    boolean onlyNew = false;
-    boolean onlyOld = false;
-    boolean countChanged = false;
-    int at = 2;
-    for (; at < args.count(); at++) {
-      if (args.is(at, "NX")) {
-        onlyNew = true;
-      } else if (args.is(at, "XX")) {
-        onlyOld = true;
-      } else if (args.is(at, "CH")) {
-        countChanged = true;
-      } else {
-        break;
-      }
-    }
-    int count = args.count() - at;
-    if (count % 3 != 0 || (onlyNew && onlyOld)) {
+    Set<Flag> flags = EnumSet.noneOf(Flag.class);
+    int first = CommandArguments.flags(args, 2, Flag.values(), flags);
+    if ((args.count() - first) % 3 != 0 || (flags.contains(Flag.NX) && flags.contains(Flag.XX))) {
       throw CommandError.SYNTAX;
     }
-    List<Object> rewritten = CommandArguments.range(args, 0, at);
-    rewritten.set(0, "zadd");
-    long[] scores = new long[count / 3];
-    for (int i = 0; i < scores.length; i++) {
-      double[] place = place(args, at + 3 * i);
-      scores[i] = GeoGrid.encode(place[0], place[1], GeoGrid.STEPS);
-      rewritten.add(scores[i]);
-      rewritten.add(args.bytes(at + 3 * i + 2));
+    List<Object> arguments = CommandArguments.range(args, 1, first);
+    for (int at = first; at < args.count(); at += 3) {
+      double[] place = place(args, at);
+      arguments.add(GeoGrid.encode(place[0], place[1], GeoGrid.STEPS));
+      arguments.add(args.slice(at + 2));
     }
-    if (scores.length == 0) {
-      throw CommandError.SYNTAX;
+    if (ZsetAdd.add(call, OutgoingCommand.of("zadd", arguments).toArgs())) {
+      call.propagate("zadd", arguments);
     }
-    ZsetValue set = call.write(1, ZsetValue.class);
-    if (set == null && !onlyOld) {
-      set = new ZsetValue(call.engine().encodingLimits());
-      call.add(1, set);
-    }
-    int added = 0;
-    int updated = 0;
-    for (int i = 0; set != null && i < scores.length; i++) {
-      Slice member = args.slice(at + 3 * i + 2);
-      double before = set.score(member);
-      boolean isNew = Double.isNaN(before);
-      if (isNew ? onlyOld : onlyNew || before == (double) scores[i]) {
-        continue;
-      }
-      set.put((double) scores[i], member);
-      added += isNew ? 1 : 0;
-      updated += isNew ? 0 : 1;
-    }
-    if (added + updated > 0) {
-      call.changed(1, ZSET, "zadd", (long) added + updated);
-      call.engine().keys().ready(call.db(), args.bytes(1));
-      call.propagate(rewritten);
-    }
-    call.reply().integer(countChanged ? added + updated : added);
   }
 
   private static double score(@Nullable ZsetValue set, Slice member) {

@@ -7,6 +7,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.FloatParser;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -213,10 +214,7 @@ final class GeoSearch {
     } else if (args.is(at, "STOREDIST") && form == Form.SEARCH_STORE) {
       storeDistance = true;
     } else if (args.is(at, "COUNT") && more) {
-      count = args.number(at + 1);
-      if (count <= 0) {
-        throw CommandError.of("ERR COUNT must be > 0");
-      }
+      count = CommandArguments.numberFrom(1, args, at + 1, "ERR COUNT must be > 0");
       return 2;
     } else if ((args.is(at, "STORE") || args.is(at, "STOREDIST"))
         && more

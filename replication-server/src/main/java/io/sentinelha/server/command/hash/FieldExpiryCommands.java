@@ -11,7 +11,9 @@ import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.HashValue;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the HEXPIRE and HTTL families, HPERSIST, HGETEX, HSETEX and HGETDEL. */
@@ -54,48 +56,35 @@ final class FieldExpiryCommands {
   private static void expire(DataCall call, Option unit) {
     checkType(call);
     FieldOptions options = FieldOptions.ofExpire(call, unit);
-    FieldArguments fields = options.fields();
-    HashValue hash = HashAccess.write(call, fields);
-    FieldChange change = FieldChange.expiry(call, hash, options.expireAt());
-    int[] results = new int[fields.count()];
-    for (int i = 0; i < results.length; i++) {
-      Slice name = call.args().slice(fields.first() + i);
-      if (hash == null || !hash.has(name)) {
-        results[i] = NO_FIELD;
-      } else if (options.allowsReplacing(hash.expiryOf(name))) {
-        change.apply(name);
-        results[i] = change.deletes() ? DELETED : CHANGED;
-      } else {
-        results[i] = CONDITION_NOT_MET;
-      }
-    }
-    change.publish();
-    replyResults(call, results);
+    setTimes(call, options.fields(), options.expireAt(), options::allowsReplacing);
   }
 
   private static void persist(DataCall call) {
     checkType(call);
-    FieldArguments fields = FieldArguments.afterKey(call);
+    setTimes(call, FieldArguments.afterKey(call), Items.NEVER, current -> true);
+  }
+
+  /** Sets or removes the expiry times that may be replaced, and replies for each field. */
+  private static void setTimes(
+      DataCall call, FieldArguments fields, long at, LongPredicate mayReplace) {
     HashValue hash = HashAccess.write(call, fields);
-    FieldChange change = FieldChange.expiry(call, hash, Items.NEVER);
+    FieldChange change = FieldChange.expiry(call, hash, at);
     int[] results = new int[fields.count()];
     for (int i = 0; i < results.length; i++) {
       Slice name = call.args().slice(fields.first() + i);
       if (hash == null || !hash.has(name)) {
         results[i] = NO_FIELD;
+      } else if (!mayReplace.test(hash.expiryOf(name))) {
+        results[i] = CONDITION_NOT_MET;
+      } else if (change.apply(name)) {
+        results[i] = change.deletes() ? DELETED : CHANGED;
       } else {
-        results[i] = change.apply(name) ? CHANGED : NO_EXPIRY;
+        results[i] = NO_EXPIRY;
       }
     }
     change.publish();
-    replyResults(call, results);
-  }
-
-  private static void replyResults(DataCall call, int[] results) {
     call.reply().array(results.length);
-    for (int result : results) {
-      call.reply().integer(result);
-    }
+    Arrays.stream(results).forEach(call.reply()::integer);
   }
 
   private static void replyTimes(DataCall call, long since, long unitMillis) {
@@ -150,7 +139,7 @@ final class FieldExpiryCommands {
       call.reply().integer(0);
       return;
     }
-    HashValue hash = HashAccess.orCreate(call, found);
+    HashValue hash = call.orCreate(1, found, HashValue::new);
     FieldChange change = FieldChange.expiry(call, hash, options.expireAt());
     for (int i = fields.first(); i < fields.end(); i += 2) {
       hash.put(call.args().slice(i), call.args().slice(i + 1));

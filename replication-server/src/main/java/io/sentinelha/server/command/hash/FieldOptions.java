@@ -129,7 +129,10 @@ final class FieldOptions {
   }
 
   private int parseOption(int at) {
-    Option option = option(at);
+    Option option = CommandArguments.named(args, at, Option.values());
+    if (option == null || !accepts(option)) {
+      throw CommandError.latin("ERR unknown argument: " + args.forErrorMessage(at));
+    }
     rejectConflict(option);
     given.add(option);
     return switch (option) {
@@ -139,15 +142,6 @@ final class FieldOptions {
       }
       default -> at + 1;
     };
-  }
-
-  private Option option(int at) {
-    for (Option option : Option.values()) {
-      if (args.is(at, option.name()) && accepts(option)) {
-        return option;
-      }
-    }
-    throw CommandError.latin("ERR unknown argument: " + args.forErrorMessage(at));
   }
 
   private boolean accepts(Option option) {
@@ -192,10 +186,7 @@ final class FieldOptions {
     if (at == args.count()) {
       throw CommandError.of("ERR missing expire time");
     }
-    long value = args.number(at);
-    if (value < 0) {
-      throw CommandError.of("ERR invalid expire time, must be >= 0");
-    }
+    long value = CommandArguments.numberFrom(0, args, at, "ERR invalid expire time, must be >= 0");
     long millis =
         ExpiryTimes.millis(
             call,

@@ -80,14 +80,4 @@ final class HashAccess {
     }
     return hash.size() == 0 ? null : hash;
   }
-
-  /** Returns the hash that was found for writing, or adds an empty one. */
-  static HashValue orCreate(DataCall call, @Nullable HashValue found) {
-    if (found != null) {
-      return found;
-    }
-    HashValue hash = new HashValue(call.engine().encodingLimits());
-    call.add(1, hash);
-    return hash;
-  }
 }

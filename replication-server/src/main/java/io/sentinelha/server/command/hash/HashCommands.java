@@ -45,8 +45,8 @@ public final class HashCommands implements CommandFamily {
         .on("hkeys", call -> all(call, true, false))
         .on("hvals", call -> all(call, false, true))
         .on("hgetall", call -> all(call, true, true))
-        .on("hscan", HashCommands::scan)
-        .on("hrandfield", new RandomFieldCommand()::pick);
+        .on("hscan", call -> ElementScan.run(call, HashValue.class))
+        .on("hrandfield", RandomFieldCommand::pick);
     FieldExpiryCommands.register(registry);
   }
 
@@ -65,7 +65,7 @@ public final class HashCommands implements CommandFamily {
     if (args.count() % 2 != 0) {
       throw CommandArguments.wrongCount(call);
     }
-    HashValue hash = HashAccess.orCreate(call, HashAccess.write(call, 2, args.count(), 2));
+    HashValue hash = call.orCreate(1, HashAccess.write(call, 2, args.count(), 2), HashValue::new);
     int added = 0;
     for (int i = 2; i < args.count(); i += 2) {
       added += put(hash, args, i) ? 1 : 0;
@@ -88,7 +88,7 @@ public final class HashCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
-    put(HashAccess.orCreate(call, hash), args, 2);
+    put(call.orCreate(1, hash, HashValue::new), args, 2);
     call.changed(1, HASH, "hset");
     call.reply().integer(1);
   }
@@ -107,17 +107,8 @@ public final class HashCommands implements CommandFamily {
   }
 
   private static void delete(DataCall call) {
-    Args args = call.args();
-    HashValue hash = HashAccess.write(call, 2, args.count(), 1);
-    int removed = 0;
-    for (int i = 2; hash != null && i < args.count() && hash.size() > 0; i++) {
-      removed += hash.remove(args.buffer(), args.start(i), args.length(i)) ? 1 : 0;
-    }
-    if (hash != null && removed > 0) {
-      call.changed(1, HASH, "hdel", removed);
-      CollectionCommandSupport.removeIfEmpty(call, 1, hash);
-    }
-    call.reply().integer(removed);
+    HashValue hash = HashAccess.write(call, 2, call.args().count(), 1);
+    CollectionCommandSupport.removeElements(call, hash, HashValue::remove, HASH);
   }
 
   private void textLength(DataCall call) {
@@ -136,37 +127,32 @@ public final class HashCommands implements CommandFamily {
     Args args = call.args();
     long by = args.number(3);
     HashValue hash = HashAccess.write(call, 2, 3, 1);
-    long before = 0;
     ElementView found = HashAccess.find(call, hash, 2);
-    if (found != null) {
-      before = Numbers.parse(found.array(), found.start(), found.length(), NO_INTEGER);
-    }
+    long before =
+        found == null ? 0 : Numbers.parse(found.array(), found.start(), found.length(), NO_INTEGER);
     long sum = before + by;
     if (((before ^ sum) & (by ^ sum)) < 0) {
       throw CommandError.of("ERR increment or decrement would overflow");
     }
-    HashAccess.orCreate(call, hash).put(args.slice(2), Slice.of(Numbers.text(sum)));
+    call.orCreate(1, hash, HashValue::new).put(args.slice(2), Slice.of(Numbers.text(sum)));
     call.changed(1, HASH, "hincrby");
     call.reply().integer(sum);
   }
 
   private void addFloat(DataCall call) {
     Args args = call.args();
-    LongDouble by = LongDouble.parse(args.slice(3));
+    LongDouble by = LongDouble.parse(args.slice(3), CommandError.NOT_A_FLOAT);
     if (!by.isFinite()) {
       throw NAN_OR_INFINITY;
     }
     HashValue hash = HashAccess.write(call, 2, 3, 1);
-    LongDouble sum = by;
     ElementView found = HashAccess.find(call, hash, 2);
-    if (found != null) {
-      sum = existing(found).plus(by);
-    }
+    LongDouble sum = found == null ? by : LongDouble.parse(found.slice(), NO_FLOAT).plus(by);
     if (!sum.isFinite()) {
       throw CommandError.of("ERR increment would produce NaN or Infinity");
     }
     byte[] text = sum.text().getBytes(ISO_8859_1);
-    HashAccess.orCreate(call, hash).put(args.slice(2), Slice.of(text));
+    call.orCreate(1, hash, HashValue::new).put(args.slice(2), Slice.of(text));
     call.changed(1, HASH, "hincrbyfloat");
     call.propagate("HSET", args.bytes(1), args.bytes(2), text);
     long at = hash == null ? Items.NEVER : hash.expiryOf(args.slice(2));
@@ -174,14 +160,6 @@ public final class HashCommands implements CommandFamily {
       call.propagate("HPEXPIREAT", args.slice(1), at, "FIELDS", 1, args.slice(2));
     }
     call.reply().bulk(text);
-  }
-
-  private static LongDouble existing(ElementView found) {
-    try {
-      return LongDouble.parse(found.slice());
-    } catch (CommandError e) {
-      throw NO_FLOAT;
-    }
   }
 
   private static void all(DataCall call, boolean names, boolean values) {
@@ -208,23 +186,5 @@ public final class HashCommands implements CommandFamily {
         CollectionCommandSupport.writeElement(reply, cursor.value());
       }
     }
-  }
-
-  private static void scan(DataCall call) {
-    ElementScan.run(
-        call,
-        HashValue.class,
-        (scan, hash, cursor, most) ->
-            hash.scan(
-                cursor,
-                most,
-                (name, value) -> {
-                  if (scan.matches(name) && !hash.isExpired(name, HashAccess.expiryTime(call))) {
-                    scan.add(name);
-                    if (scan.wantsValues()) {
-                      scan.add(value);
-                    }
-                  }
-                }));
   }
 }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
+import io.sentinelha.server.keyspace.Databases;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
@@ -50,10 +50,10 @@ final class DatasetDigest {
   }
 
   /** The digest of the whole dataset. */
-  byte[] of(DataEngine engine) {
+  byte[] ofAll(Databases databases) {
     byte[] all = new byte[SIZE];
     byte[] one = new byte[SIZE];
-    for (Database db : engine.databases()) {
+    for (Database db : databases) {
       if (db.keys().size() == 0) {
         continue;
       }

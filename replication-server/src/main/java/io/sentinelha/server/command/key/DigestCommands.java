@@ -1,22 +1,18 @@
 package io.sentinelha.server.command.key;
 
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataCommandRegistry;
 import java.util.HexFormat;
 
 /** Implements DEBUG DIGEST and DEBUG DIGEST-VALUE, which compare datasets between servers. */
 final class DigestCommands {
-  void register(DataCommandRegistry registry) {
-    registry
-        .debug("digest", DigestCommands::digest)
-        .debug("digest-value", DigestCommands::digestValues);
+  private DigestCommands() {}
+
+  static void digest(DataCall call) {
+    call.reply()
+        .simple(HexFormat.of().formatHex(new DatasetDigest().ofAll(call.engine().databases())));
   }
 
-  private static void digest(DataCall call) {
-    call.reply().simple(HexFormat.of().formatHex(new DatasetDigest().of(call.engine())));
-  }
-
-  private static void digestValues(DataCall call) {
+  static void digestValues(DataCall call) {
     DatasetDigest digest = new DatasetDigest();
     call.reply().array(call.args().count() - 2);
     for (int i = 2; i < call.args().count(); i++) {

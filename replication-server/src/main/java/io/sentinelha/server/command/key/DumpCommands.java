@@ -6,10 +6,12 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
+import io.sentinelha.server.keyspace.AccessClock;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.Items;
@@ -34,8 +36,6 @@ public final class DumpCommands implements CommandFamily {
         .on("dump", DumpCommands::dump)
         .on("restore", DumpCommands::restore)
         .on("restore-asking", DumpCommands::restore);
-    new DigestCommands().register(registry);
-    new PopulateCommand().register(registry);
   }
 
   private static void dump(DataCall call) {
@@ -56,34 +56,30 @@ public final class DumpCommands implements CommandFamily {
     if (!options.replace() && old != null) {
       throw CommandError.of("BUSYKEY Target key name already exists.");
     }
-    long time = call.args().number(2);
-    if (time < 0) {
-      throw CommandError.of("ERR Invalid TTL value, must be >= 0");
-    }
+    long time =
+        CommandArguments.numberFrom(0, call.args(), 2, "ERR Invalid TTL value, must be >= 0");
     if (!DumpPayload.isIntact(call.args().slice(3))) {
       throw NOT_INTACT;
     }
     long expireAt = expireAt(call, time, options.absolute());
     Object item = item(call, expireAt);
     boolean hasExpired = expireAt != Items.NEVER && ExpiryTimes.deletesImmediately(call, expireAt);
-    if (!hasExpired) {
-      RestoreEffects.propagate(call, item, time > 0 && !options.absolute());
-    }
-    if (old != null) {
-      call.find(1);
-      call.remove(1);
-    }
-    if (hasExpired) {
-      expired(call, old != null);
+    if (hasExpired) { // It is not stored, but it still deletes the old value.
+      if (old != null) {
+        call.delete(1);
+        call.propagate("DEL", call.args().slice(1));
+      }
+      call.reply().ok();
       return;
+    }
+    RestoreEffects.propagate(call, item, time > 0 && !options.absolute());
+    if (old != null) {
+      call.remove(1);
     }
     call.find(1);
     call.put(null, item);
-    call.db()
-        .keys()
-        .access(
-            item,
-            call.engine().accessClock().loaded(options.idle(), options.frequency(), call.now()));
+    AccessClock clock = call.engine().accessClock();
+    call.db().keys().access(item, clock.loaded(options.idle(), options.frequency(), call.now()));
     call.changed(1, GENERIC, "restore");
     call.reply().ok();
   }
@@ -110,15 +106,6 @@ public final class DumpCommands implements CommandFamily {
     return item;
   }
 
-  /** An already expired value is not stored, but it still deletes the old one. */
-  private static void expired(DataCall call, boolean wasThere) {
-    if (wasThere) {
-      call.changed(1, GENERIC, "del");
-      call.propagate("DEL", call.args().bytes(1));
-    }
-    call.reply().ok();
-  }
-
   private static Options options(Args args) {
     boolean replace = false;
     boolean absolute = false;
@@ -131,21 +118,16 @@ public final class DumpCommands implements CommandFamily {
       } else if (args.is(i, "ABSTTL")) {
         absolute = true;
       } else if (args.is(i, "IDLETIME") && more && frequency == -1) {
-        idle = notNegative(args, ++i, Long.MAX_VALUE, "ERR Invalid IDLETIME value, must be >= 0");
+        idle =
+            CommandArguments.numberFrom(0, args, ++i, "ERR Invalid IDLETIME value, must be >= 0");
       } else if (args.is(i, "FREQ") && more && idle == -1) {
-        frequency = notNegative(args, ++i, 255, "ERR Invalid FREQ value, must be >= 0 and <= 255");
+        frequency =
+            CommandArguments.between(
+                0, 255, args, ++i, "ERR Invalid FREQ value, must be >= 0 and <= 255");
       } else {
         throw CommandError.SYNTAX;
       }
     }
     return new Options(replace, absolute, idle, (int) frequency);
-  }
-
-  private static long notNegative(Args args, int index, long most, String refusal) {
-    long value = args.number(index);
-    if (value < 0 || value > most) {
-      throw CommandError.of(refusal);
-    }
-    return value;
   }
 }

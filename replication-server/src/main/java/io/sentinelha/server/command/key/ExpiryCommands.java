@@ -9,22 +9,25 @@ import io.sentinelha.server.command.base.ExpiryTimes;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Implements EXPIRE, TTL, PERSIST and their variants. */
 final class ExpiryCommands {
 
-  private static final class Conditions {
-    boolean nx;
-    boolean xx;
-    boolean gt;
-    boolean lt;
+  private enum Condition {
+    NX,
+    XX,
+    GT,
+    LT;
 
-    boolean forbid(long before, long at) {
-      boolean forever = before == Items.NEVER;
-      return (nx && !forever)
-          || (xx && forever)
-          || (gt && (forever || at <= before))
-          || (lt && !forever && at >= before);
+    boolean holds(long before, long at) {
+      return switch (this) {
+        case NX -> before == Items.NEVER;
+        case XX -> before != Items.NEVER;
+        case GT -> before != Items.NEVER && at > before;
+        case LT -> before == Items.NEVER || at < before;
+      };
     }
   }
 
@@ -43,48 +46,32 @@ final class ExpiryCommands {
 
   private static void expire(DataCall call, boolean seconds, boolean absolute) {
     Args args = call.args();
-    Conditions conditions = conditions(args);
+    Set<Condition> conditions = args.count() == 3 ? Set.of() : conditions(args);
     long at = ExpiryTimes.millis(call, args.number(2), seconds, absolute);
     Object item = call.find(1);
-    if (item == null || conditions.forbid(Items.expireAt(item), at)) {
+    if (item == null
+        || (!conditions.isEmpty()
+            && !conditions.stream().allMatch(c -> c.holds(Items.expireAt(item), at)))) {
       call.reply().integer(0);
       return;
     }
-    byte[] key = args.bytes(1);
-    if (ExpiryTimes.deletesImmediately(call, at)) {
-      call.remove(1);
-      call.changed(1, GENERIC, "del");
-      call.propagate("DEL", key);
-    } else {
-      call.put(item, Items.withExpireAt(item, at));
-      call.changed(1, GENERIC, "expire");
-      call.propagate("PEXPIREAT", key, at, CommandArguments.range(args, 3, args.count()));
-    }
+    ExpiryTimes.apply(call, item, at, CommandArguments.range(args, 3, args.count()));
     call.reply().integer(1);
   }
 
-  private static Conditions conditions(Args args) {
-    Conditions conditions = new Conditions();
-    for (int i = 3; i < args.count(); i++) {
-      if (args.is(i, "NX")) {
-        conditions.nx = true;
-      } else if (args.is(i, "XX")) {
-        conditions.xx = true;
-      } else if (args.is(i, "GT")) {
-        conditions.gt = true;
-      } else if (args.is(i, "LT")) {
-        conditions.lt = true;
-      } else {
-        throw CommandError.latin("ERR Unsupported option " + args.forErrorMessage(i));
-      }
+  private static Set<Condition> conditions(Args args) {
+    Set<Condition> given = EnumSet.noneOf(Condition.class);
+    int end = CommandArguments.flags(args, 3, Condition.values(), given);
+    if (end < args.count()) {
+      throw CommandError.latin("ERR Unsupported option " + args.forErrorMessage(end));
     }
-    if (conditions.nx && (conditions.xx || conditions.gt || conditions.lt)) {
+    if (given.contains(Condition.NX) && given.size() > 1) {
       throw CommandError.of("ERR NX and XX, GT or LT options at the same time are not compatible");
     }
-    if (conditions.gt && conditions.lt) {
+    if (given.contains(Condition.GT) && given.contains(Condition.LT)) {
       throw CommandError.of("ERR GT and LT options at the same time are not compatible");
     }
-    return conditions;
+    return given;
   }
 
   private static void replyTtl(DataCall call, boolean seconds, boolean absolute) {

@@ -37,9 +37,13 @@ public final class KeyCommands implements CommandFamily {
         .on("dbsize", call -> call.reply().integer(call.db().keys().size()))
         .on("flushdb", call -> flush(call, List.of(call.db())))
         .on("flushall", call -> flush(call, call.engine().databases().all()))
-        .on("swapdb", KeyCommands::swap);
+        .on("swapdb", KeyCommands::swap)
+        .on("keys", ScanCommands::keys)
+        .on("scan", ScanCommands::scan)
+        .debug("digest", DigestCommands::digest)
+        .debug("digest-value", DigestCommands::digestValues)
+        .debug("populate", PopulateCommand::populate);
     new ExpiryCommands().register(registry);
-    new ScanCommands().register(registry);
     new ObjectCommands().register(registry);
   }
 
@@ -47,8 +51,7 @@ public final class KeyCommands implements CommandFamily {
     int count = 0;
     for (int i = 1; i < call.args().count(); i++) {
       if (call.peek(i) != null) {
-        call.remove(i);
-        call.changed(i, GENERIC, "del");
+        call.delete(i);
         count++;
       }
     }
@@ -78,13 +81,8 @@ public final class KeyCommands implements CommandFamily {
     if (item == null) {
       throw CommandError.NO_SUCH_KEY;
     }
-    if (same) {
+    if (same || (call.find(2) != null && onlyNew)) {
       answer(call, onlyNew, false);
-      return;
-    }
-    Object existing = call.find(2);
-    if (onlyNew && existing != null) {
-      answer(call, true, false);
       return;
     }
     call.remove(1);
@@ -120,13 +118,9 @@ public final class KeyCommands implements CommandFamily {
       throw SAME;
     }
     Object item = call.read(1);
-    if (item == null) {
-      call.reply().integer(0);
-      return;
-    }
     byte[] name = args.bytes(2);
-    Object existing = call.engine().keys().find(to, name);
-    if (existing != null && !replace) {
+    Object existing = item == null ? null : call.engine().keys().find(to, name);
+    if (item == null || (existing != null && !replace)) {
       call.reply().integer(0);
       return;
     }

@@ -3,30 +3,25 @@ package io.sentinelha.server.command.key;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.Eviction;
 import io.sentinelha.server.store.Items;
 import java.util.Arrays;
 
 /** Implements DEBUG POPULATE, which creates test keys. They do not reach replicas or the AOF. */
 final class PopulateCommand {
-  private static final CommandError NOT_POSITIVE =
-      CommandError.of("ERR value is out of range, must be positive");
 
   /** The numbers in a key and its value, its header and its slot in the table. */
   private static final int KEY_BYTES = 56;
 
   private static final double SIZE_CLASS_FACTOR = 1.125;
 
-  void register(DataCommandRegistry registry) {
-    registry.debug("populate", PopulateCommand::populate);
-  }
+  private PopulateCommand() {}
 
-  private static void populate(DataCall call) {
+  static void populate(DataCall call) {
     Args args = call.args();
     if (args.count() < 3 || args.count() > 5) {
       throw SubcommandHelp.wrongSubcommand(call.args(), "DEBUG");
@@ -52,10 +47,7 @@ final class PopulateCommand {
   }
 
   private static long positive(Args args, int index) {
-    long number = args.number(index);
-    if (number < 0 || number > Integer.MAX_VALUE) {
-      throw NOT_POSITIVE;
-    }
-    return number;
+    return CommandArguments.between(
+        0, Integer.MAX_VALUE, args, index, "ERR value is out of range, must be positive");
   }
 }

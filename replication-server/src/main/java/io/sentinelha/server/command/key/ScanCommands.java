@@ -5,7 +5,6 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.server.command.base.ScanOptions;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements KEYS and SCAN. */
 final class ScanCommands {
-  void register(DataCommandRegistry registry) {
-    registry.on("keys", ScanCommands::keys).on("scan", ScanCommands::scan);
-  }
+  private ScanCommands() {}
 
-  private static void keys(DataCall call) {
-    Bytes pattern = call.args().value(1);
-    Glob glob = pattern.equals(Bytes.utf8("*")) ? null : Glob.of(pattern);
+  static void keys(DataCall call) {
+    Glob glob = ScanOptions.glob(call.args(), 1);
     List<byte[]> found = new ArrayList<>();
     call.db()
         .keys()
@@ -34,7 +30,7 @@ final class ScanCommands {
     found.forEach(key -> call.reply().bulk(key));
   }
 
-  private static void scan(DataCall call) {
+  static void scan(DataCall call) {
     Args args = call.args();
     long cursor = ScanOptions.cursor(args, 1);
     ScanOptions options = ScanOptions.parse(args, 2, null);

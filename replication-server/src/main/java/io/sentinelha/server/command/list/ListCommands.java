@@ -54,15 +54,12 @@ public final class ListCommands implements CommandFamily {
 
   private static void push(DataCall call, boolean tail, boolean onlyIfThere) {
     Args args = call.args();
-    ListValue list = call.write(1, ListValue.class);
-    if (list == null) {
-      if (onlyIfThere) {
-        call.reply().integer(0);
-        return;
-      }
-      list = new ListValue(call.engine().encodingLimits());
-      call.add(1, list);
+    ListValue found = call.write(1, ListValue.class);
+    if (found == null && onlyIfThere) {
+      call.reply().integer(0);
+      return;
     }
+    ListValue list = call.orCreate(1, found, ListValue::new);
     for (int i = 2; i < args.count(); i++) {
       list.push(tail, args.buffer(), args.start(i), args.length(i));
     }
@@ -87,15 +84,13 @@ public final class ListCommands implements CommandFamily {
       }
       return;
     }
-    if (several && most == 0) {
-      reply.array(0);
-      return;
-    }
     long count = Math.min(most, list.size());
     if (several) {
       reply.array(count);
     }
-    take(call, 1, list, tail, count);
+    if (count > 0) {
+      take(call, 1, list, tail, count);
+    }
   }
 
   /** Pops elements into the reply and signals the change of the key. */
@@ -111,13 +106,8 @@ public final class ListCommands implements CommandFamily {
 
   private void index(DataCall call) {
     ListValue list = call.read(1, ListValue.class);
-    if (list == null) {
-      call.reply().nil();
-      return;
-    }
-    long index = call.args().number(2);
-    long at = index < 0 ? list.size() + index : index;
-    if (at < 0 || at >= list.size()) {
+    long at = list == null ? -1 : position(call, list);
+    if (list == null || at < 0) {
       call.reply().nil();
       return;
     }
@@ -126,14 +116,19 @@ public final class ListCommands implements CommandFamily {
     CollectionCommandSupport.writeElement(call.reply(), found);
   }
 
+  /** Resolves the index in the second argument; negative if it is out of range. */
+  private static long position(DataCall call, ListValue list) {
+    long index = call.args().number(2);
+    return index < 0 ? list.size() + index : index < list.size() ? index : -1;
+  }
+
   private static void set(DataCall call) {
     ListValue list = call.write(1, ListValue.class);
     if (list == null) {
       throw CommandError.NO_SUCH_KEY;
     }
-    long index = call.args().number(2);
-    long at = index < 0 ? list.size() + index : index;
-    if (at < 0 || at >= list.size()) {
+    long at = position(call, list);
+    if (at < 0) {
       throw CommandError.OUT_OF_RANGE;
     }
     list.set(at, call.args().slice(3));

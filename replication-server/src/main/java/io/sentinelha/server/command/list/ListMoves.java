@@ -43,11 +43,7 @@ final class ListMoves {
     ElementView found = new ElementView();
     from.pop(fromTail, found);
     byte[] element = found.toArray();
-    if (to == null) {
-      to = new ListValue(call.engine().encodingLimits());
-      call.add(2, to);
-    }
-    to.push(toTail, element, 0, element.length);
+    call.orCreate(2, to, ListValue::new).push(toTail, element, 0, element.length);
     call.changed(2, LIST, toTail ? "rpush" : "lpush");
     call.changed(1, LIST, fromTail ? "rpop" : "lpop", 1);
     CollectionCommandSupport.removeIfEmpty(call, 1, from);

@@ -4,9 +4,7 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.SET;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
@@ -17,9 +15,7 @@ import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.SetValue;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the set commands, except those in {@link SetAlgebra}. */
@@ -38,17 +34,13 @@ public final class SetCommands implements CommandFamily {
         .on("smembers", call -> writeMembers(call, call.read(1, SetValue.class)))
         .on("spop", this::pop)
         .on("srandmember", this::pick)
-        .on("sscan", SetCommands::scan);
+        .on("sscan", call -> ElementScan.run(call, SetValue.class));
     new SetAlgebra().register(registry);
   }
 
   private static void add(DataCall call) {
     Args args = call.args();
-    SetValue set = call.write(1, SetValue.class);
-    if (set == null) {
-      set = new SetValue(call.engine().encodingLimits());
-      call.add(1, set);
-    }
+    SetValue set = call.orCreate(1, call.write(1, SetValue.class), SetValue::new);
     int added = 0;
     for (int i = 2; i < args.count(); i++) {
       added += set.add(args.buffer(), args.start(i), args.length(i)) ? 1 : 0;
@@ -60,17 +52,8 @@ public final class SetCommands implements CommandFamily {
   }
 
   private static void remove(DataCall call) {
-    Args args = call.args();
-    SetValue set = call.write(1, SetValue.class);
-    int removed = 0;
-    for (int i = 2; set != null && i < args.count() && set.size() > 0; i++) {
-      removed += set.remove(args.buffer(), args.start(i), args.length(i)) ? 1 : 0;
-    }
-    if (set != null && removed > 0) {
-      call.changed(1, SET, "srem", removed);
-      CollectionCommandSupport.removeIfEmpty(call, 1, set);
-    }
-    call.reply().integer(removed);
+    CollectionCommandSupport.removeElements(
+        call, call.write(1, SetValue.class), SetValue::remove, SET);
   }
 
   private static boolean has(SetValue set, Args args, int member) {
@@ -79,8 +62,7 @@ public final class SetCommands implements CommandFamily {
 
   private static void move(DataCall call) {
     Args args = call.args();
-    Object there = call.find(1);
-    if (there == null) {
+    if (call.find(1) == null) {
       call.reply().integer(0);
       return;
     }
@@ -96,11 +78,7 @@ public final class SetCommands implements CommandFamily {
     }
     call.changed(1, SET, "srem");
     CollectionCommandSupport.removeIfEmpty(call, 1, from);
-    if (to == null) {
-      to = new SetValue(call.engine().encodingLimits());
-      call.add(2, to);
-    }
-    if (to.add(args.buffer(), args.start(3), args.length(3))) {
+    if (call.orCreate(2, to, SetValue::new).add(args.buffer(), args.start(3), args.length(3))) {
       call.changed(2, SET, "sadd");
     }
     call.reply().integer(1);
@@ -169,7 +147,8 @@ public final class SetCommands implements CommandFamily {
       call.propagate("DEL", args.bytes(1));
       return;
     }
-    List<byte[]> taken = choose(call, set, count);
+    List<byte[]> taken = new ArrayList<>();
+    sample(set).distinct(call.engine().random(), count, each -> taken.add(each.name().toArray()));
     call.reply().set(taken.size());
     byte[] name = args.bytes(1);
     for (byte[] member : taken) {
@@ -180,75 +159,32 @@ public final class SetCommands implements CommandFamily {
     call.changed(1, SET, "spop", count);
   }
 
-  /** Selects distinct random members. */
-  private List<byte[]> choose(DataCall call, SetValue set, long count) {
-    List<byte[]> chosen = new ArrayList<>();
-    if (RandomSample.isSmallSample(set.size(), count)) {
-      ElementView found = new ElementView();
-      Set<Bytes> distinct = new HashSet<>();
-      while (chosen.size() < count) {
-        set.random(call.engine().random(), found);
-        byte[] member = found.toArray();
-        if (distinct.add(Bytes.of(member))) {
-          chosen.add(member);
-        }
-      }
-      return chosen;
-    }
-    RandomSample picks = new RandomSample(call.engine().random(), set.size(), count);
-    for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
-      if (picks.takesNext()) {
-        chosen.add(cursor.member().toArray());
-      }
-    }
-    return chosen;
+  /** A set has no values, so its elements write none. */
+  private static RandomSample sample(SetValue set) {
+    SetValue.Cursor all = set.cursor();
+    ElementView found = new ElementView();
+    return new RandomSample(
+        set.size(),
+        () -> {
+          all.next();
+          return new RandomSample.Element(all.member(), reply -> {});
+        },
+        random -> {
+          set.random(random, found);
+          return new RandomSample.Element(found, reply -> {});
+        });
   }
 
   private void pick(DataCall call) {
-    Args args = call.args();
-    if (args.count() > 3) {
+    if (call.args().count() > 3) {
       throw CommandError.SYNTAX;
     }
-    boolean several = args.count() == 3;
-    long count = several ? CommandArguments.count(args, 2) : 1;
-    SetValue set = call.read(1, SetValue.class);
-    ReplyBuffer reply = call.reply();
-    ElementView found = new ElementView();
-    if (!several) {
-      if (set == null) {
-        reply.nil();
-      } else {
-        set.random(call.engine().random(), found);
-        CollectionCommandSupport.writeElement(reply, found);
-      }
-    } else if (set == null || count == 0) {
-      reply.array(0);
-    } else if (count < 0) {
-      RandomSample.checkRepeatLimit(count);
-      reply.array(-count);
-      for (long i = count; i < 0 && !call.client().isClosing(); i++) {
-        set.random(call.engine().random(), found);
-        CollectionCommandSupport.writeElement(reply, found);
-      }
-    } else {
-      List<byte[]> chosen = choose(call, set, count);
-      reply.array(chosen.size());
-      chosen.forEach(reply::bulk);
-    }
-  }
-
-  private static void scan(DataCall call) {
-    ElementScan.run(
+    RandomSample.reply(
         call,
-        SetValue.class,
-        (scan, set, cursor, most) ->
-            set.scan(
-                cursor,
-                most,
-                member -> {
-                  if (scan.matches(member)) {
-                    scan.add(member);
-                  }
-                }));
+        "",
+        same -> {
+          SetValue set = call.read(1, SetValue.class);
+          return set == null ? null : sample(set);
+        });
   }
 }

@@ -37,7 +37,7 @@ final class EntryRemover {
     this.stream = stream;
     this.policy = policy;
     if (policy != ReferencePolicy.KEEPREF) {
-      stream.forEachGroup(group -> groups.add(group.name()));
+      stream.groups().forEach(group -> groups.add(group.name()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.sentinelha.server.command.stream;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.server.command.base.CommandArguments;
 import org.jspecify.annotations.Nullable;
 
 /** How a deletion treats stream entries that consumer groups still refer to. */
@@ -16,11 +17,6 @@ enum ReferencePolicy {
 
   /** The policy that an argument names, or null. */
   static @Nullable ReferencePolicy named(Args args, int index) {
-    for (ReferencePolicy each : ALL) {
-      if (args.is(index, each.name())) {
-        return each;
-      }
-    }
-    return null;
+    return CommandArguments.named(args, index, ALL);
   }
 }

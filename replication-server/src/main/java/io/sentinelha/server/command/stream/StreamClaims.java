@@ -231,7 +231,7 @@ final class StreamClaims {
 
   private void autoClaim(StreamId start, long idle, long count) {
     int scanLimit = (int) Math.min(count * SCAN_FACTOR, Integer.MAX_VALUE - 8);
-    List<PendingEntry> candidates = group.pendingRange(start, scanLimit + 1);
+    List<PendingEntry> candidates = PendingEntry.first(scanLimit + 1L, group.pendingFrom(start));
     List<StreamId> gone = new ArrayList<>();
     int at = 0;
     while (at < candidates.size() && at < scanLimit && claimed.size() + gone.size() < count) {

@@ -22,15 +22,11 @@ final class StreamDelivery {
   private final ConsumerGroup group;
   private final Slice consumer;
 
-  StreamDelivery(DataCall call, int key, StreamValue stream, Slice groupName, Slice consumer) {
-    ConsumerGroup found = stream.groupToChange(groupName);
-    if (found == null) {
-      throw new IllegalStateException("the consumer group disappeared during XREADGROUP");
-    }
+  StreamDelivery(DataCall call, int key, StreamValue stream, ConsumerGroup group, Slice consumer) {
     this.call = call;
     this.key = call.args().bytes(key);
     this.stream = stream;
-    this.group = found;
+    this.group = group;
     this.consumer = consumer;
   }
 
@@ -57,10 +53,10 @@ final class StreamDelivery {
   }
 
   private void advance(StreamId id) {
-    if (group.entriesRead() != ConsumerGroup.UNKNOWN && !StreamGroups.hasGapFrom(stream, id)) {
+    if (group.entriesRead() != ConsumerGroup.UNKNOWN && !stream.hasGapFrom(id)) {
       group.entriesRead(group.entriesRead() + 1);
     } else if (stream.entriesAdded() > 0) {
-      group.entriesRead(StreamGroups.position(stream, id));
+      group.entriesRead(stream.entriesUpTo(id));
     }
     group.lastId(id);
   }
@@ -70,7 +66,7 @@ final class StreamDelivery {
     ReplyBuffer reply = call.reply();
     StreamConsumer member = group.consumer(consumer);
     List<PendingEntry> mine =
-        member == null ? List.of() : group.pendingRange(member, after.next(), limit);
+        member == null ? List.of() : PendingEntry.first(limit, member.pendingFrom(after.next()));
     reply.array(mine.size());
     for (PendingEntry each : mine) {
       if (StreamReplies.entry(reply, stream, each.id())) {

@@ -37,6 +37,7 @@ public final class StreamEntryCommands implements CommandFamily {
         .on("xrevrange", call -> range(call, true))
         .on("xdel", StreamEntryCommands::delete)
         .on("xnack", StreamRelease::run)
+        .on("xpending", StreamPending::run)
         .on("xcfgset", StreamDeduplication::skipCommand)
         .on("xidmprecord", StreamDeduplication::skipCommand)
         .on("xsetid", StreamEntryCommands::setId);
@@ -44,7 +45,6 @@ public final class StreamEntryCommands implements CommandFamily {
     StreamDeletion.register(registry);
     StreamGroups.register(registry);
     StreamClaims.register(registry);
-    StreamPending.register(registry);
     StreamInfo.register(registry);
   }
 
@@ -54,7 +54,7 @@ public final class StreamEntryCommands implements CommandFamily {
     int idAt = trim.idArgument();
     int texts = args.count() - idAt - 1;
     if (texts < 2 || texts % 2 == 1) {
-      throw CommandError.of("ERR wrong number of arguments for 'xadd' command");
+      throw CommandArguments.wrongCount(call);
     }
     boolean automatic = args.is(idAt, "*");
     if (automatic && trim.isIdempotent()) {
@@ -104,7 +104,7 @@ public final class StreamEntryCommands implements CommandFamily {
       call.notify(1, STREAM, "xtrim");
     }
     propagate(call, trim, stream, automatic || open ? id : null);
-    ready(call);
+    call.engine().keys().ready(call.db(), args.bytes(1)); // Wakes the blocked readers.
   }
 
   private int nodeLimit() {
@@ -135,11 +135,6 @@ public final class StreamEntryCommands implements CommandFamily {
     }
     trim.rewrite(arguments, stream);
     call.propagate(arguments);
-  }
-
-  /** Wakes the clients blocked on the stream. */
-  private static void ready(DataCall call) {
-    call.engine().keys().ready(call.db(), call.args().bytes(1));
   }
 
   private void trim(DataCall call) {
@@ -198,10 +193,7 @@ public final class StreamEntryCommands implements CommandFamily {
     for (int i = 3; i < args.count(); i += 2) {
       boolean more = i + 1 < args.count();
       if (args.is(i, "ENTRIESADDED") && more) {
-        added = args.number(i + 1);
-        if (added < 0) {
-          throw CommandError.of("ERR entries_added must be positive");
-        }
+        added = CommandArguments.numberFrom(0, args, i + 1, "ERR entries_added must be positive");
       } else if (args.is(i, "MAXDELETEDID") && more) {
         deleted = StreamIds.strict(args, i + 1);
         if (id.isBefore(deleted)) {

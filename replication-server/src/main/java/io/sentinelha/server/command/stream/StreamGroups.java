@@ -6,6 +6,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
@@ -63,37 +64,6 @@ final class StreamGroups {
         "XGROUP", "SETID", key, group.name(), group.lastId(), "ENTRIESREAD", group.entriesRead());
   }
 
-  /**
-   * How many entries the stream had ever received up to an ID; {@link ConsumerGroup#UNKNOWN} if
-   * that cannot be derived.
-   */
-  static long position(StreamValue stream, StreamId id) {
-    if (stream.entriesAdded() == 0) {
-      return 0;
-    }
-    int toLast = id.compareTo(stream.lastId());
-    if (toLast == 0 || (stream.size() == 0 && toLast < 0)) {
-      return stream.entriesAdded();
-    }
-    boolean gapless =
-        stream.maxDeletedId().equals(StreamId.MIN)
-            || stream.maxDeletedId().isBefore(stream.firstId());
-    int toFirst = id.compareTo(stream.firstId());
-    if (toLast > 0 || !gapless || toFirst > 0) {
-      return ConsumerGroup.UNKNOWN;
-    }
-    return stream.entriesAdded() - stream.size() + (toFirst == 0 ? 1 : 0);
-  }
-
-  /** Whether XDEL has removed an entry at or after this ID. */
-  static boolean hasGapFrom(StreamValue stream, StreamId id) {
-    StreamId deleted = stream.maxDeletedId();
-    return stream.size() > 0
-        && !deleted.equals(StreamId.MIN)
-        && !deleted.isBefore(stream.firstId())
-        && !deleted.isBefore(id);
-  }
-
   // --- XGROUP ---
 
   private static @Nullable StreamValue stream(DataCall call, boolean mayBeMissing) {
@@ -117,11 +87,8 @@ final class StreamGroups {
   }
 
   private static long entriesRead(DataCall call, int at) {
-    long count = call.args().number(at);
-    if (count < 0 && count != ConsumerGroup.UNKNOWN) {
-      throw CommandError.of("ERR value for ENTRIESREAD must be positive or -1");
-    }
-    return count;
+    String error = "ERR value for ENTRIESREAD must be positive or -1";
+    return CommandArguments.numberFrom(ConsumerGroup.UNKNOWN, call.args(), at, error);
   }
 
   private static void create(DataCall call) {
@@ -222,12 +189,9 @@ final class StreamGroups {
       call.reply().integer(0);
       return;
     }
-    List<StreamId> ids = StreamIds.all(args, 3);
     int count = 0;
-    for (StreamId id : ids) {
-      if (group.acknowledge(id)) {
-        count++;
-      }
+    for (StreamId id : StreamIds.all(args, 3)) {
+      count += group.acknowledge(id) ? 1 : 0;
     }
     if (count > 0) {
       call.changed();

@@ -41,17 +41,13 @@ final class StreamInfo {
     Args args = call.args();
     boolean full = args.count() > 3;
     long limit = DEFAULT_COUNT;
-    if (full) {
-      if (!args.is(3, "FULL") || (args.count() != 4 && args.count() != 6)) {
-        throw SubcommandHelp.wrongSubcommand(args, "XINFO");
-      }
-      if (args.count() == 6) {
-        if (!args.is(4, "COUNT")) {
-          throw SubcommandHelp.wrongSubcommand(args, "XINFO");
-        }
-        long given = args.number(5);
-        limit = given < 0 ? DEFAULT_COUNT : given == 0 ? Long.MAX_VALUE : given;
-      }
+    boolean hasCount = args.count() == 6 && args.is(4, "COUNT");
+    if (full && !(args.is(3, "FULL") && (args.count() == 4 || hasCount))) {
+      throw SubcommandHelp.wrongSubcommand(args, "XINFO");
+    }
+    if (hasCount) {
+      long given = args.number(5);
+      limit = given < 0 ? DEFAULT_COUNT : given == 0 ? Long.MAX_VALUE : given;
     }
     ReplyBuffer reply = call.reply();
     reply.map(full ? 9 : 10);
@@ -83,29 +79,27 @@ final class StreamInfo {
   private static void fullGroups(DataCall call, StreamValue stream, long limit) {
     ReplyBuffer reply = call.reply();
     reply.bulk("groups").array(stream.groupCount());
-    stream.forEachGroup(
-        group -> {
-          reply.map(7).bulk("name").bulk(group.name());
-          StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
-          position(reply, stream, group);
-          reply.bulk("pel-count").integer(group.pendingCount());
-          List<PendingEntry> pending = group.pendingRange(StreamId.MIN, limit);
-          reply.bulk("pending").array(pending.size());
-          for (PendingEntry each : pending) {
-            StreamReplies.id(reply.array(4), each.id());
-            reply.bulk(each.consumer()).integer(each.deliveredAt()).integer(each.count());
-          }
-          reply.bulk("consumers").array(group.consumerCount());
-          group.forEachConsumer(consumer -> fullConsumer(reply, group, consumer, limit));
-        });
+    for (ConsumerGroup group : stream.groups()) {
+      reply.map(7).bulk("name").bulk(group.name());
+      StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
+      position(reply, stream, group);
+      reply.bulk("pel-count").integer(group.pendingCount());
+      List<PendingEntry> pending = PendingEntry.first(limit, group.pendingFrom(StreamId.MIN));
+      reply.bulk("pending").array(pending.size());
+      for (PendingEntry each : pending) {
+        StreamReplies.id(reply.array(4), each.id());
+        reply.bulk(each.consumer()).integer(each.deliveredAt()).integer(each.count());
+      }
+      reply.bulk("consumers").array(group.consumerCount());
+      group.consumers().forEach(consumer -> fullConsumer(reply, consumer, limit));
+    }
   }
 
-  private static void fullConsumer(
-      ReplyBuffer reply, ConsumerGroup group, StreamConsumer consumer, long limit) {
+  private static void fullConsumer(ReplyBuffer reply, StreamConsumer consumer, long limit) {
     reply.map(4).bulk("name").bulk(consumer.name());
     reply.bulk("seen-time").integer(consumer.seenAt());
     reply.bulk("pel-count").integer(consumer.pendingCount());
-    List<PendingEntry> pending = group.pendingRange(consumer, StreamId.MIN, limit);
+    List<PendingEntry> pending = PendingEntry.first(limit, consumer.pendingFrom(StreamId.MIN));
     reply.bulk("pending").array(pending.size());
     for (PendingEntry each : pending) {
       StreamReplies.id(reply.array(3), each.id());
@@ -125,8 +119,8 @@ final class StreamInfo {
     long read = group.entriesRead();
     if (stream.entriesAdded() == 0) {
       read = 0;
-    } else if (read == ConsumerGroup.UNKNOWN || StreamGroups.hasGapFrom(stream, group.lastId())) {
-      read = StreamGroups.position(stream, group.lastId());
+    } else if (read == ConsumerGroup.UNKNOWN || stream.hasGapFrom(group.lastId())) {
+      read = stream.entriesUpTo(group.lastId());
       if (read == ConsumerGroup.UNKNOWN) {
         reply.nil();
         return;
@@ -139,14 +133,13 @@ final class StreamInfo {
     StreamValue stream = find(call);
     ReplyBuffer reply = call.reply();
     reply.array(stream.groupCount());
-    stream.forEachGroup(
-        group -> {
-          reply.map(6).bulk("name").bulk(group.name());
-          reply.bulk("consumers").integer(group.consumerCount());
-          reply.bulk("pending").integer(group.pendingCount());
-          StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
-          position(reply, stream, group);
-        });
+    for (ConsumerGroup group : stream.groups()) {
+      reply.map(6).bulk("name").bulk(group.name());
+      reply.bulk("consumers").integer(group.consumerCount());
+      reply.bulk("pending").integer(group.pendingCount());
+      StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
+      position(reply, stream, group);
+    }
   }
 
   private static void consumers(DataCall call) {
@@ -157,11 +150,10 @@ final class StreamInfo {
     }
     ReplyBuffer reply = call.reply();
     reply.array(group.consumerCount());
-    group.forEachConsumer(
-        consumer -> {
-          reply.map(3).bulk("name").bulk(consumer.name());
-          reply.bulk("pending").integer(consumer.pendingCount());
-          reply.bulk("idle").integer(Math.max(0, call.now() - consumer.seenAt()));
-        });
+    for (StreamConsumer consumer : group.consumers()) {
+      reply.map(3).bulk("name").bulk(consumer.name());
+      reply.bulk("pending").integer(consumer.pendingCount());
+      reply.bulk("idle").integer(Math.max(0, call.now() - consumer.seenAt()));
+    }
   }
 }

@@ -4,7 +4,6 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
 import io.sentinelha.server.store.stream.PendingEntry;
 import io.sentinelha.server.store.stream.StreamConsumer;
@@ -12,18 +11,13 @@ import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Implements XPENDING, which lists the entries that a group has not acknowledged. */
 final class StreamPending {
 
   private StreamPending() {}
 
-  static void register(DataCommandRegistry registry) {
-    registry.on("xpending", StreamPending::pending);
-  }
-
-  private static void pending(DataCall call) {
+  static void run(DataCall call) {
     Args args = call.args();
     if (args.count() == 3) {
       summary(call.reply(), group(call));
@@ -45,25 +39,19 @@ final class StreamPending {
     StreamId start = StreamIds.start(args, first);
     StreamId end = StreamIds.end(args, first + 1);
     ConsumerGroup group = group(call);
-    List<PendingEntry> found = new ArrayList<>();
-    long atLeast = idle;
-    Predicate<PendingEntry> taker =
-        each -> {
-          if (each.id().isAfter(end) || found.size() >= most) {
-            return false;
-          }
-          if (atLeast == 0 || call.now() - each.deliveredAt() >= atLeast) {
-            found.add(each);
-          }
-          return true;
-        };
+    Iterable<PendingEntry> pending = group.pendingFrom(start);
     if (first + 3 < args.count()) {
       StreamConsumer consumer = group.consumer(args.slice(first + 3));
-      if (consumer != null) {
-        group.forEachPending(consumer, start, taker);
+      pending = consumer == null ? List.of() : consumer.pendingFrom(start);
+    }
+    List<PendingEntry> found = new ArrayList<>();
+    for (PendingEntry each : pending) {
+      if (each.id().isAfter(end) || found.size() >= most) {
+        break;
       }
-    } else {
-      group.forEachPending(start, taker);
+      if (idle == 0 || call.now() - each.deliveredAt() >= idle) {
+        found.add(each);
+      }
     }
     list(call, found);
   }
@@ -88,12 +76,8 @@ final class StreamPending {
     StreamReplies.id(reply, first.id());
     StreamReplies.id(reply, last.id());
     List<StreamConsumer> busy = new ArrayList<>();
-    group.forEachConsumer(
-        consumer -> {
-          if (consumer.pendingCount() > 0) {
-            busy.add(consumer);
-          }
-        });
+    group.consumers().forEach(busy::add);
+    busy.removeIf(consumer -> consumer.pendingCount() == 0);
     reply.array(busy.size());
     busy.forEach(
         consumer -> reply.array(2).bulk(consumer.name()).bulk((long) consumer.pendingCount()));

@@ -83,8 +83,7 @@ final class StreamRead {
   // --- Parsing ---
 
   private void parse() {
-    int i = 1;
-    for (; i < args.count() && firstKey < 0; i++) {
+    for (int i = 1; i < args.count() && firstKey < 0; i++) {
       int more = args.count() - i - 1;
       if (args.is(i, "BLOCK") && more > 0) {
         if (call.engine().executor().isInScript()) {
@@ -93,7 +92,7 @@ final class StreamRead {
                   + call.command().name()
                   + " command is not allowed with BLOCK option from scripts");
         }
-        millis = timeout(++i);
+        millis = CommandArguments.timeoutMillis(args, ++i, call.now());
       } else if (args.is(i, "COUNT") && more > 0) {
         maxCount = Math.max(0, args.number(++i));
       } else if (args.is(i, "STREAMS") && more > 0) {
@@ -130,17 +129,6 @@ final class StreamRead {
               + option
               + " option is only supported by XREADGROUP. You called XREAD instead.");
     }
-  }
-
-  private long timeout(int at) {
-    long given = args.number(at, CommandError.of("ERR timeout is not an integer or out of range"));
-    if (given < 0) {
-      throw CommandError.of("ERR timeout is negative");
-    }
-    if (given > Long.MAX_VALUE - call.now()) {
-      throw CommandError.of("ERR timeout is out of range");
-    }
-    return given;
   }
 
   private Slice groupName() {
@@ -226,11 +214,7 @@ final class StreamRead {
   }
 
   /** Updates the consumer's seen time, creating the consumer if needed. */
-  private void touchConsumer(int key, StreamValue stream) {
-    ConsumerGroup members = stream.groupToChange(groupName());
-    if (members == null) {
-      throw new IllegalStateException("the consumer group disappeared during XREADGROUP");
-    }
+  private void touchConsumer(int key, ConsumerGroup members) {
     if (members.consumer(consumer()) != null) {
       members.seen(consumer(), call.now());
       return;
@@ -258,18 +242,15 @@ final class StreamRead {
         reply.array(2);
       }
       reply.bulk(args.slice(part.key()));
+      int key = part.key();
       StreamValue stream =
-          grouped
-              ? call.write(part.key(), StreamValue.class)
-              : call.find(part.key(), StreamValue.class);
-      if (stream == null) {
-        throw new IllegalStateException("the stream disappeared during the read");
-      }
+          Objects.requireNonNull(
+              grouped ? call.write(key, StreamValue.class) : call.find(key, StreamValue.class));
       if (grouped) {
-        touchConsumer(part.key(), stream);
+        ConsumerGroup members = Objects.requireNonNull(stream.groupToChange(groupName()));
+        touchConsumer(key, members);
         call.changed();
-        StreamDelivery delivery =
-            new StreamDelivery(call, part.key(), stream, groupName(), consumer());
+        StreamDelivery delivery = new StreamDelivery(call, key, stream, members, consumer());
         if (part.history()) {
           delivery.deliverPending(part.after(), limit());
         } else {

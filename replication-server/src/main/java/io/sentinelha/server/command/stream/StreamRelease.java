@@ -72,10 +72,8 @@ final class StreamRelease {
         ids = ids(args, i + 1);
         i += 1 + ids.size();
       } else if (args.is(i, "RETRYCOUNT") && more) {
-        long count = args.number(++i);
-        if (count < 0) {
-          throw CommandError.of("ERR Invalid RETRYCOUNT value, must be >= 0");
-        }
+        long count =
+            CommandArguments.numberFrom(0, args, ++i, "ERR Invalid RETRYCOUNT value, must be >= 0");
         deliveries = before -> count;
       } else if (args.is(i, "FORCE")) {
         force = true;

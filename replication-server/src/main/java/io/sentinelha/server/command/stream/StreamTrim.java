@@ -1,5 +1,6 @@
 package io.sentinelha.server.command.stream;
 
+import static io.sentinelha.server.command.base.CommandArguments.numberFrom;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
@@ -55,18 +56,12 @@ final class StreamTrim {
         break;
       } else if (args.is(i, "MAXLEN") && more) {
         i = trim.begin(args, i, Strategy.LENGTH);
-        trim.length = args.number(i);
-        if (trim.length < 0) {
-          throw CommandError.of("ERR The MAXLEN argument must be >= 0.");
-        }
+        trim.length = numberFrom(0, args, i, "ERR The MAXLEN argument must be >= 0.");
       } else if (args.is(i, "MINID") && more) {
         i = trim.begin(args, i, Strategy.LEAST_ID);
         trim.minId = StreamIds.strict(args, i);
       } else if (args.is(i, "LIMIT") && more) {
-        trim.limit = args.number(++i);
-        if (trim.limit < 0) {
-          throw CommandError.of("ERR The LIMIT argument must be >= 0.");
-        }
+        trim.limit = numberFrom(0, args, ++i, "ERR The LIMIT argument must be >= 0.");
         trim.limitGiven = true;
       } else if (add && args.is(i, "NOMKSTREAM")) {
         trim.mayCreate = false;

@@ -1,6 +1,5 @@
 package io.sentinelha.server.command.string;
 
-import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 
 import io.sentinelha.resp.Args;
@@ -76,7 +75,7 @@ public final class BitCommands implements CommandFamily {
   }
 
   /** Returns 0 past the end of the string. */
-  private static int byteAt(@Nullable Object string, int at) {
+  static int byteAt(@Nullable Object string, int at) {
     if (string == null || at >= Items.textLength(string)) {
       return 0;
     }
@@ -90,8 +89,25 @@ public final class BitCommands implements CommandFamily {
     call.reply().integer((value >> (7 - (offset & 7))) & 1);
   }
 
-  private static long fromEnd(long index, long length) {
-    return Math.max(0, index < 0 ? length + index : index);
+  /** An inclusive range of the bits of a string. */
+  private record BitRange(long from, long to) {
+
+    /** Resolves indexes of bits or bytes. Negative ones count from the end. */
+    static BitRange of(Object string, long first, long last, boolean countsBits) {
+      int unit = countsBits ? 1 : 8;
+      long length = 8L * Items.textLength(string) / unit;
+      long start = Math.min(length, Math.max(0, first < 0 ? length + first : first));
+      long end = Math.min(length - 1, Math.max(0, last < 0 ? length + last : last));
+      return new BitRange(unit * start, unit * (end + 1) - 1);
+    }
+
+    boolean isEmpty() {
+      return from > to;
+    }
+  }
+
+  private static boolean countsBits(Args args, int at) {
+    return at < args.count() && CommandArguments.isFirstOf(args, at, "BIT", "BYTE");
   }
 
   private static void count(DataCall call) {
@@ -101,31 +117,18 @@ public final class BitCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
-    long start = 0;
-    long end = 8L * Items.textLength(string) - 1;
-    if (args.count() == 4 || args.count() == 5) {
-      long first = args.number(2);
-      long last = args.number(3);
-      if (first < 0 && last < 0 && first > last) {
-        call.reply().integer(0);
-        return;
-      }
-      boolean bits = args.count() == 5 && CommandArguments.isFirstOf(args, 4, "BIT", "BYTE");
-      long length = bits ? end + 1 : (end + 1) / 8;
-      start = fromEnd(first, length);
-      end = Math.min(length - 1, fromEnd(last, length));
-      if (start > end) {
-        call.reply().integer(0);
-        return;
-      }
-      if (!bits) {
-        start = 8 * start;
-        end = 8 * end + 7;
-      }
-    } else if (args.count() != 2) {
+    if (args.count() == 3 || args.count() > 5) {
       throw CommandError.SYNTAX;
     }
-    call.reply().integer(start > end ? 0 : Bits.count(Items.text(string), start, end));
+    long first = args.count() == 2 ? 0 : args.number(2);
+    long last = args.count() == 2 ? -1 : args.number(3);
+    if (first < 0 && last < 0 && first > last) {
+      call.reply().integer(0);
+      return;
+    }
+    BitRange range = BitRange.of(string, first, last, countsBits(args, 4));
+    call.reply()
+        .integer(range.isEmpty() ? 0 : Bits.count(Items.text(string), range.from, range.to));
   }
 
   private static void position(DataCall call) {
@@ -139,33 +142,17 @@ public final class BitCommands implements CommandFamily {
       call.reply().integer(bit == 1 ? -1 : 0);
       return;
     }
-    long length = Items.textLength(string);
-    long start = 0;
-    long end = length - 1;
-    boolean bits = false;
-    boolean endGiven = args.count() > 4;
     if (args.count() > 6) {
       throw CommandError.SYNTAX;
     }
-    if (args.count() > 3) {
-      start = args.number(3);
-      bits = args.count() == 6 && CommandArguments.isFirstOf(args, 5, "BIT", "BYTE");
-      if (endGiven) {
-        end = args.number(4);
-      }
-      length = bits ? 8 * length : length;
-      start = fromEnd(start, length);
-      end = Math.min(length - 1, fromEnd(end, length));
-    }
-    if (start > end) {
-      call.reply().integer(-1);
-      return;
-    }
-    long from = bits ? start : 8 * start;
-    long to = bits ? end : 8 * end + 7;
-    long found = Bits.find(Items.text(string), bit == 1, from, to);
+    long first = args.count() > 3 ? args.number(3) : 0;
+    boolean bits = countsBits(args, 5);
+    boolean endGiven = args.count() > 4;
+    BitRange range = BitRange.of(string, first, endGiven ? args.number(4) : -1, bits);
+    long found = Bits.find(Items.text(string), bit == 1, range.from, range.to);
     // Bits past the end count as clear, unless the client gave an explicit end.
-    call.reply().integer(found >= 0 || bit == 1 || endGiven ? found : to + 1);
+    call.reply()
+        .integer(found >= 0 || bit == 1 || endGiven || range.isEmpty() ? found : range.to + 1);
   }
 
   private static void operate(DataCall call) {
@@ -196,8 +183,7 @@ public final class BitCommands implements CommandFamily {
       call.put(old, Items.adoptString(args.slice(2), result, Items.NEVER, true));
       call.changed(2, STRING, "set");
     } else if (old != null) {
-      call.remove(2);
-      call.changed(2, GENERIC, "del");
+      call.delete(2);
       if (propagatesResult) {
         call.propagate("DEL", args.bytes(2));
       }

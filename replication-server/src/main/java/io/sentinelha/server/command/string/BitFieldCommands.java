@@ -12,6 +12,7 @@ import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Implements BITFIELD and BITFIELD_RO: integers of any width at any bit offset of a string. */
@@ -156,25 +157,15 @@ final class BitFieldCommands {
 
   private static long get(@Nullable Object string, Operation what) {
     long value = 0;
-    long length = string == null ? 0 : 8L * Items.textLength(string);
-    for (int i = 0; i < what.bits(); i++) {
-      long at = what.offset() + i;
-      long bit = 0;
-      if (string != null && at < length) {
-        byte part = Items.textArray(string)[Items.textStart(string) + (int) (at >> 3)];
-        bit = (part >> (7 - (at & 7))) & 1;
-      }
-      value = (value << 1) | bit;
+    for (long at = what.offset(); at < what.offset() + what.bits(); at++) {
+      value = (value << 1) | ((BitCommands.byteAt(string, (int) (at >> 3)) >> (7 - (at & 7))) & 1);
     }
     int unused = 64 - what.bits();
     return what.signed() ? (value << unused) >> unused : value;
   }
 
   private static void put(DataCall call, Operation what, long value) {
-    Object string = call.findString(1);
-    if (string == null) {
-      throw new IllegalStateException("the string disappeared during the write");
-    }
+    Object string = Objects.requireNonNull(call.findString(1));
     int first = (int) (what.offset() >> 3);
     int last = (int) ((what.offset() + what.bits() - 1) >> 3);
     byte[] part = new byte[last - first + 1];

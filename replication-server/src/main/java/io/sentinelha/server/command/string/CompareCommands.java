@@ -5,7 +5,6 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
-import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.store.Items;
 
 /**
@@ -49,8 +48,7 @@ final class CompareCommands {
 
   private static void deleteIf(DataCall call, boolean holds) {
     if (holds) {
-      call.remove(1);
-      call.changed(1, NotificationClass.GENERIC, "del");
+      call.delete(1);
       call.propagate("DEL", call.args().bytes(1));
     }
     call.reply().integer(holds ? 1 : 0);

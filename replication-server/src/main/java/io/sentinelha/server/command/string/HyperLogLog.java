@@ -21,6 +21,7 @@ final class HyperLogLog {
   static final int REGISTERS = 1 << 14;
   static final CommandError CORRUPTED = CommandError.of("INVALIDOBJ Corrupted HLL object detected");
 
+  private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
   private static final int HEADER = 16;
   private static final int DENSE = 0;
   private static final int SPARSE = 1;
@@ -47,11 +48,7 @@ final class HyperLogLog {
   }
 
   static HyperLogLog empty() {
-    byte[] bytes = new byte[HEADER + 8];
-    bytes[0] = 'H';
-    bytes[1] = 'Y';
-    bytes[2] = 'L';
-    bytes[3] = 'L';
+    byte[] bytes = Arrays.copyOf(MAGIC, HEADER + 8);
     bytes[4] = SPARSE;
     bytes[HEADER] = 0x7f;
     bytes[HEADER + 1] = (byte) 0xff;
@@ -69,10 +66,7 @@ final class HyperLogLog {
     int at = text.start();
     boolean valid =
         text.length() >= HEADER
-            && bytes[at] == 'H'
-            && bytes[at + 1] == 'Y'
-            && bytes[at + 2] == 'L'
-            && bytes[at + 3] == 'L'
+            && Arrays.equals(bytes, at, at + MAGIC.length, MAGIC, 0, MAGIC.length)
             && (bytes[at + 4] == SPARSE
                 || (bytes[at + 4] == DENSE && text.length() == DENSE_BYTES));
     if (!valid) {
@@ -134,11 +128,7 @@ final class HyperLogLog {
 
   // --- The estimate ---
 
-  /** Whether {@link #cached} is up to date. */
-  boolean isCached() {
-    return (bytes[ESTIMATE + 7] & STALE) == 0;
-  }
-
+  /** Negative if it is stale. */
   long cached() {
     return (long) LONGS.get(bytes, ESTIMATE);
   }
@@ -163,10 +153,7 @@ final class HyperLogLog {
   void mergeInto(byte[] registers) {
     if (isDense()) {
       for (int i = 0; i < REGISTERS; i++) {
-        int value = dense(i);
-        if (value > registers[i]) {
-          registers[i] = (byte) value;
-        }
+        registers[i] = (byte) Math.max(registers[i], dense(i));
       }
       return;
     }
@@ -379,8 +366,6 @@ final class HyperLogLog {
       text.append(text.isEmpty() ? "" : " ");
       if (isValue(at)) {
         text.append("v:").append(value(at)).append(',').append(run(at));
-      } else if (isLongZeros(at) && at + 1 == length) { // Truncated: Redis reads a zero.
-        text.append("Z:").append(((bytes[at] & 0x3f) << 8) + 1);
       } else {
         text.append(isLongZeros(at) ? "Z:" : "z:").append(run(at));
       }

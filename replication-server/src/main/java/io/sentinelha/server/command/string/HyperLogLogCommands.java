@@ -10,6 +10,7 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Implements PFADD, PFCOUNT, PFMERGE, PFDEBUG and PFSELFTEST. */
@@ -53,11 +54,8 @@ public final class HyperLogLogCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
-    HyperLogLog hll = of(old);
-    boolean changed = hll == null;
-    if (hll == null) {
-      hll = HyperLogLog.empty();
-    }
+    HyperLogLog hll = Objects.requireNonNullElseGet(of(old), HyperLogLog::empty);
+    boolean changed = old == null;
     try {
       for (int i = 2; i < args.count(); i++) {
         changed |= hll.add(args.buffer(), args.start(i), args.length(i), sparseLimit.value());
@@ -90,12 +88,7 @@ public final class HyperLogLogCommands implements CommandFamily {
     Args args = call.args();
     if (args.count() > 2) {
       byte[] registers = new byte[HyperLogLog.REGISTERS];
-      for (int i = 1; i < args.count(); i++) {
-        HyperLogLog hll = of(call.readString(i));
-        if (hll != null) {
-          hll.mergeInto(registers);
-        }
-      }
+      mergeAll(call, registers);
       call.reply().integer(HyperLogLogMath.estimate(registers));
       return;
     }
@@ -112,7 +105,7 @@ public final class HyperLogLogCommands implements CommandFamily {
       return;
     }
     makeRaw(call, 1, string, hll);
-    if (!hll.isCached()) {
+    if (hll.cached() < 0) {
       hll.cache(hll.estimate());
       store(call, 1, call.find(1), hll);
       // Caching the estimate changed the string, so the command is propagated.
@@ -122,9 +115,9 @@ public final class HyperLogLogCommands implements CommandFamily {
     call.reply().integer(hll.cached());
   }
 
-  private void merge(DataCall call) {
+  /** Merges the registers of all keys; returns whether any has the dense encoding. */
+  private static boolean mergeAll(DataCall call, byte[] registers) {
     Args args = call.args();
-    byte[] registers = new byte[HyperLogLog.REGISTERS];
     boolean dense = false;
     for (int i = 1; i < args.count(); i++) {
       HyperLogLog hll = of(call.readString(i));
@@ -133,11 +126,14 @@ public final class HyperLogLogCommands implements CommandFamily {
         hll.mergeInto(registers);
       }
     }
+    return dense;
+  }
+
+  private void merge(DataCall call) {
+    byte[] registers = new byte[HyperLogLog.REGISTERS];
+    boolean dense = mergeAll(call, registers);
     Object old = call.findString(1);
-    HyperLogLog target = of(old);
-    if (target == null) {
-      target = HyperLogLog.empty();
-    }
+    HyperLogLog target = Objects.requireNonNullElseGet(of(old), HyperLogLog::empty);
     if (dense) {
       target.toDense();
     }

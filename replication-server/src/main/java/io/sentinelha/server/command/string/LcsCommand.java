@@ -7,7 +7,6 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +27,9 @@ final class LcsCommand {
     long minMatchLength;
   }
 
-  void register(DataCommandRegistry registry) {
-    registry.on("lcs", LcsCommand::lcs);
-  }
+  private LcsCommand() {}
 
-  private static void lcs(DataCall call) {
+  static void lcs(DataCall call) {
     Slice a = text(call, 1);
     Slice b = text(call, 2);
     Options options = options(call.args());

@@ -12,6 +12,8 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.Items;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +36,9 @@ public final class StringCommands implements CommandFamily {
         .on("mset", StringCommands::mSet)
         .on("msetnx", StringCommands::mSetNx)
         .on("msetex", StringCommands::mSetEx)
-        .on("strlen", StringCommands::strLen);
+        .on("strlen", StringCommands::strLen)
+        .on("lcs", LcsCommand::lcs);
     new StringEditCommands().register(registry);
-    new LcsCommand().register(registry);
     CompareCommands.register(registry);
   }
 
@@ -92,8 +94,7 @@ public final class StringCommands implements CommandFamily {
 
   /** Stores the argument at index {@code text} under the first key, which was just looked up. */
   private static void put(DataCall call, @Nullable Object old, int text, long expireAt) {
-    Args args = call.args();
-    call.putString(1, old, args.buffer(), args.start(text), args.length(text), expireAt, false);
+    call.putString(1, old, text, expireAt);
     call.changed(1, STRING, "set");
   }
 
@@ -136,9 +137,8 @@ public final class StringCommands implements CommandFamily {
     Object string = call.readString(1);
     reply(call, string);
     if (string != null) {
-      call.remove(1);
-      call.changed(1, GENERIC, "del");
-      call.propagate("DEL", call.args().bytes(1));
+      call.delete(1);
+      call.propagate("DEL", call.args().slice(1));
     }
   }
 
@@ -149,27 +149,14 @@ public final class StringCommands implements CommandFamily {
       call.reply().nil();
       return;
     }
-    byte[] key = call.args().bytes(1);
-    if (options.expire != 0) {
-      long at = options.expireAt(call);
-      reply(call, string);
-      if (options.absolute && ExpiryTimes.deletesImmediately(call, at)) {
-        call.find(1);
-        call.remove(1);
-        call.changed(1, GENERIC, "del");
-        call.propagate("DEL", key);
-      } else {
-        call.put(call.find(1), Items.withExpireAt(string, at));
-        call.changed(1, GENERIC, "expire");
-        call.propagate("PEXPIREAT", key, at);
-      }
-      return;
-    }
+    long at = options.expireAt(call);
     reply(call, string);
-    if (options.persist && Items.expireAt(string) != Items.NEVER) {
+    if (at != Items.NEVER) {
+      ExpiryTimes.apply(call, Objects.requireNonNull(call.find(1)), at, List.of());
+    } else if (options.persist && Items.expireAt(string) != Items.NEVER) {
       call.put(call.find(1), Items.withExpireAt(string, Items.NEVER));
       call.changed(1, GENERIC, "persist");
-      call.propagate("PERSIST", key);
+      call.propagate("PERSIST", call.args().slice(1));
     }
   }
 
@@ -220,7 +207,7 @@ public final class StringCommands implements CommandFamily {
     for (int i = 2; i < end; i += 2) {
       Object old = call.borrowing().find(i);
       long at = options.keepTtl && old != null ? Items.expireAt(old) : expireAt;
-      call.putString(i, old, args.buffer(), args.start(i + 1), args.length(i + 1), at, false);
+      call.putString(i, old, i + 1, at);
       call.changed(i, STRING, "set");
       if (options.expire != 0) {
         call.notify(i, GENERIC, "expire");
@@ -245,9 +232,7 @@ public final class StringCommands implements CommandFamily {
   private static void putAll(DataCall call) {
     Args args = call.args();
     for (int i = 1; i < args.count(); i += 2) {
-      Object old = call.borrowing().find(i);
-      call.putString(
-          i, old, args.buffer(), args.start(i + 1), args.length(i + 1), Items.NEVER, false);
+      call.putString(i, call.borrowing().find(i), i + 1, Items.NEVER);
       call.changed(i, STRING, "set");
     }
   }

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class StringEditCommands {
   private static final CommandError OVERFLOW =
       CommandError.of("ERR increment or decrement would overflow");
-  private static final CommandError BAD_OFFSET = CommandError.of("ERR offset is out of range");
 
   private final byte[] digits = Allocations.bytes(Numbers.MAX_LENGTH);
 
@@ -72,8 +71,9 @@ final class StringEditCommands {
   private static void incrByFloat(DataCall call) {
     Object old = call.findString(1);
     Args args = call.args();
-    LongDouble value = old == null ? LongDouble.ZERO : LongDouble.parse(Items.text(old));
-    LongDouble sum = value.plus(LongDouble.parse(args.slice(2)));
+    LongDouble value =
+        old == null ? LongDouble.ZERO : LongDouble.parse(Items.text(old), CommandError.NOT_A_FLOAT);
+    LongDouble sum = value.plus(LongDouble.parse(args.slice(2), CommandError.NOT_A_FLOAT));
     if (!sum.isFinite()) {
       throw CommandError.of("ERR increment would produce NaN or Infinity");
     }
@@ -90,9 +90,9 @@ final class StringEditCommands {
     int length = old == null ? 0 : Items.textLength(old);
     requireLength(call, length + (long) args.length(2));
     if (old == null) {
-      call.putString(1, null, args.buffer(), args.start(2), args.length(2), Items.NEVER, false);
+      call.putString(1, null, 2, Items.NEVER);
     } else {
-      overwrite(call, old, length, args.slice(2));
+      write(call, old, length, args.slice(2));
     }
     call.changed(1, STRING, "append");
     call.reply().integer(length + (long) args.length(2));
@@ -100,10 +100,7 @@ final class StringEditCommands {
 
   private static void setRange(DataCall call) {
     Args args = call.args();
-    long offset = args.number(2);
-    if (offset < 0) {
-      throw BAD_OFFSET;
-    }
+    long offset = CommandArguments.numberFrom(0, args, 2, "ERR offset is out of range");
     Object old = call.findString(1);
     int length = old == null ? 0 : Items.textLength(old);
     Slice text = args.slice(3);
@@ -119,25 +116,14 @@ final class StringEditCommands {
 
   /** Writes into the string of the first key, which was just looked up, padding with zeros. */
   static void write(DataCall call, @Nullable Object old, int at, Slice text) {
-    if (old == null) {
-      byte[] padded = Allocations.bytes(at + text.length());
-      System.arraycopy(text.array(), text.start(), padded, at, text.length());
-      call.put(null, Items.adoptString(call.args().slice(1), padded, Items.NEVER, true));
-    } else {
-      overwrite(call, old, at, text);
-    }
-  }
-
-  private static void overwrite(DataCall call, Object old, int at, Slice text) {
-    if (old instanceof byte[]) {
-      Slice before = Items.text(old);
-      byte[] changed =
-          Allocations.copyOf(before.toArray(), Math.max(before.length(), at + text.length()));
-      System.arraycopy(text.array(), text.start(), changed, at, text.length());
-      call.put(old, Items.adoptString(call.args().slice(1), changed, Items.expireAt(old), true));
+    if (old instanceof HeapEntry entry) {
+      call.writeString(entry, at, text);
       return;
     }
-    call.writeString((HeapEntry) old, at, text);
+    byte[] before = old == null ? new byte[0] : Items.text(old).toArray();
+    byte[] changed = Allocations.copyOf(before, Math.max(before.length, at + text.length()));
+    System.arraycopy(text.array(), text.start(), changed, at, text.length());
+    call.put(old, Items.adoptString(call.args().slice(1), changed, expireAt(old), true));
   }
 
   private static void requireLength(DataCall call, long length) {
@@ -152,13 +138,9 @@ final class StringEditCommands {
     long end = args.number(3);
     Object string = call.readString(1);
     int length = string == null ? 0 : Items.textLength(string);
-    if (start < 0 && end < 0 && start > end) {
-      call.reply().bulk("");
-      return;
-    }
     long from = Math.max(0, start < 0 ? length + start : start);
     long to = Math.min(length - 1L, Math.max(0, end < 0 ? length + end : end));
-    if (string == null || from > to || length == 0) {
+    if (string == null || from > to || (start < 0 && end < 0 && start > end)) {
       call.reply().bulk("");
       return;
     }

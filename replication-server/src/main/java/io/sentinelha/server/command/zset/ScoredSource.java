@@ -2,6 +2,7 @@ package io.sentinelha.server.command.zset;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.store.HeapEntry;
+import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
@@ -27,18 +28,12 @@ final class ScoredSource {
 
   /** A missing key is an empty input. Any other type raises WRONGTYPE. */
   static ScoredSource of(@Nullable Object item) {
-    if (item == null) {
-      return new ScoredSource(null, null);
+    Value value = item instanceof HeapEntry entry ? entry.value() : null;
+    if (item != null && !(value instanceof ZsetValue || value instanceof SetValue)) {
+      throw CommandError.WRONG_TYPE;
     }
-    if (item instanceof HeapEntry entry) {
-      if (entry.value() instanceof ZsetValue sorted) {
-        return new ScoredSource(sorted, null);
-      }
-      if (entry.value() instanceof SetValue plain) {
-        return new ScoredSource(null, plain);
-      }
-    }
-    throw CommandError.WRONG_TYPE;
+    return new ScoredSource(
+        value instanceof ZsetValue zset ? zset : null, value instanceof SetValue set ? set : null);
   }
 
   double weight() {

@@ -4,13 +4,16 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.FloatParser;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Implements ZADD and ZINCRBY. */
-final class ZsetAdd {
+public final class ZsetAdd {
   private static final CommandError XX_AND_NX =
       CommandError.of("ERR XX and NX options at the same time are not compatible");
   private static final CommandError GT_LT_NX =
@@ -20,54 +23,39 @@ final class ZsetAdd {
   private static final CommandError NO_NUMBER =
       CommandError.of("ERR resulting score is not a number (NaN)");
 
-  private static final double[] NONE = {};
+  private enum Flag {
+    NX,
+    XX,
+    GT,
+    LT,
+    CH,
+    INCR
+  }
+
+  private static final Flag[] FLAGS = Flag.values();
 
   /** The options and result counters of one ZADD. */
   private static final class Work {
-    boolean nx;
-    boolean xx;
-    boolean gt;
-    boolean lt;
-    boolean ch;
-    boolean increment;
+    private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
     int added;
     int updated;
     double last = Double.NaN;
 
-    /** Parses the options; returns the index of the first score. */
-    int options(Args args) {
-      int at = 2;
-      for (; at < args.count(); at++) {
-        if (args.is(at, "NX")) {
-          nx = true;
-        } else if (args.is(at, "XX")) {
-          xx = true;
-        } else if (args.is(at, "GT")) {
-          gt = true;
-        } else if (args.is(at, "LT")) {
-          lt = true;
-        } else if (args.is(at, "CH")) {
-          ch = true;
-        } else if (args.is(at, "INCR")) {
-          increment = true;
-        } else {
-          break;
-        }
-      }
-      return at;
+    boolean has(Flag flag) {
+      return flags.contains(flag);
     }
 
     void check(int rest) {
       if (rest == 0 || rest % 2 != 0) {
         throw CommandError.SYNTAX;
       }
-      if (nx && xx) {
+      if (has(Flag.NX) && has(Flag.XX)) {
         throw XX_AND_NX;
       }
-      if ((gt && nx) || (lt && nx) || (gt && lt)) {
+      if (has(Flag.NX) ? has(Flag.GT) || has(Flag.LT) : has(Flag.GT) && has(Flag.LT)) {
         throw GT_LT_NX;
       }
-      if (increment && rest > 2) {
+      if (has(Flag.INCR) && rest > 2) {
         throw ONE_PAIR;
       }
     }
@@ -77,21 +65,21 @@ final class ZsetAdd {
       double before = zset.score(array, from, length);
       last = Double.NaN;
       if (Double.isNaN(before)) {
-        if (!xx) {
+        if (!has(Flag.XX)) {
           zset.put(given, array, from, length);
           added++;
           last = given;
         }
         return;
       }
-      if (nx) {
+      if (has(Flag.NX)) {
         return;
       }
-      double score = increment ? before + given : given;
+      double score = has(Flag.INCR) ? before + given : given;
       if (Double.isNaN(score)) {
         throw NO_NUMBER;
       }
-      if ((lt && score >= before) || (gt && score <= before)) {
+      if ((has(Flag.LT) && score >= before) || (has(Flag.GT) && score <= before)) {
         return;
       }
       last = score;
@@ -103,54 +91,44 @@ final class ZsetAdd {
   }
 
   void register(DataCommandRegistry registry) {
-    registry.on("zadd", call -> add(call, new Work())).on("zincrby", ZsetAdd::increment);
+    registry.on("zadd", call -> add(call, call.args())).on("zincrby", ZsetAdd::increment);
   }
 
-  private static void add(DataCall call, Work work) {
-    int first = work.options(call.args());
-    work.check(call.args().count() - first);
-    run(call, work, first);
+  /** Runs a ZADD with these arguments on the call's first key; returns whether that changed it. */
+  public static boolean add(DataCall call, Args args) {
+    return run(call, args, new Work());
   }
 
   private static void increment(DataCall call) {
     Work work = new Work();
-    work.increment = true;
-    add(call, work);
+    work.flags.add(Flag.INCR);
+    run(call, call.args(), work);
   }
 
-  private static void run(DataCall call, Work work, int first) {
-    Args args = call.args();
-    int pairs = (args.count() - first) / 2;
-    double single = 0;
-    double[] scores = pairs == 1 ? NONE : new double[pairs];
-    for (int i = 0; i < pairs; i++) {
-      double score = FloatParser.strict(args.slice(first + 2 * i), CommandError.NOT_A_FLOAT);
-      if (scores.length == 0) {
-        single = score;
-      } else {
-        scores[i] = score;
-      }
+  private static boolean run(DataCall call, Args args, Work work) {
+    int first = CommandArguments.flags(args, 2, FLAGS, work.flags);
+    work.check(args.count() - first);
+    double[] scores = new double[(args.count() - first) / 2];
+    for (int i = 0; i < scores.length; i++) {
+      scores[i] = FloatParser.strict(args.slice(first + 2 * i), CommandError.NOT_A_FLOAT);
     }
-    ZsetValue zset = call.write(1, ZsetValue.class);
-    if (zset == null && !work.xx) {
-      zset = new ZsetValue(call.engine().encodingLimits());
-      call.add(1, zset);
-    }
-    for (int i = 0; zset != null && i < pairs; i++) {
+    ZsetValue found = call.write(1, ZsetValue.class);
+    ZsetValue zset = work.has(Flag.XX) ? found : call.orCreate(1, found, ZsetValue::new);
+    for (int i = 0; zset != null && i < scores.length; i++) {
       int member = first + 2 * i + 1;
-      double score = scores.length == 0 ? single : scores[i];
-      work.put(zset, score, args.buffer(), args.start(member), args.length(member));
+      work.put(zset, scores[i], args.buffer(), args.start(member), args.length(member));
     }
     signalAndReply(call, work);
+    return work.added + work.updated > 0;
   }
 
   private static void signalAndReply(DataCall call, Work work) {
     int changes = work.added + work.updated;
     if (changes > 0) {
-      call.changed(1, ZSET, work.increment ? "zincr" : "zadd", changes);
+      call.changed(1, ZSET, work.has(Flag.INCR) ? "zincr" : "zadd", changes);
     }
-    if (!work.increment) {
-      call.reply().integer(work.ch ? changes : work.added);
+    if (!work.has(Flag.INCR)) {
+      call.reply().integer(work.has(Flag.CH) ? changes : work.added);
     } else if (Double.isNaN(work.last)) {
       call.reply().nil();
     } else {

@@ -174,7 +174,12 @@ final class ZsetAlgebra {
     if (request.kind == Kind.UNION) {
       unite(request, result);
     } else {
-      intersect(request, result);
+      intersect(
+          request,
+          (member, score) -> {
+            put(result, member, score);
+            return true;
+          });
     }
     return result;
   }
@@ -201,7 +206,7 @@ final class ZsetAlgebra {
     }
   }
 
-  private static void intersect(Request request, ZsetValue result) {
+  private static void intersect(Request request, ScoredSource.ScoreVisitor into) {
     List<ScoredSource> sources = request.sources;
     ScoredSource first = sources.get(0);
     first.forEach(
@@ -214,8 +219,7 @@ final class ZsetAlgebra {
             }
             all = request.aggregate.of(all, request.aggregate.weighted(sources.get(i), other));
           }
-          put(result, member, all);
-          return true;
+          return into.accept(member, all);
         });
   }
 
@@ -245,20 +249,9 @@ final class ZsetAlgebra {
 
   private static void countIntersection(DataCall call) {
     Request request = new Request(call, Kind.INTER_COUNT, false);
-    List<ScoredSource> sources = request.sources;
-    sources.sort(Comparator.comparingLong(ScoredSource::size));
+    request.sources.sort(Comparator.comparingLong(ScoredSource::size));
     long[] count = new long[1];
-    sources
-        .get(0)
-        .forEach(
-            (member, score) -> {
-              for (int i = 1; i < sources.size(); i++) {
-                if (Double.isNaN(sources.get(i).score(member))) {
-                  return true;
-                }
-              }
-              return ++count[0] != request.limit;
-            });
+    intersect(request, (member, score) -> ++count[0] != request.limit);
     call.reply().integer(count[0]);
   }
 }

@@ -1,14 +1,13 @@
 package io.sentinelha.server.command.zset;
 
 import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.ElementScan;
+import io.sentinelha.server.command.base.RandomSample;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -27,8 +26,8 @@ public final class ZsetCommands implements CommandFamily {
         .on("zmscore", ZsetCommands::scores)
         .on("zrank", call -> rank(call, false))
         .on("zrevrank", call -> rank(call, true))
-        .on("zscan", ZsetCommands::scan)
-        .on("zrandmember", new RandomMemberCommand()::pick);
+        .on("zscan", call -> ElementScan.run(call, ZsetValue.class))
+        .on("zrandmember", call -> RandomSample.reply(call, "WITHSCORES", ZsetCommands::sample));
     new ZsetAdd().register(registry);
     new ZsetRanges().register(registry);
     new ZsetRangeRemoval().register(registry);
@@ -37,17 +36,8 @@ public final class ZsetCommands implements CommandFamily {
   }
 
   private static void remove(DataCall call) {
-    Args args = call.args();
-    ZsetValue zset = call.write(1, ZsetValue.class);
-    int removed = 0;
-    for (int i = 2; zset != null && i < args.count() && zset.size() > 0; i++) {
-      removed += zset.remove(args.buffer(), args.start(i), args.length(i)) ? 1 : 0;
-    }
-    if (zset != null && removed > 0) {
-      call.changed(1, ZSET, "zrem", removed);
-      CollectionCommandSupport.removeIfEmpty(call, 1, zset);
-    }
-    call.reply().integer(removed);
+    CollectionCommandSupport.removeElements(
+        call, call.write(1, ZsetValue.class), ZsetValue::remove, ZSET);
   }
 
   private static void score(DataCall call) {
@@ -104,30 +94,21 @@ public final class ZsetCommands implements CommandFamily {
     }
   }
 
-  private static void scan(DataCall call) {
-    ElementScan.run(
-        call,
-        ZsetValue.class,
-        (scan, zset, cursor, most) ->
-            zset.scan(
-                cursor,
-                most,
-                (member, score) -> {
-                  if (scan.matches(member)) {
-                    scan.add(member);
-                    if (scan.wantsValues()) {
-                      scan.add(text(zset, score).getBytes(ISO_8859_1));
-                    }
-                  }
-                }));
+  /** The sorted set of ZRANDMEMBER; null if the key does not exist. */
+  private static @Nullable RandomSample sample(DataCall call) {
+    ZsetValue zset = call.read(1, ZsetValue.class);
+    if (zset == null) {
+      return null;
+    }
+    ZsetValue.Cursor all = zset.cursor(0, false);
+    return new RandomSample(
+        zset.size(),
+        () -> next(all),
+        random -> next(zset.cursor(random.nextLong(zset.size()), false)));
   }
 
-  /** Formats a score as Redis stores it: in a listpack, integers have no exponent. */
-  private static String text(ZsetValue zset, double score) {
-    boolean whole =
-        zset.encoding().equals("listpack")
-            && Math.abs(score) <= Long.MAX_VALUE / 2.0
-            && score == Math.rint(score);
-    return whole ? Long.toString((long) score) : DoubleFormat.format(score);
+  private static RandomSample.Element next(ZsetValue.Cursor cursor) {
+    cursor.next();
+    return new RandomSample.Element(cursor.member(), reply -> reply.dbl(cursor.score()));
   }
 }

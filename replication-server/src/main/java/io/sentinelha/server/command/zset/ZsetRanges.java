@@ -35,24 +35,25 @@ final class ZsetRanges {
   private static final class Request {
     private final Args args;
     private final int source;
-    private final boolean storing;
+    private final RankBounds bounds;
     private By by;
     private Direction direction;
     private boolean withScores;
     private long offset;
     private long limit = -1;
 
-    Request(Args args, int source, boolean storing, By by, Direction direction) {
+    Request(Args args, int source, By by, Direction direction) {
       this.args = args;
       this.source = source;
-      this.storing = storing;
       this.by = by;
       this.direction = direction;
+      parseOptions();
+      this.bounds = parseBounds();
     }
 
-    private void options() {
+    private void parseOptions() {
       for (int i = source + 3; i < args.count(); i++) {
-        if (!storing && args.is(i, "WITHSCORES")) {
+        if (!isStoring() && args.is(i, "WITHSCORES")) {
           withScores = true;
         } else if (args.is(i, "LIMIT") && i + 2 < args.count()) {
           offset = args.number(i + 1);
@@ -77,11 +78,15 @@ final class ZsetRanges {
       }
     }
 
+    private boolean isStoring() {
+      return source == 2;
+    }
+
     private boolean isDown() {
       return direction == Direction.DOWN;
     }
 
-    private RankBounds bounds() {
+    private RankBounds parseBounds() {
       int min = source + (isDown() ? 2 : 1);
       int max = source + (isDown() ? 1 : 2);
       return switch (by) {
@@ -91,7 +96,7 @@ final class ZsetRanges {
       };
     }
 
-    private RankRange range(ZsetValue zset, RankBounds bounds) {
+    private RankRange range(ZsetValue zset) {
       RankRange range = bounds.in(zset);
       if (by == By.RANK) {
         return isDown() ? range.reversed(zset.size()) : range;
@@ -114,16 +119,14 @@ final class ZsetRanges {
   }
 
   private static void write(DataCall call, By by, Direction direction) {
-    Request request = new Request(call.args(), 1, false, by, direction);
-    request.options();
-    RankBounds bounds = request.bounds();
+    Request request = new Request(call.args(), 1, by, direction);
     ZsetValue zset = call.read(1, ZsetValue.class);
     ReplyBuffer reply = call.reply();
     if (zset == null) {
       reply.array(0);
       return;
     }
-    RankRange range = request.range(zset, bounds);
+    RankRange range = request.range(zset);
     boolean scores = request.withScores;
     reply.array(scores && !reply.isResp3() ? 2 * range.count() : range.count());
     ZsetValue.Cursor cursor = cursor(zset, range, request.isDown());
@@ -149,13 +152,11 @@ final class ZsetRanges {
   }
 
   private static void store(DataCall call) {
-    Request request = new Request(call.args(), 2, true, By.OPEN, Direction.OPEN);
-    request.options();
-    RankBounds bounds = request.bounds();
+    Request request = new Request(call.args(), 2, By.OPEN, Direction.OPEN);
     ZsetValue zset = call.read(2, ZsetValue.class);
     ZsetValue result = new ZsetValue(call.engine().encodingLimits());
     if (zset != null) {
-      RankRange range = request.range(zset, bounds);
+      RankRange range = request.range(zset);
       ZsetValue.Cursor cursor = cursor(zset, range, request.isDown());
       for (long left = range.count(); left > 0 && cursor.next(); left--) {
         ElementView member = cursor.member();

@@ -127,7 +127,7 @@ final class CollectionAofEncoder {
     for (StreamConsumer consumer : group.consumers()) {
       out.write("XGROUP", "CREATECONSUMER", key, name, consumer.name());
     }
-    for (PendingEntry each : group.pendingEntries()) {
+    for (PendingEntry each : group.pendingFrom(StreamId.MIN)) {
       List<Object> delivery = List.of("TIME", each.deliveredAt(), "RETRYCOUNT", each.count());
       out.write("XCLAIM", key, name, each.consumer(), 0, each.id(), delivery, "JUSTID", "FORCE");
     }

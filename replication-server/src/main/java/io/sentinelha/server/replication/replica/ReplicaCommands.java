@@ -7,6 +7,7 @@ import io.sentinelha.resp.server.CommandGuard;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandExecutor;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -157,11 +158,7 @@ final class ReplicaCommands {
   }
 
   private static long anyEpochOf(DataCall call) {
-    long epoch = call.args().number(2);
-    if (epoch < 1) {
-      throw CommandError.of("ERR the epoch must be positive");
-    }
-    return epoch;
+    return CommandArguments.numberFrom(1, call.args(), 2, "ERR the epoch must be positive");
   }
 
   private long epochOf(DataCall call) {
@@ -182,10 +179,8 @@ final class ReplicaCommands {
    * REPLICATION EPOCH epoch: marks the next REPLICAOF as a supervisor's. It lifts no later fence.
    */
   private static void epoch(DataCall call) {
-    long epoch = call.args().number(2);
-    if (epoch < 0) {
-      throw CommandError.of("ERR the epoch must not be negative");
-    }
+    long epoch =
+        CommandArguments.numberFrom(0, call.args(), 2, "ERR the epoch must not be negative");
     call.client().attach(CommandEpoch.class, new CommandEpoch(epoch));
     call.reply().ok();
   }

@@ -394,11 +394,6 @@ public final class HashValue implements Value {
   }
 
   @Override
-  public HashValue frozen() {
-    return copy();
-  }
-
-  @Override
   public int packedLength() {
     return expiries == null ? PackedEncoding.length(packed) : NOT_PACKED;
   }

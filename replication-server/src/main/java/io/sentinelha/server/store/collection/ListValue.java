@@ -343,11 +343,6 @@ public final class ListValue implements Value {
   }
 
   @Override
-  public ListValue frozen() {
-    return copy();
-  }
-
-  @Override
   public int packedLength() {
     return PackedEncoding.length(nodes.count() == 1 ? nodes.get(0) : null);
   }

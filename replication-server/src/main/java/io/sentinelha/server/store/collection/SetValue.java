@@ -317,11 +317,6 @@ public final class SetValue implements Value {
   }
 
   @Override
-  public SetValue frozen() {
-    return copy();
-  }
-
-  @Override
   public int packedLength() {
     return numbers != null ? numbers.packedLength() : PackedEncoding.length(packed);
   }

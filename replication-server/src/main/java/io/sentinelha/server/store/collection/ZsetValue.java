@@ -1,7 +1,7 @@
 package io.sentinelha.server.store.collection;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
@@ -50,27 +50,24 @@ public final class ZsetValue implements Value {
     return indexed;
   }
 
-  /**
-   * The members and scores as an RDB listpack; null for a large set.
-   *
-   * @param format formats scores that are not integers
-   */
-  public byte @Nullable [] listpack(DoubleFunction<String> format) {
-    if (packed == null) {
-      return null;
-    }
-    MutableListpack row = new MutableListpack();
-    for (Cursor cursor = cursor(0, false); cursor.next(); ) {
-      ElementView member = cursor.member();
-      row.append(member.array(), member.start(), member.length());
-      double score = cursor.score();
-      boolean whole = Math.abs(score) <= MAX_INTEGER_SCORE && score == (long) score;
-      byte[] text =
-          (whole ? Long.toString((long) score) : format.apply(score)).getBytes(ISO_8859_1);
-      row.append(text, 0, text.length);
-    }
-    return row.encoded();
-  }
+/** The members and scores as an RDB listpack; null for a large set. */
+public byte @Nullable [] listpack() {
+if (packed == null) { return null; }
+MutableListpack row = new MutableListpack();
+for (Cursor cursor = cursor(0, false); cursor.next(); ) {
+ElementView member = cursor.member();
+row.append(member.array(), member.start(), member.length());
+byte[] text = storedText(cursor.score());
+row.append(text, 0, text.length);
+}
+return row.encoded();
+}
+
+/** A score as Redis stores it: in a listpack, integers have no exponent. */
+public byte[] storedText(double score) {
+boolean whole = packed != null && Math.abs(score) <= MAX_INTEGER_SCORE && score == (long) score;
+return (whole ? Long.toString((long) score) : DoubleFormat.format(score)).getBytes(ISO_8859_1);
+}
 
   /** The score of a member; NaN if it is not there. */
   public double score(byte[] member, int from, int length) {
@@ -313,11 +310,6 @@ public final class ZsetValue implements Value {
   public ZsetValue copy() {
     shared = true;
     return new ZsetValue(this);
-  }
-
-  @Override
-  public ZsetValue frozen() {
-    return copy();
   }
 
   @Override

@@ -2,11 +2,8 @@ package io.sentinelha.server.store.stream;
 
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,53 +41,21 @@ public final class ConsumerGroup {
   private StreamId lastId;
   private long entriesRead;
 
-  private ConsumerGroup(
-      Slice name,
-      CopyOnWriteSortedMap<StreamId, PendingEntry> pending,
-      CopyOnWriteSortedMap<Slice, StreamConsumer> consumers,
-      Object owner,
-      MemoryTally tally,
-      StreamId lastId,
-      long entriesRead) {
-    this.name = name;
-    this.pending = pending;
-    this.consumers = consumers;
-    this.owner = owner;
-    this.tally = tally;
-    this.lastId = lastId;
-    this.entriesRead = entriesRead;
-  }
 
   ConsumerGroup(Slice name, StreamId lastId, long entriesRead, Object owner, MemoryTally tally) {
-    this(
-        name,
-        new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()),
-        new CopyOnWriteSortedMap<>(BY_BYTES),
-        owner,
-        tally,
-        lastId,
-        entriesRead);
+    this.name = name;
+this.pending = new CopyOnWriteSortedMap<>(StreamId::compareTo);
+this.consumers = new CopyOnWriteSortedMap<>(BY_BYTES);
+this.owner = owner; this.tally = tally; this.lastId = lastId; this.entriesRead = entriesRead;
     tally.bytes += name.length();
     tally.noteName(name);
   }
 
   /** A copy-on-write copy for a new owner. */
-  ConsumerGroup copyFor(Object forOwner, MemoryTally ownersTally) {
-    return new ConsumerGroup(
-        name, pending.snapshot(), consumers.snapshot(), forOwner, ownersTally, lastId, entriesRead);
-  }
-
-  ConsumerGroup copy(Object forOwner, MemoryTally other) {
-    ConsumerGroup copy = new ConsumerGroup(name, lastId, entriesRead, forOwner, other);
-    forEachConsumer(consumer -> copy.addConsumer(consumer.name, consumer.seenAt()));
-    forEachPending(
-        StreamId.MIN,
-        each -> {
-          copy.putPending(each);
-          return true;
-        });
-    return copy;
-  }
+ConsumerGroup(ConsumerGroup other, Object owner, MemoryTally tally) {
+this.name = other.name; this.pending = other.pending.snapshot(); this.consumers = other.consumers.snapshot();
+this.owner = owner; this.tally = tally; this.lastId = other.lastId; this.entriesRead = other.entriesRead;
+}
 
   long memory() {
     long bytes = name.length() + (long) PENDING_BYTES * pending.size();
@@ -132,18 +97,19 @@ public final class ConsumerGroup {
     return consumers.get(consumerName);
   }
 
-  /** Visits the consumers in name order. */
-  public void forEachConsumer(java.util.function.Consumer<StreamConsumer> visitor) {
-    consumers().forEach(visitor);
-  }
-
+  /** In name order. */
   public Iterable<StreamConsumer> consumers() {
     return consumers.values();
   }
 
   /** Adds a consumer; the name is copied. */
   public StreamConsumer addConsumer(Slice consumerName, long seenAt) {
-    StreamConsumer consumer = new StreamConsumer(Slice.of(consumerName.toArray()), seenAt, owner);
+    StreamConsumer consumer =
+        new StreamConsumer(
+            Slice.of(consumerName.toArray()),
+            seenAt,
+            new CopyOnWriteSortedMap<>(StreamId::compareTo),
+            owner);
     consumers.put(consumer.name, consumer);
     tally.bytes += CONSUMER_BYTES + consumerName.length();
     tally.noteName(consumerName);
@@ -175,11 +141,7 @@ public final class ConsumerGroup {
     if (consumer == null) {
       return -1;
     }
-    for (CopyOnWriteSortedMap<StreamId, PendingEntry>.Place at = consumer.pending.first();
-        !at.isEnd();
-        at.next()) {
-      pending.remove(at.key());
-    }
+    consumer.pending.values().forEach(entry -> pending.remove(entry.id()));
     int count = consumer.pending.size();
     tally.bytes -= CONSUMER_BYTES + consumerName.length() + (long) PENDING_BYTES * count;
     return count;
@@ -187,8 +149,8 @@ public final class ConsumerGroup {
 
   // --- Pending entries ---
 
-  public Iterable<PendingEntry> pendingEntries() {
-    return pending.values();
+  public Iterable<PendingEntry> pendingFrom(StreamId id) {
+    return pending.valuesFrom(id);
   }
 
   public int pendingCount() {
@@ -205,44 +167,6 @@ public final class ConsumerGroup {
 
   public @Nullable PendingEntry lastPending() {
     return pending.isEmpty() ? null : pending.last().value();
-  }
-
-  /** Visits the pending entries from an ID on, until the predicate returns false. */
-  public void forEachPending(StreamId from, Predicate<PendingEntry> visitor) {
-    forEach(pending, from, visitor);
-  }
-
-  /** Like {@link #forEachPending(StreamId, Predicate)}, for one consumer. */
-  public void forEachPending(StreamConsumer of, StreamId from, Predicate<PendingEntry> visitor) {
-    forEach(of.pending, from, visitor);
-  }
-
-  private static void forEach(
-      CopyOnWriteSortedMap<StreamId, PendingEntry> table,
-      StreamId from,
-      Predicate<PendingEntry> visitor) {
-    CopyOnWriteSortedMap<StreamId, PendingEntry>.Place at = table.ceiling(from);
-    while (!at.isEnd() && visitor.test(at.value())) {
-      at.next();
-    }
-  }
-
-  public List<PendingEntry> pendingRange(StreamId from, long limit) {
-    return first(pending, from, limit);
-  }
-
-  public List<PendingEntry> pendingRange(StreamConsumer of, StreamId from, long limit) {
-    return first(of.pending, from, limit);
-  }
-
-  private static List<PendingEntry> first(
-      CopyOnWriteSortedMap<StreamId, PendingEntry> table, StreamId from, long limit) {
-    List<PendingEntry> found = new ArrayList<>();
-    for (var at = table.ceiling(from); !at.isEnd() && found.size() < limit; at.next()) {
-      Allocations.count(0);
-      found.add(at.value());
-    }
-    return found;
   }
 
   /** Assigns a pending entry to its consumer, which must exist, removing it from any other. */

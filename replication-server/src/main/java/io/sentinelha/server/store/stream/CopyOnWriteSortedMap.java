@@ -67,7 +67,7 @@ final class CopyOnWriteSortedMap<K, V> {
   }
 
   /** A cursor, valid until the map changes. It points at a key unless {@link #isEnd}. */
-  final class Place {
+  final class Place implements Iterator<V> {
     private int chunk;
     private int index;
 
@@ -88,12 +88,23 @@ final class CopyOnWriteSortedMap<K, V> {
       return valueAt(chunks[chunk], index);
     }
 
-    void next() {
-      index++;
-      if (index >= chunks[chunk].size) {
+    @Override
+    public boolean hasNext() {
+      return !isEnd();
+    }
+
+    /** Returns the value here, and moves on. */
+    @Override
+    public V next() {
+      if (isEnd()) {
+        throw new NoSuchElementException();
+      }
+      V value = value();
+      if (++index >= chunks[chunk].size) {
         chunk++;
         index = 0;
       }
+      return value;
     }
 
     void previous() {
@@ -210,25 +221,12 @@ final class CopyOnWriteSortedMap<K, V> {
 
   /** The values in key order. The map must not change during an iteration. */
   Iterable<V> values() {
-    return () ->
-        new Iterator<>() {
-          private final Place place = first();
+    return this::first;
+  }
 
-          @Override
-          public boolean hasNext() {
-            return !place.isEnd();
-          }
-
-          @Override
-          public V next() {
-            if (place.isEnd()) {
-              throw new NoSuchElementException();
-            }
-            V value = place.value();
-            place.next();
-            return value;
-          }
-        };
+  /** Like {@link #values}, from a key on. */
+  Iterable<V> valuesFrom(K key) {
+    return () -> ceiling(key);
   }
 
   Place first() {

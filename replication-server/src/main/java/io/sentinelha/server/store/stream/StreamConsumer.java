@@ -1,7 +1,6 @@
 package io.sentinelha.server.store.stream;
 
 import io.sentinelha.resp.Slice;
-import java.util.Comparator;
 
 /** A member of a {@link ConsumerGroup}, with its own pending entries. */
 public final class StreamConsumer {
@@ -17,10 +16,6 @@ public final class StreamConsumer {
     this.seenAt = seenAt;
     this.pending = pending;
     this.owner = owner;
-  }
-
-  StreamConsumer(Slice name, long seenAt, Object owner) {
-    this(name, seenAt, new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()), owner);
   }
 
   public Slice name() {
@@ -40,7 +35,7 @@ public final class StreamConsumer {
     return pending.size();
   }
 
-  public Iterable<PendingEntry> pendingEntries() {
-    return pending.values();
+  public Iterable<PendingEntry> pendingFrom(StreamId id) {
+    return pending.valuesFrom(id);
   }
 }

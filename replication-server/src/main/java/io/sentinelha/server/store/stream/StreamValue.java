@@ -42,18 +42,16 @@ public final class StreamValue implements Value {
   private StreamId maxDeletedId = StreamId.MIN;
   private long entriesAdded;
 
-  private StreamValue(
-      CopyOnWriteSortedMap<StreamId, StreamNode> nodes,
-      CopyOnWriteSortedMap<Slice, ConsumerGroup> groups) {
-    this.nodes = nodes;
-    this.groups = groups;
-  }
-
   public StreamValue() {
-    this(
-        new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()),
-        new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES));
-  }
+nodes = new CopyOnWriteSortedMap<>(StreamId::compareTo);
+groups = new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES);
+}
+
+private StreamValue(StreamValue other) {
+nodes = other.nodes.snapshot(); groups = other.groups.snapshot();
+tally.bytes = other.tally.bytes; tally.longestName = other.tally.longestName;
+bytes = other.bytes; length = other.length; largestEntry = other.largestEntry; lastId = other.lastId; firstId = other.firstId; maxDeletedId = other.maxDeletedId; entriesAdded = other.entriesAdded;
+}
 
   @Override
   public ValueType type() {
@@ -87,46 +85,8 @@ public final class StreamValue implements Value {
 
   @Override
   public Value copy() {
-    StreamValue duplicate =
-        duplicate(
-            new CopyOnWriteSortedMap<>(Comparator.<StreamId>naturalOrder()),
-            new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES));
-    for (CopyOnWriteSortedMap<StreamId, StreamNode>.Place at = nodes.first();
-        !at.isEnd();
-        at.next()) {
-      StreamNode node = at.value().copy(duplicate.ownerToken);
-      duplicate.nodes.put(node.master, node);
-      duplicate.bytes += node.memory();
-    }
-    forEachGroup(
-        group -> {
-          ConsumerGroup other = group.copy(duplicate.ownerToken, duplicate.tally);
-          duplicate.groups.put(other.name(), other);
-        });
-    return duplicate;
-  }
-
-  @Override
-  public Value frozen() {
-    StreamValue duplicate = duplicate(nodes.snapshot(), groups.snapshot());
-    duplicate.bytes = bytes;
-    duplicate.tally.bytes = tally.bytes;
     ownerToken = new Object();
-    return duplicate;
-  }
-
-  private StreamValue duplicate(
-      CopyOnWriteSortedMap<StreamId, StreamNode> withNodes,
-      CopyOnWriteSortedMap<Slice, ConsumerGroup> withGroups) {
-    StreamValue duplicate = new StreamValue(withNodes, withGroups);
-    duplicate.length = length;
-    duplicate.largestEntry = largestEntry;
-    duplicate.tally.longestName = tally.longestName;
-    duplicate.lastId = lastId;
-    duplicate.firstId = firstId;
-    duplicate.maxDeletedId = maxDeletedId;
-    duplicate.entriesAdded = entriesAdded;
-    return duplicate;
+    return new StreamValue(this);
   }
 
   /** The greatest id that it ever had. */
@@ -221,7 +181,7 @@ public final class StreamValue implements Value {
     if (last != null
         && (last.pack.length() + size >= maxBytes
             || (maxEntries > 0 && last.count() + last.deleted() >= maxEntries))) {
-      close(last);
+      change(last, node -> node.pack.shrink());
       last = null;
     }
     if (last == null) {
@@ -229,10 +189,7 @@ public final class StreamValue implements Value {
       nodes.put(id, node);
       bytes += node.memory();
     } else {
-      StreamNode node = writable(last);
-      bytes -= node.memory();
-      node.append(id, pairs);
-      bytes += node.memory();
+      change(last, node -> node.append(id, pairs));
     }
     length++;
     entriesAdded++;
@@ -242,21 +199,16 @@ public final class StreamValue implements Value {
     }
   }
 
-  private void close(StreamNode full) {
-    StreamNode owned = writable(full);
-    bytes -= owned.memory();
-    owned.pack.shrink();
-    bytes += owned.memory();
-  }
-
-  private StreamNode writable(StreamNode node) {
-    if (node.owner == ownerToken) {
-      return node;
+  /** Changes a node, or its copy if it is shared, and accounts for the memory. */
+  private void change(StreamNode node, Consumer<StreamNode> change) {
+    StreamNode owned = node;
+    bytes -= node.memory();
+    if (node.owner != ownerToken) {
+      owned = node.copy(ownerToken);
+      nodes.put(owned.master, owned);
     }
-    StreamNode owned = node.copy(ownerToken);
-    nodes.put(owned.master, owned);
-    bytes += owned.memory() - node.memory();
-    return owned;
+    change.accept(owned);
+    bytes += owned.memory();
   }
 
   /** Deletes entries; returns how many existed. */
@@ -287,10 +239,7 @@ public final class StreamValue implements Value {
       drop(node);
       return;
     }
-    StreamNode owned = writable(node);
-    bytes -= owned.memory();
-    owned.delete(entry.flagsAt());
-    bytes += owned.memory();
+    change(node, owned -> owned.delete(entry.flagsAt()));
   }
 
   private void drop(StreamNode node) {
@@ -334,10 +283,7 @@ public final class StreamValue implements Value {
       }
       if (!all.test(node)) {
         if (!whole) {
-          StreamNode owned = writable(node);
-          bytes -= owned.memory();
-          length -= some.applyAsLong(owned);
-          bytes += owned.memory();
+          change(node, owned -> length -= some.applyAsLong(owned));
         }
         break;
       }
@@ -352,15 +298,34 @@ public final class StreamValue implements Value {
 
   // --- Groups ---
 
+  /**
+   * How many entries the stream had ever received up to an ID; {@link ConsumerGroup#UNKNOWN} if
+   * that cannot be derived.
+   */
+  public long entriesUpTo(StreamId id) {
+    if (entriesAdded == 0 || id.equals(lastId) || (length == 0 && id.isBefore(lastId))) {
+      return entriesAdded;
+    }
+    boolean gapless = maxDeletedId.equals(StreamId.MIN) || maxDeletedId.isBefore(firstId);
+    if (id.isAfter(lastId) || !gapless || id.isAfter(firstId)) {
+      return ConsumerGroup.UNKNOWN;
+    }
+    return entriesAdded - length + (id.equals(firstId) ? 1 : 0);
+  }
+
+  /** Whether XDEL has removed an entry at or after this ID. */
+  public boolean hasGapFrom(StreamId id) {
+    return length > 0
+        && !maxDeletedId.equals(StreamId.MIN)
+        && !maxDeletedId.isBefore(firstId)
+        && !maxDeletedId.isBefore(id);
+  }
+
   public int groupCount() {
     return groups.size();
   }
 
-  /** Visits the groups in name order. */
-  public void forEachGroup(Consumer<ConsumerGroup> visitor) {
-    groups().forEach(visitor);
-  }
-
+  /** In name order. */
   public Iterable<ConsumerGroup> groups() {
     return groups.values();
   }
@@ -375,7 +340,7 @@ public final class StreamValue implements Value {
     if (group == null || group.owner == ownerToken) {
       return group;
     }
-    ConsumerGroup owned = group.copyFor(ownerToken, tally);
+    ConsumerGroup owned = new ConsumerGroup(group, ownerToken, tally);
     groups.put(owned.name(), owned);
     return owned;
   }
@@ -413,10 +378,7 @@ public final class StreamValue implements Value {
   }
 
   public <E extends Exception> void forEachNode(NodeVisitor<E> visitor) throws E {
-    for (CopyOnWriteSortedMap<StreamId, StreamNode>.Place at = nodes.first();
-        !at.isEnd();
-        at.next()) {
-      StreamNode node = at.value();
+    for (StreamNode node : nodes.values()) {
       visitor.accept(node.master, node.pack.array(), node.pack.length());
     }
   }

@@ -64,7 +64,7 @@ final class CollectionsTest {
           .isEqualTo(model.containsKey(name));
       assertThat(hash.size()).isEqualTo(model.size());
       if (i % 5_000 == 77) {
-        twins.put(hash.frozen(), new LinkedHashMap<>(model));
+        twins.put(hash.copy(), new LinkedHashMap<>(model));
       }
     }
     twins.put(hash, model);
@@ -100,7 +100,7 @@ final class CollectionsTest {
           .isEqualTo(model.contains(member));
       assertThat(set.size()).isEqualTo(model.size());
       if (i % 5_000 == 77) {
-        twins.put(set.frozen(), new HashSet<>(model));
+        twins.put(set.copy(), new HashSet<>(model));
       }
     }
     twins.put(set, model);
@@ -133,7 +133,7 @@ final class CollectionsTest {
         assertThat(found.toString()).isEqualTo(model.get(at));
       }
       if (i % 2_500 == 77) {
-        twins.put(list.frozen(), new ArrayList<>(model));
+        twins.put(list.copy(), new ArrayList<>(model));
       }
     }
     twins.put(list, model);
@@ -275,7 +275,7 @@ final class CollectionsTest {
       }
       assertThat(zset.size()).isEqualTo(model.size());
       if (i % 5_000 == 77) {
-        twins.put(zset.frozen(), new HashMap<>(model));
+        twins.put(zset.copy(), new HashMap<>(model));
         checkOrder(zset, model);
       }
     }

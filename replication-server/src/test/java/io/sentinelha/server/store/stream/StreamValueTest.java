@@ -57,23 +57,21 @@ final class StreamValueTest {
 
   private static String groups(StreamValue stream) {
     StringBuilder text = new StringBuilder();
-    stream.forEachGroup(
-        group -> {
-          text.append(group.name())
-              .append(group.lastId())
-              .append(group.pendingRange(StreamId.MIN, 999));
-          group.forEachConsumer(
-              consumer -> {
-                text.append(consumer.name()).append(consumer.seenAt());
-                group.forEachPending(
-                    consumer,
-                    StreamId.MIN,
-                    each -> {
-                      text.append(each.id());
-                      return true;
-                    });
-              });
-        });
+    stream
+        .groups()
+        .forEach(
+            group -> {
+              text.append(group.name())
+                  .append(group.lastId())
+                  .append(PendingEntry.first(999, group.pendingFrom(StreamId.MIN)));
+              group
+                  .consumers()
+                  .forEach(
+                      consumer -> {
+                        text.append(consumer.name()).append(consumer.seenAt());
+                        consumer.pendingFrom(StreamId.MIN).forEach(each -> text.append(each.id()));
+                      });
+            });
     return text.toString();
   }
 
@@ -133,7 +131,7 @@ final class StreamValueTest {
     assertThat(((StreamValue) stream.copy()).memory()).isLessThanOrEqualTo(stream.memory());
     stream.trimToLength(0, false, 0);
     List<Slice> names = new ArrayList<>();
-    stream.forEachGroup(group -> names.add(group.name()));
+    stream.groups().forEach(group -> names.add(group.name()));
     names.forEach(stream::removeGroup);
     assertThat(stream.memory()).isEqualTo(new StreamValue().memory());
   }
@@ -163,12 +161,14 @@ final class StreamValueTest {
     if (random.nextInt(50) == 0) {
       stream.removeGroup(name);
     }
-    stream.forEachGroup(
-        each -> {
-          int[] count = {0};
-          each.forEachConsumer(consumer -> count[0] += consumer.pendingCount());
-          assertThat(count[0]).isEqualTo(each.pendingCount());
-        });
+    stream
+        .groups()
+        .forEach(
+            each -> {
+              int[] count = {0};
+              each.consumers().forEach(consumer -> count[0] += consumer.pendingCount());
+              assertThat(count[0]).isEqualTo(each.pendingCount());
+            });
   }
 
   @Test
