@@ -81,4 +81,9 @@ public final class Databases implements Iterable<Database> {
   public Iterator<Database> iterator() {
     return served.iterator();
   }
+
+  /** The number of keys in all databases. */
+  public long keyCount() {
+    return stream().mapToLong(db -> db.keys().size()).sum();
+  }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.server.lua;
 
+import io.sentinelha.server.codec.FloatParser;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -141,7 +142,7 @@ final class Lexer {
 
   private void skipBlanksAndComments() {
     while (true) {
-      if (NumberText.isBlank(peek(0))) {
+      if (FloatParser.isSpace(peek(0))) {
         line += source.charAt(at++) == '\n' ? 1 : 0;
       } else if (source.startsWith("--", at)) {
         at += 2;

@@ -1,5 +1,8 @@
 package io.sentinelha.server.lua;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.server.codec.FloatParser;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -11,57 +14,28 @@ import org.jspecify.annotations.Nullable;
 public final class NumberText {
 
   private static final int LUA_DIGITS = 14;
-  private static final Pattern DECIMAL =
-      Pattern.compile("[+-]?(\\d++\\.?+\\d*+|\\.\\d++)(e[+-]?\\d++)?");
-  private static final Pattern HEX =
-      Pattern.compile("[+-]?0x([\\da-f]++\\.?+[\\da-f]*+|\\.[\\da-f]++)(p[+-]?\\d++)?");
+
+  private static final Pattern NAN = Pattern.compile("(?i)[+-]?nan");
 
   private NumberText() {}
 
   /** Returns null if the text is not a number. */
   public static @Nullable Double parse(String spelled) {
-    if (isShortInteger(spelled)) {
-      return (double) Long.parseLong(spelled);
-    }
-    String text = withoutBlanks(spelled).toLowerCase(Locale.ROOT);
-    if (DECIMAL.matcher(text).matches()) {
-      return Double.valueOf(text);
-    }
-    if (HEX.matcher(text).matches()) {
-      return Double.valueOf(text.contains("p") ? text : text + "p0");
-    }
-    return switch (text) {
-      case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
-      case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
-      case "nan", "+nan", "-nan" -> Double.NaN;
-      default -> null;
-    };
-  }
-
-  /** Most numbers in scripts are counters and timestamps, which need no regular expression. */
-  private static boolean isShortInteger(String text) {
-    int digits = 0;
-    while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
-      digits++;
-    }
-    return digits > 0 && digits == text.length() && digits <= LUA_DIGITS;
+    String text = withoutBlanks(spelled);
+    double number = FloatParser.parse(text.getBytes(ISO_8859_1), 0, text.length());
+    return !Double.isNaN(number) || NAN.matcher(text).matches() ? number : null;
   }
 
   private static String withoutBlanks(String text) {
     int from = 0;
     int to = text.length();
-    while (from < to && isBlank(text.charAt(from))) {
+    while (from < to && FloatParser.isSpace(text.charAt(from))) {
       from++;
     }
-    while (from < to && isBlank(text.charAt(to - 1))) {
+    while (from < to && FloatParser.isSpace(text.charAt(to - 1))) {
       to--;
     }
     return text.substring(from, to);
-  }
-
-  /** As C's isspace. */
-  public static boolean isBlank(int c) {
-    return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
   public static String of(double number) {

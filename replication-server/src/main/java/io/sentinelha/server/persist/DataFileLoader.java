@@ -4,6 +4,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.NullTransport;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoText;
@@ -21,14 +22,15 @@ import io.sentinelha.server.persist.load.RdbFileLoader;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbLimits;
-import io.sentinelha.server.rdb.RdbValueReader;
 import io.sentinelha.server.rdb.RdbVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -191,7 +193,7 @@ final class DataFileLoader {
           settings.appendOnly.value() ? "append only file" : "disk",
           millis / 1000,
           String.format("%03d", millis % 1000),
-          engine.databases().stream().mapToLong(db -> db.keys().size()).sum());
+          engine.databases().keyCount());
       loaded.complete(null);
     } catch (IOException e) {
       log.error("Fatal error loading the DB: {}. Exiting.", e.getMessage());
@@ -208,7 +210,8 @@ final class DataFileLoader {
 
   private IncrementalFileLoader dump(Path path, RdbKeyInserter loader) throws IOException {
     InputStream in = Files.newInputStream(path);
-    return stage(in, RdbInput.of(in, Files.size(path), RdbLimits.FILE), loader);
+    RdbInput input = RdbInput.of(in, Files.size(path), RdbLimits.FILE);
+    return new RdbFileLoader(engine, helper, in, input, loader, progress);
   }
 
   private RdbKeyInserter loader(RdbKeyInserter.Mode mode, LoadListener loadListener) {
@@ -220,11 +223,6 @@ final class DataFileLoader {
         engine::now,
         encoders.functions,
         loadListener);
-  }
-
-  private RdbFileLoader stage(InputStream in, RdbInput input, RdbKeyInserter loader) {
-    return new RdbFileLoader(
-        engine, helper, in, input, new RdbValueReader(engine.encodingLimits()), loader, progress);
   }
 
   private List<LoadSequence.Source> openAof() {
@@ -266,7 +264,7 @@ final class DataFileLoader {
     RdbInput input = RdbInput.of(in, Files.size(path), RdbLimits.FILE);
     RdbKeyInserter loader = loader(RdbKeyInserter.Mode.AOF_BASE, LoadListener.NONE);
     return new PreambleAofLoader(
-        stage(in, input, loader),
+        new RdbFileLoader(engine, helper, in, input, loader, progress),
         () -> {
           marks.base(SavedReplicationPosition.of(loader.auxFields()));
           return new AofCommandLoader(
@@ -282,32 +280,32 @@ final class DataFileLoader {
 
   // --- DEBUG ---
 
+  private enum ReloadOption {
+    MERGE,
+    NOFLUSH,
+    NOSAVE
+  }
+
   /** DEBUG RELOAD [MERGE] [NOFLUSH] [NOSAVE]. */
   void reload(DataCall call) {
-    boolean merge = false;
-    boolean flush = true;
-    boolean save = true;
-    for (int i = 2; i < call.args().count(); i++) {
-      if (call.args().is(i, "MERGE")) {
-        merge = true;
-      } else if (call.args().is(i, "NOFLUSH")) {
-        flush = false;
-      } else if (call.args().is(i, "NOSAVE")) {
-        save = false;
-      } else {
-        throw CommandError.of(
-            "ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
-      }
+    Set<ReloadOption> options = EnumSet.noneOf(ReloadOption.class);
+    if (CommandArguments.flags(call.args(), 2, ReloadOption.values(), options)
+        < call.args().count()) {
+      throw CommandError.of(
+          "ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
     }
     saves.cancel();
-    if (save && !saves.saveNow()) {
+    if (!options.contains(ReloadOption.NOSAVE) && !saves.saveNow()) {
       throw CommandError.of("ERR");
     }
-    if (flush) {
+    if (!options.contains(ReloadOption.NOFLUSH)) {
       engine.keys().clear(engine.databases().all());
       encoders.functions.clear();
     }
-    RdbKeyInserter.Mode mode = merge ? RdbKeyInserter.Mode.MERGE : RdbKeyInserter.Mode.START;
+    RdbKeyInserter.Mode mode =
+        options.contains(ReloadOption.MERGE)
+            ? RdbKeyInserter.Mode.MERGE
+            : RdbKeyInserter.Mode.START;
     loadNow(
         List.of(() -> dump(settings.rdbFile(), loader(mode, LoadListener.NONE))),
         "ERR Error trying to load the RDB dump, check server logs.");

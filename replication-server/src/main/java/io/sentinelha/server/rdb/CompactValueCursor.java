@@ -4,15 +4,19 @@ import static io.sentinelha.server.store.packed.LittleEndian.INTS;
 import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 import static io.sentinelha.server.store.packed.LittleEndian.SHORTS;
 
-import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.codec.FloatParser;
 
 /**
- * A validating cursor over the elements of a compact encoding: listpack, ziplist, intset or zipmap.
- * It throws at the first corrupt element.
+ * A validating cursor over the elements of a compact encoding: listpack, ziplist or zipmap. It
+ * throws at the first corrupt element.
  */
 abstract class CompactValueCursor {
+
+  /** No real score is longer than this. */
+  private static final int MAX_SCORE_LENGTH = 256;
 
   final byte[] bytes;
   private final String kind;
@@ -71,12 +75,16 @@ abstract class CompactValueCursor {
     if (!Numbers.isNumber(bytes, start, length)) {
       throw corrupt("expected an integer");
     }
-    return Numbers.parse(bytes, start, length, CommandError.NOT_AN_INTEGER);
+    return DecimalLongs.parse(bytes, start, length);
   }
 
   /** The current element, which must be a sorted set score. */
   final double score() throws RdbException {
-    return isNumber ? number : ScoreParser.parse(bytes, start, length, this::corrupt);
+    double score = isNumber ? number : FloatParser.parse(bytes, start, length);
+    if (Double.isNaN(score) || (!isNumber && length > MAX_SCORE_LENGTH)) {
+      throw corrupt("a score is not a number");
+    }
+    return score;
   }
 
   final RdbException corrupt(String what) {

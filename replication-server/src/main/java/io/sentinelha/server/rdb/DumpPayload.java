@@ -7,6 +7,7 @@ import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
+import io.sentinelha.server.store.packed.LittleEndian;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,9 +65,8 @@ public final class DumpPayload {
     RdbOutput out = RdbOutput.small(sink, compresses);
     try {
       if (Items.isString(item)) {
-        Slice text = Items.text(item);
         out.u8(RdbTypes.STRING);
-        out.string(text.array(), text.start(), text.length());
+        out.string(Items.text(item));
       } else {
         RdbValueWriter.Encoded form =
             new RdbValueWriter(out, version).encoding(((HeapEntry) item).value());
@@ -120,10 +120,7 @@ public final class DumpPayload {
     }
     byte[] bytes = payload.array();
 
-    long storedChecksum = 0;
-    for (int i = 7; i >= 0; i--) {
-      storedChecksum = storedChecksum << 8 | (bytes[sum + i] & 0xff);
-    }
+    long storedChecksum = (long) LittleEndian.LONGS.get(bytes, sum);
     return version(payload).isSupported()
         && storedChecksum == Crc64.update(0, bytes, payload.start(), payload.length() - 8);
   }

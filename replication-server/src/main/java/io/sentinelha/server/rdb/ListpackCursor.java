@@ -7,11 +7,7 @@ import java.io.IOException;
 final class ListpackCursor extends CompactValueCursor {
 
   ListpackCursor(RdbInput in) throws IOException {
-    this(in.offset(), in.string());
-  }
-
-  ListpackCursor(long offset, byte[] bytes) throws RdbException {
-    super("listpack", offset, bytes);
+    super("listpack", in.offset(), in.string());
     try {
       ListpackEntry.check(bytes);
     } catch (IllegalArgumentException e) {

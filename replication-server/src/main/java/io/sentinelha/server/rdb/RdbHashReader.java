@@ -84,19 +84,4 @@ final class RdbHashReader {
     }
     return hash;
   }
-
-  HashValue listpack(RdbInput in) throws IOException {
-    ListpackCursor elements = new ListpackCursor(in);
-    int size = 0;
-    while (elements.next()) {
-      elements.require();
-      size++;
-    }
-    HashValue hash =
-        size == 0 ? new HashValue(limits) : HashValue.ofListpack(limits, elements.bytes);
-    if (hash == null) {
-      throw elements.corrupt("duplicate field");
-    }
-    return hash;
-  }
 }

@@ -5,8 +5,10 @@ import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.server.codec.FloatParser;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Function;
 
 /**
  * Reads the primitives of the RDB format (lengths, numbers, strings) and computes the checksum. If
@@ -137,14 +139,22 @@ public final class RdbInput {
     return Double.longBitsToDouble(i64());
   }
 
+  private void checkLength(long length) throws RdbException {
+    if (length < 0 || length > limits.maxStringLength()) {
+      throw corrupt("a string of " + Long.toUnsignedString(length) + " bytes is too long");
+    }
+  }
+
+  private void requireRemaining(long length) throws RdbException {
+    if (length > remaining()) {
+      throw corrupt("a string of " + length + " bytes, but only " + remaining() + " remain");
+    }
+  }
+
   /** Reads raw bytes. */
   byte[] bytes(long count) throws IOException {
-    if (count < 0 || count > limits.maxStringLength()) {
-      throw corrupt("a string of " + Long.toUnsignedString(count) + " bytes is too long");
-    }
-    if (count > remaining()) {
-      throw corrupt("a string of " + count + " bytes, but only " + remaining() + " remain");
-    }
+    checkLength(count);
+    requireRemaining(count);
     int length = (int) count;
     if (length <= end - at) {
       at += length;
@@ -224,16 +234,11 @@ public final class RdbInput {
     int first = u8();
     return switch (first) {
       case FIRST_SPECIAL -> Numbers.text((byte) u8());
-      case FIRST_SPECIAL + 1 -> {
-        ensureBuffered(2);
-        at += 2;
-        yield Numbers.text((short) ((buffer[at - 2] & 0xff) | buffer[at - 1] << 8));
-      }
+      case FIRST_SPECIAL + 1 -> Numbers.text((short) (u8() | u8() << 8));
       case FIRST_SPECIAL + 2 -> Numbers.text(i32());
       case FIRST_SPECIAL + 3 -> {
         long packed = length();
-        long plain = plainLength(packed);
-        yield decompress(packed, plain);
+        yield decompress(packed, plainLength(packed));
       }
       default -> {
         if (first > FIRST_SPECIAL) {
@@ -286,12 +291,8 @@ public final class RdbInput {
   /** Reads and validates the uncompressed length, before any memory is allocated. */
   private long plainLength(long packed) throws IOException {
     long plain = length();
-    if (plain < 0 || plain > limits.maxStringLength()) {
-      throw corrupt("a string of " + Long.toUnsignedString(plain) + " bytes is too long");
-    }
-    if (packed < 0 || packed > limits.maxStringLength()) {
-      throw corrupt("a string of " + Long.toUnsignedString(packed) + " bytes is too long");
-    }
+    checkLength(plain);
+    checkLength(packed);
     if (plain > (long) Lzf.MAX_RATIO * packed + MAX_SLACK) {
       throw corrupt(plain + " bytes cannot be LZF-compressed to " + packed);
     }
@@ -300,9 +301,7 @@ public final class RdbInput {
 
   /** Decompresses buffer by buffer, so that the compressed string is never held whole. */
   private byte[] decompress(long packed, long plain) throws IOException {
-    if (packed > remaining()) {
-      throw corrupt("a string of " + packed + " bytes, but only " + remaining() + " remain");
-    }
+    requireRemaining(packed);
     long start = offset();
     byte[] out = Allocations.bytes(capacity(1, (int) plain));
     int filled = 0;
@@ -330,7 +329,21 @@ public final class RdbInput {
       case 253 -> Double.NaN;
       case 254 -> Double.POSITIVE_INFINITY;
       case 255 -> Double.NEGATIVE_INFINITY;
-      default -> ScoreParser.parse(bytes(length), 0, length, this::corrupt);
+      default -> FloatParser.parse(bytes(length), 0, length);
     };
+  }
+
+  /**
+   * Reads a string that holds a compact encoding.
+   *
+   * @param decoder throws {@link IllegalArgumentException} if the encoding is corrupt
+   */
+  <T> T decode(String kind, Function<byte[], T> decoder) throws IOException {
+    long start = offset();
+    try {
+      return decoder.apply(string());
+    } catch (IllegalArgumentException e) {
+      throw new RdbException("damaged " + kind + ": " + e.getMessage() + ", in the value", start);
+    }
   }
 }

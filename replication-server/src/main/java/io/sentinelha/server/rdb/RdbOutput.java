@@ -2,7 +2,7 @@ package io.sentinelha.server.rdb;
 
 import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 
-import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import java.io.IOException;
@@ -141,6 +141,10 @@ public final class RdbOutput {
     string(text, 0, text.length);
   }
 
+  void string(Slice text) throws IOException {
+    string(text.array(), text.start(), text.length());
+  }
+
   /** Writes a string in its shortest encoding. */
   void string(byte[] text, int from, int length) throws IOException {
     if (length > MAX_PIECE) {
@@ -148,7 +152,7 @@ public final class RdbOutput {
       return;
     }
     if (length <= MAX_INT_LENGTH && Numbers.isNumber(text, from, length)) {
-      long number = Numbers.parse(text, from, length, CommandError.NOT_AN_INTEGER);
+      long number = DecimalLongs.parse(text, from, length);
       if (number == (int) number) {
         number((int) number);
         return;

@@ -6,31 +6,43 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Parses a complete RDB file and passes its content to an {@link RdbVisitor}. */
+/**
+ * Parses a complete RDB file. It delivers the content in batches, which is faster than single items
+ * and lets another thread insert them.
+ */
 public final class RdbReader {
 
+  /** Receives items and {@link RdbEntry} objects in file order, and may keep the list. */
+  @FunctionalInterface
+  public interface BatchSink {
+    void accept(List<Object> batch) throws IOException;
+  }
+
+  private static final int BATCH_SIZE = 256;
   private static final Logger log = LoggerFactory.getLogger(RdbReader.class);
   private static final String MODULE_CHARACTERS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
   private final RdbInput in;
   private final RdbValueReader values;
-  private final RdbVisitor visitor;
   private final RdbStringBuffer keyText = new RdbStringBuffer();
   private final RdbStringBuffer text = new RdbStringBuffer();
 
+  private List<Object> batch = new ArrayList<>(BATCH_SIZE);
   private long expireAt = Items.NEVER;
-  private long idleSeconds = RdbVisitor.UNKNOWN;
-  private int frequency = RdbVisitor.UNKNOWN;
+  private long idleSeconds = RdbEntry.UNKNOWN;
+  private int frequency = RdbEntry.UNKNOWN;
 
-  public RdbReader(RdbInput in, RdbValueReader values, RdbVisitor visitor) {
+  public RdbReader(RdbInput in, EncodingLimits limits) {
     this.in = in;
-    this.values = values;
-    this.visitor = visitor;
+    this.values = new RdbValueReader(limits);
   }
 
   /**
@@ -38,15 +50,21 @@ public final class RdbReader {
    *
    * @throws RdbException if the data is corrupt or unsupported
    */
-  public void read() throws IOException {
+  public void read(BatchSink sink) throws IOException {
     RdbVersion version = RdbVersion.read(in);
     while (true) {
+      if (batch.size() == BATCH_SIZE) {
+        sink.accept(batch);
+        batch = new ArrayList<>(BATCH_SIZE);
+      }
       int type = in.u8();
       switch (type) {
-        case RdbTypes.AUX -> visitor.aux(new String(in.string(), UTF_8), in.string());
-        case RdbTypes.SELECT -> visitor.database(in.length());
+        case RdbTypes.AUX ->
+            batch.add(
+                new RdbEntry.Aux(new String(in.string(), UTF_8), new String(in.string(), UTF_8)));
+        case RdbTypes.SELECT -> batch.add(new RdbEntry.Select(in.length()));
         case RdbTypes.RESIZE -> {
-          visitor.sizes(in.length());
+          batch.add(new RdbEntry.SizeHint(in.length()));
           in.length();
         }
         case RdbTypes.SLOT_INFO -> {
@@ -58,7 +76,7 @@ public final class RdbReader {
         case RdbTypes.EXPIRE_SECONDS -> expireAt = 1000L * in.i32();
         case RdbTypes.IDLE -> idleSeconds = Math.max(0, in.length());
         case RdbTypes.FREQUENCY -> frequency = in.u8();
-        case RdbTypes.FUNCTION -> visitor.function(in.string());
+        case RdbTypes.FUNCTION -> batch.add(new RdbEntry.Library(in.string()));
         case RdbTypes.MODULE_AUX -> skipModule();
         case RdbTypes.OLD_FUNCTION ->
             throw in.unsupported("a function of a release candidate of Redis 7.0");
@@ -71,6 +89,7 @@ public final class RdbReader {
           if (version.hasChecksum()) {
             checkSum();
           }
+          sink.accept(batch);
           return;
         }
         default -> item(type, version);
@@ -82,22 +101,24 @@ public final class RdbReader {
     if (type == RdbTypes.STRING) {
       in.string(keyText);
       in.string(text);
-      visitor.item(
-          text.toItem(new Slice(keyText.array(), 0, keyText.length()), expireAt),
-          idleSeconds,
-          frequency);
+      add(text.toItem(new Slice(keyText.array(), 0, keyText.length()), expireAt));
     } else {
       byte[] key = in.string();
       Value value = values.read(type, version, in);
       if (value == null) {
-        visitor.empty(key);
+        log.warn("skipping an empty key"); // Without its name, which is user data.
       } else {
-        visitor.item(new HeapEntry(key, value, expireAt), idleSeconds, frequency);
+        add(new HeapEntry(key, value, expireAt));
       }
     }
     expireAt = Items.NEVER;
-    idleSeconds = RdbVisitor.UNKNOWN;
-    frequency = RdbVisitor.UNKNOWN;
+    idleSeconds = RdbEntry.UNKNOWN;
+    frequency = RdbEntry.UNKNOWN;
+  }
+
+  private void add(Object item) {
+    boolean isPlain = idleSeconds == RdbEntry.UNKNOWN && frequency == RdbEntry.UNKNOWN;
+    batch.add(isPlain ? item : new RdbEntry.UsedItem(item, idleSeconds, frequency));
   }
 
   /** Skips a module's auxiliary data: typed values, terminated by type 0. */

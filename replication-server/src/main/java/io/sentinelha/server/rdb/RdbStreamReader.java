@@ -75,9 +75,6 @@ final class RdbStreamReader {
         throw in.corrupt("a stream ID of " + first.length + " bytes instead of 16");
       }
       ListpackCursor elements = new ListpackCursor(in);
-      while (elements.next()) {
-        elements.text(); // Only validates the element.
-      }
       if (!stream.addNode(id(first), elements.bytes)) {
         throw elements.corrupt("invalid stream node");
       }

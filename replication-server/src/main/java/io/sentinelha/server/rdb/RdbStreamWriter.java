@@ -1,6 +1,5 @@
 package io.sentinelha.server.rdb;
 
-import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.stream.ConsumerGroup;
 import io.sentinelha.server.store.stream.PendingEntry;
 import io.sentinelha.server.store.stream.StreamConsumer;
@@ -46,12 +45,8 @@ final class RdbStreamWriter {
     out.i64(Long.reverseBytes(id.seq()));
   }
 
-  private void string(Slice text) throws IOException {
-    out.string(text.array(), text.start(), text.length());
-  }
-
   private void write(ConsumerGroup group) throws IOException {
-    string(group.name());
+    out.string(group.name());
     id(group.lastId());
     out.length(group.entriesRead());
     out.length(group.pendingCount());
@@ -62,7 +57,7 @@ final class RdbStreamWriter {
     }
     out.length(group.consumerCount());
     for (StreamConsumer consumer : group.consumers()) {
-      string(consumer.name());
+      out.string(consumer.name());
       out.i64(consumer.seenAt());
       out.length(consumer.pendingCount());
       for (PendingEntry each : consumer.pendingFrom(StreamId.MIN)) {

@@ -3,6 +3,7 @@ package io.sentinelha.server.rdb;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
+import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decodes collection values in every RDB encoding that {@link RdbReader} supports. Not thread-safe.
  */
-public final class RdbValueReader {
+final class RdbValueReader {
 
   /** The name "vectorset" in a module type ID, whose lowest 10 bits are a version. */
   private static final long VECTOR_SET = 0xbde72da2bb1eb400L >>> 10;
@@ -21,7 +22,7 @@ public final class RdbValueReader {
   private final EncodingLimits limits;
   private final RdbHashReader hashes;
 
-  public RdbValueReader(EncodingLimits limits) {
+  RdbValueReader(EncodingLimits limits) {
     this.limits = limits;
     this.hashes = new RdbHashReader(limits);
   }
@@ -51,7 +52,8 @@ public final class RdbValueReader {
       case RdbTypes.HASH -> hashes.plain(in);
       case RdbTypes.HASH_ZIPMAP -> hashes.compact(new ZipmapCursor(in), false);
       case RdbTypes.HASH_ZIPLIST -> hashes.compact(new ZiplistCursor(in), false);
-      case RdbTypes.HASH_LISTPACK -> hashes.listpack(in);
+      case RdbTypes.HASH_LISTPACK ->
+          in.decode("listpack", bytes -> HashValue.ofListpack(limits, bytes));
       case RdbTypes.HASH_TIMED_PRERELEASE -> hashes.timesBeforeNames(in, 0);
       case RdbTypes.HASH_TIMED_LISTPACK_PRERELEASE -> hashes.compact(new ListpackCursor(in), true);
       case RdbTypes.HASH_TIMED -> hashes.timesBeforeNames(in, in.i64() - 1);
@@ -62,7 +64,7 @@ public final class RdbValueReader {
       case RdbTypes.LIST_ZIPLIST -> ziplists(in, 1);
       case RdbTypes.LIST_QUICKLIST -> ziplists(in, in.count(1));
       case RdbTypes.LIST_QUICKLIST_2 -> quicklist2(in);
-      case RdbTypes.SET_INTSET -> intset(in);
+      case RdbTypes.SET_INTSET -> in.decode("intset", bytes -> SetValue.ofIntset(limits, bytes));
       case RdbTypes.SET_LISTPACK -> packedSet(in);
       case RdbTypes.ZSET_ZIPLIST -> zset(new ZiplistCursor(in));
       case RdbTypes.ZSET_LISTPACK -> zset(new ListpackCursor(in));
@@ -105,22 +107,15 @@ public final class RdbValueReader {
     ListValue list = new ListValue(limits);
     for (long left = in.count(2); left > 0; left--) {
       long container = in.length();
-      long at = in.offset();
+      if (container == RdbTypes.PACKED) {
+        in.decode("listpack", list::addListpack);
+        continue;
+      }
       byte[] content = in.string();
-      if (container == RdbTypes.PLAIN && content.length > 0) {
-        list.push(true, Slice.of(content));
-      } else if (container == RdbTypes.PACKED) {
-        ListpackCursor elements = new ListpackCursor(at, content);
-        int size = 0;
-        while (elements.next()) {
-          size++;
-        }
-        if (size > 0) {
-          list.addListpack(content);
-        }
-      } else {
+      if (container != RdbTypes.PLAIN || content.length == 0) {
         throw in.corrupt("an empty or unknown container of a list: " + container);
       }
+      list.push(true, Slice.of(content));
     }
     return list;
   }
@@ -135,15 +130,6 @@ public final class RdbValueReader {
       }
     }
     return set;
-  }
-
-  private SetValue intset(RdbInput in) throws IOException {
-    IntsetCursor members = new IntsetCursor(in);
-    boolean any = false;
-    while (members.next()) {
-      any = true;
-    }
-    return any ? SetValue.ofIntset(limits, members.bytes) : new SetValue(limits);
   }
 
   private SetValue packedSet(RdbInput in) throws IOException {

@@ -62,13 +62,13 @@ final class RdbValueWriter {
   private Encoded encoding(HashValue hash) {
     if (hash.hasExpiringFields() && version.hasFieldExpiry()) {
       return version.isValkey()
-          ? new Encoded(RdbTypes.HASH_TIMED_OF_VALKEY, () -> writeTimesAfterValues(hash))
+          ? new Encoded(RdbTypes.HASH_TIMED_OF_VALKEY, () -> write(hash, true))
           : new Encoded(RdbTypes.HASH_TIMED, () -> writeTimesBeforeNames(hash));
     }
     byte[] packed = mayCopy(hash) ? hash.listpack() : null;
     return packed != null
         ? new Encoded(RdbTypes.HASH_LISTPACK, () -> out.string(packed))
-        : new Encoded(RdbTypes.HASH, () -> write(hash));
+        : new Encoded(RdbTypes.HASH, () -> write(hash, false));
   }
 
   private void writeTimesBeforeNames(HashValue hash) throws IOException {
@@ -83,20 +83,14 @@ final class RdbValueWriter {
     }
   }
 
-  private void writeTimesAfterValues(HashValue hash) throws IOException {
+  private void write(HashValue hash, boolean timesAfterValues) throws IOException {
     out.length(hash.size());
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
       text(cursor.name());
       text(cursor.value());
-      out.i64(hash.expiryOf(cursor.name().slice()));
-    }
-  }
-
-  private void write(HashValue hash) throws IOException {
-    out.length(hash.size());
-    for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
-      text(cursor.name());
-      text(cursor.value());
+      if (timesAfterValues) {
+        out.i64(hash.expiryOf(cursor.name().slice()));
+      }
     }
   }
 

@@ -54,8 +54,8 @@ public final class RdbWriter {
   }
 
   /**
-   * Writes a key with its value. Pass {@link RdbVisitor#UNKNOWN} to omit the LRU idle time or the
-   * LFU frequency.
+   * Writes a key with its value. Pass {@link RdbEntry#UNKNOWN} to omit the LRU idle time or the LFU
+   * frequency.
    */
   public void item(Object item, long idleSeconds, int frequency) throws IOException {
     long expireAt = Items.expireAt(item);
@@ -74,9 +74,8 @@ public final class RdbWriter {
     Slice key = Items.keySlice(item);
     if (Items.isString(item)) {
       out.u8(RdbTypes.STRING);
-      out.string(key.array(), key.start(), key.length());
-      Slice text = Items.text(item);
-      out.string(text.array(), text.start(), text.length());
+      out.string(key);
+      out.string(Items.text(item));
       return;
     }
     Value value = ((HeapEntry) item).value();
@@ -85,7 +84,7 @@ public final class RdbWriter {
     }
     RdbValueWriter.Encoded form = values.encoding(value);
     out.u8(form.type());
-    out.string(key.array(), key.start(), key.length());
+    out.string(key);
     form.body().write();
   }
 

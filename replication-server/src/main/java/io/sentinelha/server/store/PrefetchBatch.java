@@ -1,6 +1,7 @@
 package io.sentinelha.server.store;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Prefetches the memory that a batch of upcoming key lookups will need. One lookup in a large table
@@ -59,15 +60,15 @@ public final class PrefetchBatch {
    * @param items elements that are not items are skipped
    * @param to at most {@code from} plus {@link #CAPACITY}
    */
-  public void prefetch(Keyspace table, Object[] items, int from, int to) {
+  public void prefetch(Keyspace table, List<Object> items, int from, int to) {
     if (!isUseful(table)) {
       return;
     }
     long sum = seen;
     int found = 0;
     for (int i = from; i < to; i++) {
-      if (items[i] instanceof byte[] || items[i] instanceof HeapEntry) {
-        long hash = table.hash(items[i]);
+      if (items.get(i) instanceof byte[] || items.get(i) instanceof HeapEntry) {
+        long hash = table.hash(items.get(i));
         hashes[found++] = hash;
         sum += table.segment(hash).size;
       }

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.Crc64;
-import io.sentinelha.server.rdb.DiscardingRdbVisitor;
 import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.RdbValueReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.testkit.Slow;
 import java.io.ByteArrayInputStream;
@@ -74,7 +72,7 @@ final class DamageTest {
       InputStream stream = new ByteArrayInputStream(bad);
       RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE, RdbLimits.DEFAULT);
       try {
-        new RdbReader(in, new RdbValueReader(forms), new DiscardingRdbVisitor()).read();
+        new RdbReader(in, forms).read(batch -> {});
         loaded++;
       } catch (IOException e) {
         assertThat(e).hasMessageContaining(" at offset ");

@@ -1,5 +1,6 @@
 package io.sentinelha.server.persist;
 
+import io.sentinelha.server.rdb.RdbEntry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,8 +43,7 @@ final class LoaderTest {
   @Test
   void sizeHintsCannotExhaustMemory() throws IOException {
     for (int i = 0; i < aside.size(); i++) {
-      loader.database(i);
-      loader.sizes(Long.MAX_VALUE);
+      loader.applyBatch(List.of(new RdbEntry.Select(i), new RdbEntry.SizeHint(Long.MAX_VALUE)));
     }
     assertThat(aside.stream().mapToLong(db -> db.keys().memory()).sum()).isLessThan(MOST_BYTES);
   }
@@ -52,7 +52,7 @@ final class LoaderTest {
   void replacedDataIsReleased() throws IOException {
     Database served = engine.databases().get(0);
     served.keys().put(item("old"));
-    loader.applyBatch(new Object[] {item("new")});
+    loader.applyBatch(List.of(item("new")));
 
     engine.replace(aside);
 

@@ -3,10 +3,12 @@ package io.sentinelha.server.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Corrupt compact encodings are detected and reported with their offset. */
@@ -80,11 +82,9 @@ final class CompactValueCursorTest {
   @Test
   void numbersOfASetMustAscend() {
     byte[] twice = RdbBuilder.bare().little(2, 4).little(2, 4).little(5, 2).little(5, 2).toBytes();
-    assertThatThrownBy(() -> all(new IntsetCursor(input(twice, 0))))
-        .hasMessageContaining("not in ascending order");
+    assertThatThrownBy(() -> intset(twice)).hasMessageContaining("not in ascending order");
     byte[] short1 = RdbBuilder.bare().little(2, 4).little(2, 4).little(5, 2).toBytes();
-    assertThatThrownBy(() -> all(new IntsetCursor(input(short1, 0))))
-        .hasMessageContaining("width or length");
+    assertThatThrownBy(() -> intset(short1)).hasMessageContaining("width or length");
   }
 
   @Test
@@ -102,5 +102,10 @@ final class CompactValueCursorTest {
     RdbInput in = RdbInput.of(dump.array(), 0, dump.capacity(), RdbLimits.DEFAULT);
     in.bytes(offset);
     return in;
+  }
+
+  private static void intset(byte[] content) throws IOException {
+    new RdbValueReader(new EncodingLimits(new SplittableRandom(1)))
+        .read(RdbTypes.SET_INTSET, RdbVersion.REDIS_7_0, input(content, 0));
   }
 }

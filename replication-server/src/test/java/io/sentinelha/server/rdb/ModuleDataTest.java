@@ -36,9 +36,8 @@ final class ModuleDataTest {
 
     new RdbReader(
             RdbInput.of(new ByteArrayInputStream(file), file.length, RdbLimits.DEFAULT),
-            new RdbValueReader(new EncodingLimits(new SplittableRandom(1))),
-            new DiscardingRdbVisitor())
-        .read();
+            new EncodingLimits(new SplittableRandom(1)))
+        .read(batch -> {});
 
     logger.detachAppender(lines);
     logger.setLevel(null);

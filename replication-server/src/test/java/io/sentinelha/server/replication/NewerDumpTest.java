@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.rdb.DiscardingRdbVisitor;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.RdbValueReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -85,9 +83,8 @@ final class NewerDumpTest {
   private static void read(InputStream dump) throws IOException {
     new RdbReader(
             RdbInput.of(dump, Long.MAX_VALUE, RdbLimits.DEFAULT),
-            new RdbValueReader(new EncodingLimits(new SplittableRandom(1))),
-            new DiscardingRdbVisitor())
-        .read();
+            new EncodingLimits(new SplittableRandom(1)))
+        .read(batch -> {});
   }
 
   private static void copy(String file, Path folder) throws IOException {

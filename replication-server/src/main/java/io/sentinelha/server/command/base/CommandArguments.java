@@ -6,6 +6,7 @@ import io.sentinelha.resp.RequestReader;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.server.codec.FloatParser;
 import io.sentinelha.server.engine.DataCall;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.sentinelha.server.command.zset;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.server.command.base.FloatParser;
+import io.sentinelha.server.codec.FloatParser;
 import io.sentinelha.server.store.collection.ZsetValue;
 
 /** A range of scores with inclusive or exclusive ends, as in ZRANGEBYSCORE. */

@@ -4,8 +4,8 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.server.codec.FloatParser;
 import io.sentinelha.server.command.base.CommandArguments;
-import io.sentinelha.server.command.base.FloatParser;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.store.collection.ZsetValue;

@@ -1,9 +1,9 @@
 package io.sentinelha.server.lua.library;
 
+import io.sentinelha.server.codec.FloatParser;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaValues;
-import io.sentinelha.server.lua.NumberText;
 import io.sentinelha.server.lua.ScriptHeapGuard;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -293,7 +293,7 @@ final class LuaPattern {
       case 'd' -> Character::isDigit;
       case 'l' -> c -> c >= 'a' && c <= 'z';
       case 'p' -> c -> c > ' ' && c < 127 && !Character.isLetterOrDigit(c);
-      case 's' -> NumberText::isBlank;
+      case 's' -> FloatParser::isSpace;
       case 'u' -> c -> c >= 'A' && c <= 'Z';
       case 'w' -> c -> c < 128 && Character.isLetterOrDigit(c);
       case 'x' -> HexFormat::isHexDigit;

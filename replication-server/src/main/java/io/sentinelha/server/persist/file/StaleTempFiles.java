@@ -37,4 +37,13 @@ public final class StaleTempFiles {
   private static boolean isDead(long pid) {
     return pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty();
   }
+
+  /** Deletes a file that is no longer needed, if it exists. A failure is only logged. */
+  public static void discard(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      log.warn("{} cannot be removed: {}", file, e.toString());
+    }
+  }
 }

@@ -7,7 +7,6 @@ import io.sentinelha.server.persist.file.CpuYielder;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.RdbValueReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -76,37 +75,30 @@ public final class FullSyncLoad {
             functions,
             LoadListener.NONE);
     progress.begin(now, size == Long.MAX_VALUE ? 0 : size);
-    RdbValueReader values = new RdbValueReader(engine.encodingLimits());
-    helper.execute(() -> read(source, input, values));
+    RdbReader reader = new RdbReader(input, engine.encodingLimits());
+    helper.execute(() -> read(source, input, reader));
     engine.scheduler().after(POLL_MILLIS, this::poll);
   }
 
   // --- The helper thread ---
 
-  private void read(InputStream in, RdbInput input, RdbValueReader values) {
+  private void read(InputStream in, RdbInput input, RdbReader reader) {
     CpuYielder yielder =
         new CpuYielder(); // The load is a single task, so it must yield on its own.
     yielder.begin();
-    RdbBatcher batches =
-        new RdbBatcher() {
-          @Override
-          void deliver(Object[] full) throws IOException {
-            if (finished) {
-              throw new IOException("loading was cancelled");
-            }
-            LoadMemory.FULL_SYNC.require(0); // Small values report no allocation.
-            loader.applyBatch(full);
-            progress.read(input.offset());
-            yielder.yieldIfDue();
+    RdbReader.BatchSink sink =
+        batch -> {
+          if (finished) {
+            throw new IOException("loading was cancelled");
           }
+          LoadMemory.FULL_SYNC.require(0); // Small values report no allocation.
+          loader.applyBatch(batch);
+          progress.read(input.offset());
+          yielder.yieldIfDue();
         };
 
     try (in) {
-      LoadMemory.FULL_SYNC.watch(
-          () -> {
-            new RdbReader(input, values, batches).read();
-            batches.flush();
-          });
+      LoadMemory.FULL_SYNC.watch(() -> reader.read(sink));
       complete = true;
     } catch (IOException e) {
       failure = e;

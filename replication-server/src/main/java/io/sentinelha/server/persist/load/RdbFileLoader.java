@@ -1,11 +1,12 @@
 package io.sentinelha.server.persist.load;
 
+import io.sentinelha.resp.server.loop.ServerClock;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.RdbValueReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
@@ -19,9 +20,9 @@ public final class RdbFileLoader implements IncrementalFileLoader {
 
   private static final int BATCHES = 32;
 
-  private final DataEngine engine;
+  private final ServerClock clock;
   private final RdbKeyInserter loader;
-  private final BlockingQueue<Object[]> queue = new ArrayBlockingQueue<>(BATCHES);
+  private final BlockingQueue<List<Object>> queue = new ArrayBlockingQueue<>(BATCHES);
   private volatile boolean cancelled;
   private volatile boolean complete;
   private volatile @Nullable Throwable failure;
@@ -36,46 +37,37 @@ public final class RdbFileLoader implements IncrementalFileLoader {
       Executor helper,
       InputStream in,
       RdbInput input,
-      RdbValueReader values,
       RdbKeyInserter loader,
       LoadProgress progress) {
-    this.engine = engine;
+    this.clock = engine.clock();
     this.loader = loader;
-    helper.execute(() -> read(in, input, values, progress));
+    RdbReader reader = new RdbReader(input, engine.encodingLimits());
+    RdbReader.BatchSink sink =
+        batch -> {
+          enqueue(batch);
+          progress.read(input.offset());
+        };
+    helper.execute(() -> read(in, reader, sink));
   }
 
-  private void read(InputStream in, RdbInput input, RdbValueReader values, LoadProgress progress) {
-    Queued batches = new Queued(input, progress);
+  private void read(InputStream in, RdbReader reader, RdbReader.BatchSink sink) {
     try (in) {
-      LoadMemory.FILES.watch(new RdbReader(input, values, batches)::read);
-      batches.flush();
+      LoadMemory.FILES.watch(() -> reader.read(sink));
       complete = true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = e;
     }
   }
 
-  private final class Queued extends RdbBatcher {
-    private final RdbInput input;
-    private final LoadProgress progress;
-
-    Queued(RdbInput input, LoadProgress progress) {
-      this.input = input;
-      this.progress = progress;
+  private void enqueue(List<Object> batch) throws IOException {
+    if (cancelled) {
+      throw new IOException("loading was cancelled");
     }
-
-    @Override
-    void deliver(Object[] full) throws IOException {
-      if (cancelled) {
-        throw new IOException("loading was cancelled");
-      }
-      try {
-        queue.put(full);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
-      }
-      progress.read(input.offset());
+    try {
+      queue.put(batch);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
     }
   }
 
@@ -84,7 +76,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
     do {
       boolean wasComplete = complete;
       Throwable wasFailure = failure;
-      Object[] batch = queue.poll();
+      List<Object> batch = queue.poll();
       if (batch != null) {
         LoadMemory.FILES.require(0);
         loader.applyBatch(batch);
@@ -94,7 +86,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
         throw wasFailure instanceof IOException e ? e : new IOException(wasFailure);
       }
       return wasComplete;
-    } while (engine.clock().nanos() < endNanos);
+    } while (clock.nanos() < endNanos);
     return false;
   }
 

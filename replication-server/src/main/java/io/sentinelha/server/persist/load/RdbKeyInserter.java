@@ -1,13 +1,11 @@
 package io.sentinelha.server.persist.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.snapshot.KeyDelay;
-import io.sentinelha.server.rdb.RdbVisitor;
+import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.PrefetchBatch;
 import java.io.IOException;
@@ -15,14 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Inserts the content of an RDB file into databases. Runs on the engine's thread, or on a thread
  * that has exclusive access to those databases.
  */
-public final class RdbKeyInserter implements RdbVisitor {
+public final class RdbKeyInserter {
 
   /** How expired and duplicate keys are treated. */
   public enum Mode {
@@ -35,8 +31,6 @@ public final class RdbKeyInserter implements RdbVisitor {
     /** A full sync: expired keys are kept until the master deletes them. */
     FULL_SYNC
   }
-
-  private static final Logger log = LoggerFactory.getLogger(RdbKeyInserter.class);
 
   private static final int MAX_AUX_FIELDS = 100;
 
@@ -81,20 +75,12 @@ public final class RdbKeyInserter implements RdbVisitor {
     this.database = databases.get(0);
   }
 
-  @Override
-  public void aux(String name, byte[] value) {
-    if (auxFields.size() < MAX_AUX_FIELDS) {
-      auxFields.put(name, new String(value, UTF_8));
-    }
-  }
-
   /** The file's auxiliary fields. */
   public Map<String, String> auxFields() {
     return auxFields;
   }
 
-  @Override
-  public void database(long index) throws IOException {
+  private void select(long index) throws IOException {
     if (index < 0 || index >= databases.size()) {
       throw new IOException(
           "the file uses database " + index + ", but 'databases' is only " + databases.size());
@@ -102,8 +88,7 @@ public final class RdbKeyInserter implements RdbVisitor {
     database = databases.get((int) index);
   }
 
-  @Override
-  public void sizes(long keys) {
+  private void presize(long keys) {
     long accepted = Math.min(keys, MAX_PREALLOCATED_KEYS - expected);
     if (accepted > 0) {
       expected += accepted;
@@ -111,13 +96,7 @@ public final class RdbKeyInserter implements RdbVisitor {
     }
   }
 
-  @Override
-  public void function(byte[] source) {
-    functions.put(source);
-  }
-
-  @Override
-  public void item(Object item, long idleSeconds, int frequency) throws IOException {
+  private void insert(Object item, long idleSeconds, int frequency) throws IOException {
     long millis = now.getAsLong();
     long expireAt = Items.expireAt(item);
     if (mode != Mode.AOF_BASE
@@ -140,24 +119,33 @@ public final class RdbKeyInserter implements RdbVisitor {
     progress.loaded();
   }
 
-  /** Applies one batch from {@link RdbBatcher}. */
-  public void applyBatch(Object[] batch) throws IOException {
-    KeyDelay.sleep(delayMicros * batch.length, () -> !progress.isActive());
-    for (int i = 0; i < batch.length; i++) {
+  /** Applies one batch from {@link RdbReader}. */
+  public void applyBatch(List<Object> batch) throws IOException {
+    KeyDelay.sleep(delayMicros * batch.size(), () -> !progress.isActive());
+    for (int i = 0; i < batch.size(); i++) {
       if (i % PrefetchBatch.CAPACITY == 0) {
         prefetch.prefetch(
-            database.keys(), batch, i, Math.min(batch.length, i + PrefetchBatch.CAPACITY));
+            database.keys(), batch, i, Math.min(batch.size(), i + PrefetchBatch.CAPACITY));
       }
-      if (batch[i] instanceof RdbBatcher.RecordedCall call) {
-        call.to(this);
+      if (batch.get(i) instanceof RdbEntry entry) {
+        apply(entry);
       } else {
-        item(batch[i], UNKNOWN, UNKNOWN);
+        insert(batch.get(i), RdbEntry.UNKNOWN, RdbEntry.UNKNOWN);
       }
     }
   }
 
-  @Override
-  public void empty(byte[] key) {
-    log.warn("skipping an empty key"); // Without its name, which is user data.
+  private void apply(RdbEntry entry) throws IOException {
+    if (entry instanceof RdbEntry.UsedItem used) {
+      insert(used.item(), used.idleSeconds(), used.frequency());
+    } else if (entry instanceof RdbEntry.Select select) {
+      select(select.database());
+    } else if (entry instanceof RdbEntry.SizeHint hint) {
+      presize(hint.keys());
+    } else if (entry instanceof RdbEntry.Library library) {
+      functions.put(library.source());
+    } else if (entry instanceof RdbEntry.Aux aux && auxFields.size() < MAX_AUX_FIELDS) {
+      auxFields.put(aux.name(), aux.value());
+    }
   }
 }

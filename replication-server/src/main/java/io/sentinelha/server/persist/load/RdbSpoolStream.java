@@ -1,10 +1,10 @@
 package io.sentinelha.server.persist.load;
 
 import io.sentinelha.server.persist.file.AtomicFileOutput;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -105,14 +105,10 @@ public final class RdbSpoolStream extends FilterInputStream {
     AtomicFileOutput open = file;
     file = null;
     state = State.DELETED;
-    try {
-      if (open == null) {
-        Files.deleteIfExists(path);
-      } else {
-        open.abort();
-      }
-    } catch (IOException e) {
-      log.warn("{} cannot be removed: {}", path, e.toString());
+    if (open == null) {
+      StaleTempFiles.discard(path);
+    } else {
+      open.abort();
     }
   }
 }

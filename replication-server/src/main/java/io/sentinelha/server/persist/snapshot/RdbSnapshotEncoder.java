@@ -1,7 +1,7 @@
 package io.sentinelha.server.persist.snapshot;
 
 import io.sentinelha.server.keyspace.AccessClock;
-import io.sentinelha.server.rdb.RdbVisitor;
+import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.rdb.RdbWriter;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
@@ -64,7 +64,7 @@ public final class RdbSnapshotEncoder implements SnapshotEncoder {
   @Override
   public void item(Object item) throws IOException {
     if (access == null) {
-      writer.item(item, RdbVisitor.UNKNOWN, RdbVisitor.UNKNOWN);
+      writer.item(item, RdbEntry.UNKNOWN, RdbEntry.UNKNOWN);
     } else {
       int bits = Items.access(item);
       writer.item(item, access.idleSeconds(bits, nowMillis), access.frequency(bits, nowMillis));

@@ -33,8 +33,7 @@ public final class HashValue implements Value {
   private boolean shared;
 
   public HashValue(EncodingLimits limits) {
-    this.limits = limits;
-    this.packed = new MutableListpack();
+    this(limits, new MutableListpack());
   }
 
   HashValue(EncodingLimits limits, MutableListpack packed) {
@@ -42,42 +41,34 @@ public final class HashValue implements Value {
     this.packed = packed;
   }
 
-  private HashValue(
-      EncodingLimits limits, @Nullable MutableListpack packed, @Nullable CollectionTable table) {
-    this.limits = limits;
-    this.packed = packed;
-    this.table = table;
-    this.shared = true;
+  private HashValue(HashValue other) {
+    limits = other.limits;
+    packed = other.packed;
+    table = other.table == null ? null : other.table.twin();
+    expiries = other.expiries == null ? null : other.expiries.copy();
+    shared = true;
   }
 
   /**
    * Builds a hash from an RDB listpack, which it retains.
    *
-   * @return null if a field occurs twice
    * @throws IllegalArgumentException if the listpack is corrupt
    */
-  public static @Nullable HashValue ofListpack(EncodingLimits limits, byte[] encoded) {
+  public static HashValue ofListpack(EncodingLimits limits, byte[] encoded) {
     MutableListpack listpack = MutableListpack.decode(encoded);
     if (listpack.count() % 2 != 0) {
-      throw new IllegalArgumentException("listpack: a hash field has no value");
+      throw new IllegalArgumentException("an element is missing");
     }
-    HashValue hash = new HashValue(limits);
-    boolean fits = listpack.count() / 2 <= limits.hashEntries;
-    ElementView name = new ElementView();
-    ElementView value = new ElementView();
+    HashValue hash = new HashValue(limits, listpack);
+    boolean fits = hash.size() <= limits.hashEntries;
     CollectionTable seen = new CollectionTable(ItemLayout.PAIR, limits.hash);
-    for (int at = listpack.first(); at < listpack.end(); at = listpack.next(at)) {
-      listpack.read(at, name);
-      at = listpack.next(at);
-      listpack.read(at, value);
-      fits &= name.length() <= limits.hashValue && value.length() <= limits.hashValue;
-      if (seen.put(pair(name, value)) != null) {
-        return null;
+    for (Cursor at = hash.cursor(); at.next(); ) {
+      fits &= at.name.length() <= limits.hashValue && at.value.length() <= limits.hashValue;
+      if (seen.put(pair(at.name, at.value)) != null) {
+        throw new IllegalArgumentException("duplicate field");
       }
     }
-    if (fits) {
-      hash.packed = listpack;
-    } else {
+    if (!fits) {
       hash.packed = null;
       hash.table = seen;
     }
@@ -95,17 +86,14 @@ public final class HashValue implements Value {
   }
 
   private CollectionTable table() {
-    if (table == null) {
-      throw new IllegalStateException("the hash has no encoding");
-    }
-    return table;
+    return Objects.requireNonNull(table);
   }
 
   /** Reads a field's value; returns whether the field exists. */
   public boolean get(byte[] name, int from, int length, ElementView into) {
     MutableListpack listpack = packed;
     if (listpack != null) {
-      int at = listpack.find(listpack.first(), 2, name, from, length);
+      int at = listpack.find(2, name, from, length);
       if (at == listpack.end()) {
         return false;
       }
@@ -132,7 +120,7 @@ public final class HashValue implements Value {
   public boolean has(byte[] name, int from, int length) {
     MutableListpack listpack = packed;
     return listpack != null
-        ? listpack.find(listpack.first(), 2, name, from, length) != listpack.end()
+        ? listpack.find(2, name, from, length) != listpack.end()
         : table().find(name, from, length) != null;
   }
 
@@ -155,7 +143,7 @@ public final class HashValue implements Value {
       return table().putPair(name, nameFrom, nameLength, value, valueFrom, valueLength);
     }
     MutableListpack listpack = writable(packed);
-    int at = listpack.find(listpack.first(), 2, name, nameFrom, nameLength);
+    int at = listpack.find(2, name, nameFrom, nameLength);
     if (at != listpack.end()) {
       listpack.replace(listpack.next(at), value, valueFrom, valueLength);
       return false;
@@ -180,7 +168,7 @@ public final class HashValue implements Value {
     if (packed == null) {
       return table().remove(name, from, length) != null;
     }
-    int found = packed.find(packed.first(), 2, name, from, length);
+    int found = packed.find(2, name, from, length);
     if (found == packed.end()) {
       return false;
     }
@@ -244,13 +232,9 @@ public final class HashValue implements Value {
   }
 
   private MutableListpack writable(MutableListpack listpack) {
-    if (!shared) {
-      return listpack;
-    }
-    MutableListpack mine = listpack.copy();
-    packed = mine;
+    packed = shared ? listpack.copy() : listpack;
     shared = false;
-    return mine;
+    return packed;
   }
 
   private void unpack() {
@@ -388,9 +372,7 @@ public final class HashValue implements Value {
   @Override
   public HashValue copy() {
     shared = true;
-    HashValue copy = new HashValue(limits, packed, table == null ? null : table.twin());
-    copy.expiries = expiries == null ? null : expiries.copy();
-    return copy;
+    return new HashValue(this);
   }
 
   @Override

@@ -136,13 +136,13 @@ final class IntSet {
     if ((width != 2 && width != 4 && width != 8)
         || (all.length - HEADER) % width != 0
         || (int) INTS.get(all, 4) != (all.length - HEADER) / width) {
-      throw new IllegalArgumentException("intset: the header does not match the length");
+      throw new IllegalArgumentException("invalid element width or length");
     }
     int count = (all.length - HEADER) / width;
     IntSet set = new IntSet(Arrays.copyOfRange(all, HEADER, all.length), width, count);
     for (int i = 1; i < count; i++) {
       if (set.get(i - 1) >= set.get(i)) {
-        throw new IllegalArgumentException("intset: not sorted");
+        throw new IllegalArgumentException("the integers are not in ascending order");
       }
     }
     return set;

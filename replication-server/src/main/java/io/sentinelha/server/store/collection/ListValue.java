@@ -41,21 +41,19 @@ public final class ListValue implements Value {
    *
    * @throws IllegalArgumentException if the listpack is corrupt
    */
-  public void addListpack(byte[] encoded) {
+  public ListValue addListpack(byte[] encoded) {
     MutableListpack chunk = MutableListpack.decode(encoded);
-    if (chunk.count() == 0) {
-      return;
-    }
-    if (limits.fitsNode(chunk.count(), chunk.size() + MutableListpack.FRAME)) {
+    if (chunk.count() > 0 && limits.fitsNode(chunk.count(), chunk.size() + MutableListpack.FRAME)) {
       nodes.insert(nodes.count(), chunk);
       size += chunk.count();
-      return;
+      return this;
     }
     ElementView element = new ElementView();
     for (int at = chunk.first(); at < chunk.end(); at = chunk.next(at)) {
       chunk.read(at, element);
-      push(true, element.array(), element.start(), element.length());
+      push(true, element.slice());
     }
+    return this;
   }
 
   /** How many chunks there are. */
@@ -92,11 +90,7 @@ public final class ListValue implements Value {
       nodes.insert(end, new MutableListpack(capacity, !tail));
     }
     chunk = nodes.writable(end);
-    if (tail) {
-      chunk.append(text, from, length);
-    } else {
-      chunk.prepend(text, from, length);
-    }
+    chunk.insert(tail ? chunk.end() : chunk.first(), text, from, length);
     nodes.changed(chunk);
     size++;
   }
@@ -207,7 +201,7 @@ public final class ListValue implements Value {
 
   private int removeIn(int node, Slice text, int limit, boolean backwards) {
     MutableListpack chunk = nodes.get(node);
-    int there = chunk.find(chunk.first(), 1, text.array(), text.start(), text.length());
+    int there = chunk.find(1, text.array(), text.start(), text.length());
     if (there == chunk.end()) {
       return 0;
     }

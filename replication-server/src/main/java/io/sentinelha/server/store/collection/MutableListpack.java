@@ -118,13 +118,11 @@ final class MutableListpack {
     }
   }
 
-  /**
-   * Searches every {@code step}-th entry from an offset on; returns {@link #end()} if not found.
-   */
-  int find(int from, int step, byte[] text, int textStart, int length) {
+  /** Searches every {@code step}-th entry; returns {@link #end()} if not found. */
+  int find(int step, byte[] text, int textStart, int length) {
     boolean number = DecimalLongs.isNumber(text, textStart, length);
     long value = number ? DecimalLongs.parse(text, textStart, length) : 0;
-    int at = from;
+    int at = start;
     while (at < end) {
       if (ListpackEntry.is(bytes, at, text, textStart, length, number, value)) {
         return at;
@@ -160,10 +158,6 @@ final class MutableListpack {
 
   void append(byte[] text, int from, int length) {
     insert(end, text, from, length);
-  }
-
-  void prepend(byte[] text, int from, int length) {
-    insert(start, text, from, length);
   }
 
   /** Inserts a string before the entry at an offset; returns the new entry's offset. */

@@ -91,11 +91,8 @@ final class RankInner extends RankNode {
     RankInner right = cut(newEpoch);
     if (at + 1 <= size) {
       put(at + 1, split);
-      count = sum();
     } else {
       right.put(at + 1 - size, split);
-      right.count = right.sum();
-      count = sum();
     }
     return right;
   }
@@ -107,14 +104,6 @@ final class RankInner extends RankNode {
     return children[at];
   }
 
-  private int sum() {
-    int all = 0;
-    for (int i = 0; i < size; i++) {
-      all += children[i].count;
-    }
-    return all;
-  }
-
   private RankInner cut(int newEpoch) {
     RankInner right = new RankInner(newEpoch);
     int from = MAX_SIZE / 2;
@@ -122,7 +111,7 @@ final class RankInner extends RankNode {
     System.arraycopy(children, from, right.children, 0, right.size);
     System.arraycopy(scores, from, right.scores, 0, right.size);
     System.arraycopy(bounds, from, right.bounds, 0, right.size);
-    right.count = right.sum();
+    right.count = right.before(right.size);
     for (int i = from; i < size; i++) {
       right.leaves += children[i].leaves();
     }
@@ -130,7 +119,7 @@ final class RankInner extends RankNode {
     Arrays.fill(children, from, size, null);
     Arrays.fill(bounds, from, size, null);
     size = from;
-    count = sum();
+    count = before(size);
     return right;
   }
 
@@ -172,8 +161,8 @@ final class RankInner extends RankNode {
     Arrays.fill(bounds, size, size + 1, null);
   }
 
-  private long before(int child) {
-    long all = 0;
+  private int before(int child) {
+    int all = 0;
     for (int i = 0; i < child; i++) {
       all += children[i].count;
     }

@@ -30,8 +30,7 @@ public final class SetValue implements Value {
   private boolean shared;
 
   public SetValue(EncodingLimits limits) {
-    this.limits = limits;
-    this.numbers = new IntSet();
+    this(limits, new IntSet());
   }
 
   SetValue(EncodingLimits limits, MutableListpack packed) {
@@ -54,10 +53,8 @@ public final class SetValue implements Value {
 
   /** Builds a set from an RDB intset; throws {@link IllegalArgumentException} if it is corrupt. */
   public static SetValue ofIntset(EncodingLimits limits, byte[] encoded) {
-    SetValue set = new SetValue(limits);
-    IntSet members = IntSet.decode(encoded);
-    set.numbers = members;
-    if (members.count() > limits.setIntegers) {
+    SetValue set = new SetValue(limits, IntSet.decode(encoded));
+    if (set.size() > limits.setIntegers) {
       set.convertFromIntset();
     }
     return set;
@@ -69,10 +66,7 @@ public final class SetValue implements Value {
   }
 
   private CollectionTable table() {
-    if (table == null) {
-      throw new IllegalStateException("the set has no encoding");
-    }
-    return table;
+    return Objects.requireNonNull(table);
   }
 
   public boolean has(byte[] member, int from, int length) {
@@ -82,7 +76,7 @@ public final class SetValue implements Value {
     }
     MutableListpack listpack = packed;
     return listpack != null
-        ? listpack.find(listpack.first(), 1, member, from, length) != listpack.end()
+        ? listpack.find(1, member, from, length) != listpack.end()
         : table().find(member, from, length) != null;
   }
 
@@ -108,7 +102,7 @@ public final class SetValue implements Value {
     }
     MutableListpack listpack = packed;
     if (listpack != null) {
-      if (listpack.find(listpack.first(), 1, member, from, length) != listpack.end()) {
+      if (listpack.find(1, member, from, length) != listpack.end()) {
         return false;
       }
       if (listpack.count() < PACKED_MEMBERS && length <= PACKED_LENGTH) {
@@ -143,7 +137,7 @@ public final class SetValue implements Value {
     if (packed == null) {
       return table().remove(member, from, length) != null;
     }
-    int found = packed.find(packed.first(), 1, member, from, length);
+    int found = packed.find(1, member, from, length);
     if (found == packed.end()) {
       return false;
     }
@@ -154,23 +148,15 @@ public final class SetValue implements Value {
   }
 
   private MutableListpack writable(MutableListpack listpack) {
-    if (!shared) {
-      return listpack;
-    }
-    MutableListpack copy = listpack.copy();
-    packed = copy;
+    packed = shared ? listpack.copy() : listpack;
     shared = false;
-    return copy;
+    return packed;
   }
 
   private IntSet writable(IntSet set) {
-    if (!shared) {
-      return set;
-    }
-    IntSet copy = set.copy();
-    numbers = copy;
+    numbers = shared ? set.copy() : set;
     shared = false;
-    return copy;
+    return numbers;
   }
 
   /** Converts the intset to an encoding that can hold any string. */

@@ -1,12 +1,12 @@
 package io.sentinelha.server.store.collection;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import java.util.Objects;
-import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +27,7 @@ public final class ZsetValue implements Value {
   private boolean shared;
 
   public ZsetValue(EncodingLimits limits) {
-    this.limits = limits;
-    this.packed = new PackedZset();
+    this(limits, new PackedZset());
   }
 
   ZsetValue(EncodingLimits limits, PackedZset packed) {
@@ -44,30 +43,29 @@ public final class ZsetValue implements Value {
   }
 
   private IndexedZset indexed() {
-    if (indexed == null) {
-      throw new IllegalStateException("the sorted set has no encoding");
-    }
-    return indexed;
+    return Objects.requireNonNull(indexed);
   }
 
-/** The members and scores as an RDB listpack; null for a large set. */
-public byte @Nullable [] listpack() {
-if (packed == null) { return null; }
-MutableListpack row = new MutableListpack();
-for (Cursor cursor = cursor(0, false); cursor.next(); ) {
-ElementView member = cursor.member();
-row.append(member.array(), member.start(), member.length());
-byte[] text = storedText(cursor.score());
-row.append(text, 0, text.length);
-}
-return row.encoded();
-}
+  /** The members and scores as an RDB listpack; null for a large set. */
+  public byte @Nullable [] listpack() {
+    if (packed == null) {
+      return null;
+    }
+    MutableListpack row = new MutableListpack();
+    for (Cursor cursor = cursor(0, false); cursor.next(); ) {
+      ElementView member = cursor.member();
+      row.append(member.array(), member.start(), member.length());
+      byte[] text = storedText(cursor.score());
+      row.append(text, 0, text.length);
+    }
+    return row.encoded();
+  }
 
-/** A score as Redis stores it: in a listpack, integers have no exponent. */
-public byte[] storedText(double score) {
-boolean whole = packed != null && Math.abs(score) <= MAX_INTEGER_SCORE && score == (long) score;
-return (whole ? Long.toString((long) score) : DoubleFormat.format(score)).getBytes(ISO_8859_1);
-}
+  /** A score as Redis stores it: in a listpack, integers have no exponent. */
+  public byte[] storedText(double score) {
+    boolean whole = packed != null && Math.abs(score) <= MAX_INTEGER_SCORE && score == (long) score;
+    return (whole ? Long.toString((long) score) : DoubleFormat.format(score)).getBytes(ISO_8859_1);
+  }
 
   /** The score of a member; NaN if it is not there. */
   public double score(byte[] member, int from, int length) {
@@ -124,13 +122,9 @@ return (whole ? Long.toString((long) score) : DoubleFormat.format(score)).getByt
   }
 
   private PackedZset writable(PackedZset small) {
-    if (!shared) {
-      return small;
-    }
-    PackedZset copy = small.copy();
-    packed = copy;
+    packed = shared ? small.copy() : small;
     shared = false;
-    return copy;
+    return packed;
   }
 
   private void unpack(PackedZset small) {
@@ -161,8 +155,7 @@ return (whole ? Long.toString((long) score) : DoubleFormat.format(score)).getByt
     }
     ZsetValue small = new ZsetValue(limits);
     for (Cursor cursor = cursor(0, false); cursor.next(); ) {
-      ElementView member = cursor.member();
-      small.put(cursor.score(), member.array(), member.start(), member.length());
+      small.put(cursor.score(), cursor.member().slice());
       if (small.packed == null) {
         return this;
       }

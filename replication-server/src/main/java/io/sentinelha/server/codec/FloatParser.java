@@ -1,4 +1,4 @@
-package io.sentinelha.server.command.base;
+package io.sentinelha.server.codec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -6,7 +6,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import java.util.Locale;
 
-/** Parses floating-point arguments as C's {@code strtod} does. */
+/** Parses floating-point numbers as C's {@code strtod} does. */
 public final class FloatParser {
 
   /** Integers with at most this many digits convert to a double exactly. */
@@ -19,9 +19,6 @@ public final class FloatParser {
     byte[] bytes = text.array();
     int start = text.start();
     int length = text.length();
-    if (length == 0 || isSpace(bytes[start])) {
-      throw refusal;
-    }
     double value = parse(bytes, start, length);
     if (Double.isNaN(value) || isOutOfRange(value, bytes, start, length)) {
       throw refusal;
@@ -44,7 +41,7 @@ public final class FloatParser {
     while (start < end && isSpace(bytes[start])) {
       start++;
     }
-    return start == end ? Double.NaN : parse(bytes, start, end - start);
+    return parse(bytes, start, end - start);
   }
 
   /** Like {@link #lenient}, but also returns NaN on overflow or underflow. */
@@ -63,7 +60,8 @@ public final class FloatParser {
         : value == 0 && !isZero(text, from, length);
   }
 
-  private static boolean isSpace(byte b) {
+  /** As C's isspace. */
+  public static boolean isSpace(int b) {
     return b == ' ' || (b >= 9 && b <= 13);
   }
 
@@ -91,8 +89,11 @@ public final class FloatParser {
     return at + 1 < from + length && bytes[at] == '0' && (bytes[at + 1] | 0x20) == 'x';
   }
 
-  /** Returns NaN for invalid input. */
-  private static double parse(byte[] bytes, int from, int length) {
+  /** Returns NaN for invalid input, which includes whitespace and an empty text. */
+  public static double parse(byte[] bytes, int from, int length) {
+    if (length == 0) {
+      return Double.NaN;
+    }
     int at = from;
     int end = from + length;
     boolean negative = bytes[at] == '-';
