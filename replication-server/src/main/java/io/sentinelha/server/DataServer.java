@@ -5,9 +5,9 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.NetServer;
 import io.sentinelha.resp.net.NetworkSettings;
+import io.sentinelha.resp.net.RequestPrefetcher;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.resp.server.loop.ServerClock;
-import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
@@ -93,11 +93,11 @@ public final class DataServer implements AutoCloseable {
     try {
       NetworkSettings sockets = new NetworkSettings();
       ProcessSettings process = new ProcessSettings(onLogLevel);
-      Persistence persistence = new Persistence(snapshots, syncs);
+      DataEngine engine = engine(group);
+      Persistence persistence = new Persistence(engine, snapshots, syncs);
       persistence.fileSystem(config.fileSystem());
       Replication replication = new Replication(persistence);
-      DataEngine engine =
-          engine(NetServer.scheduler(group), sockets, process, replication, persistence);
+      engine.register(families(sockets, process, replication, persistence));
       engine.diagnostics().hostUsage(new ProcHostUsage());
       engine.configFile(config.store());
       config.apply(engine.settings());
@@ -136,8 +136,11 @@ public final class DataServer implements AutoCloseable {
     }
   }
 
-  private static DataEngine engine(
-      TaskScheduler scheduler,
+  private static DataEngine engine(IoEventLoopGroup group) {
+    return new DataEngine(ServerClock.SYSTEM, new SecureRandom(), NetServer.scheduler(group));
+  }
+
+  private static List<CommandFamily> families(
       NetworkSettings sockets,
       ProcessSettings process,
       Replication replication,
@@ -150,7 +153,7 @@ public final class DataServer implements AutoCloseable {
     // Before persistence, so that replicas get a write without waiting for fsync.
     families.add(replication);
     families.add(persistence);
-    return new DataEngine(ServerClock.SYSTEM, new SecureRandom(), scheduler, families);
+    return families;
   }
 
   /**
@@ -163,14 +166,11 @@ public final class DataServer implements AutoCloseable {
       throws ServerConfigException {
     IoEventLoopGroup group = EventLoops.forScripts("check");
     try (HelperThread helper = new HelperThread("check", false)) {
-      Persistence persistence = new Persistence(helper, helper);
-      DataEngine engine =
-          engine(
-              NetServer.scheduler(group),
-              new NetworkSettings(),
-              new ProcessSettings(level -> {}),
-              new Replication(persistence),
-              persistence);
+      DataEngine engine = engine(group);
+      Persistence persistence = new Persistence(engine, helper, helper);
+      ProcessSettings process = new ProcessSettings(level -> {});
+      engine.register(
+          families(new NetworkSettings(), process, new Replication(persistence), persistence));
       config.apply(engine.settings());
       if (withFiles) {
         open(engine);
@@ -182,7 +182,7 @@ public final class DataServer implements AutoCloseable {
   }
 
   /** Prefetches the keys of pipelined requests into the CPU cache. */
-  private static io.sentinelha.resp.net.RequestPrefetcher prefetcher() {
+  private static RequestPrefetcher prefetcher() {
     KeyPrefetcher keys = new KeyPrefetcher();
     return (client, bytes, from, to) -> keys.prefetch(DataSession.of(client).db(), bytes, from, to);
   }

@@ -4,14 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.lines.NewerCommands;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
-import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.TestEngine;
-import io.sentinelha.server.net.MigrateCommand;
-import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.FieldExpiryParityTest;
-import io.sentinelha.server.replication.Replication;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
@@ -84,13 +79,8 @@ final class CommandTableTest {
   }
 
   private static List<String> names() {
-    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
-    Persistence persistence = new Persistence(Runnable::run, Runnable::run);
-    families.add(new Replication(persistence));
-    families.add(persistence);
-    families.add(MigrateCommand::register);
     List<String> names = new ArrayList<>();
-    for (Command command : new TestEngine(families).engine.commands().all()) {
+    for (Command command : new TestEngine(TestEngine.allFamilies()).engine.commands().all()) {
       names.add(command.fullName());
       command.subcommands().forEach(sub -> names.add(sub.fullName()));
     }

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.net.NetworkSettings;
-import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ManualClock;
-import io.sentinelha.server.persist.Persistence;
-import io.sentinelha.server.replication.Replication;
+import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,15 +60,14 @@ final class RewrittenSettingsTest {
   @TempDir Path folder;
 
   private static Settings fresh() {
-    Persistence persistence = new Persistence(Runnable::run, Runnable::run);
-    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
+    List<CommandFamily> families = TestEngine.allFamilies();
     families.add(registry -> new NetworkSettings().register(registry.common()));
     families.add(new ProcessSettings(level -> {})::register);
     families.add(IgnoredDirectives::register);
-    families.add(new Replication(persistence));
-    families.add(persistence);
     ManualClock clock = new ManualClock();
-    return new DataEngine(clock, new SplittableRandom(1), clock, families).settings();
+    DataEngine engine = new DataEngine(clock, new SplittableRandom(1), clock);
+    engine.register(families);
+    return engine.settings();
   }
 
   private static Map<String, String> values(Settings settings) {

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +61,7 @@ final class ServerConfigRewriter implements ConfigStore {
   static List<String> rewritten(List<String> before, Settings settings) {
     Map<Setting, Deque<String>> wanted = new LinkedHashMap<>();
     settings.all().forEach(setting -> wanted.put(setting, bytes(setting.lines())));
-    Map<Setting, Boolean> seen = new LinkedHashMap<>();
+    Set<Setting> seen = new HashSet<>();
     List<String> after = new ArrayList<>();
     for (String line : before) {
       Setting setting = settingOf(line, settings);
@@ -67,7 +69,7 @@ final class ServerConfigRewriter implements ConfigStore {
         after.add(line);
         continue;
       }
-      seen.put(setting, true);
+      seen.add(setting);
       String next = wanted.getOrDefault(setting, new ArrayDeque<>()).poll();
       if (next != null) {
         after.add(next);
@@ -76,29 +78,17 @@ final class ServerConfigRewriter implements ConfigStore {
     while (!after.isEmpty() && after.get(after.size() - 1).isBlank()) {
       after.remove(after.size() - 1);
     }
-    addMissing(after, wanted, seen);
+    wanted.keySet().removeIf(setting -> !seen.contains(setting) && setting.isDefault());
+    List<String> missing = wanted.values().stream().flatMap(Deque::stream).toList();
+    if (!missing.isEmpty() && !after.contains(SIGNATURE)) {
+      after.add(SIGNATURE);
+    }
+    after.addAll(missing);
     return after;
   }
 
   private static Deque<String> bytes(List<String> texts) {
     return new ArrayDeque<>(texts.stream().map(ConfigTokens::toBytes).toList());
-  }
-
-  private static void addMissing(
-      List<String> after, Map<Setting, Deque<String>> wanted, Map<Setting, Boolean> seen) {
-    boolean signed = after.contains(SIGNATURE);
-    for (Map.Entry<Setting, Deque<String>> entry : wanted.entrySet()) {
-      Setting setting = entry.getKey();
-      if (seen.containsKey(setting) || !setting.isDefault()) {
-        for (String line : entry.getValue()) {
-          if (!signed) {
-            after.add(SIGNATURE);
-            signed = true;
-          }
-          after.add(line);
-        }
-      }
-    }
   }
 
   private static @Nullable Setting settingOf(String line, Settings settings) {

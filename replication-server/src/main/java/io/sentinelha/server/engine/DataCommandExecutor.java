@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.Dispatcher;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
@@ -204,6 +205,14 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
       call = outer == null ? running : call;
     }
     current = client;
+    runRequest(running, client, command, args);
+    engine.blocking().serve();
+    engine.invalidations().send();
+    current = outer;
+  }
+
+  /** Runs a request and propagates its writes, under the gate that was installed when it began. */
+  private void runRequest(DataCall running, ServerClient client, Command command, Args args) {
     RequestInterceptor currentGate = gate;
     if (currentGate != null) {
       currentGate.begins(client, command);
@@ -213,9 +222,6 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
     if (currentGate != null) {
       currentGate.ended(client);
     }
-    engine.blocking().serve();
-    engine.invalidations().send();
-    current = outer;
   }
 
   @Override
@@ -230,15 +236,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
     again.readyKey(readyKey);
     ServerClient before = current;
     current = client;
-    RequestInterceptor currentGate = gate;
-    if (currentGate != null) {
-      currentGate.begins(client, command);
-    }
-    run(again, client, command, args);
-    engine.propagator().flush();
-    if (currentGate != null) {
-      currentGate.ended(client);
-    }
+    runRequest(again, client, command, args);
     current = before;
     return !again.isBlocked();
   }
@@ -254,12 +252,10 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
 
   @Override
   public void runAll(ServerClient client, List<Queued> queue) {
-    DataCall inner =
-        new DataCall(
-            engine,
-            client,
-            queue.isEmpty() ? noCommand() : queue.get(0).command(),
-            Args.of("exec"));
+    if (queue.isEmpty()) {
+      return;
+    }
+    DataCall inner = new DataCall(engine, client, queue.get(0).command(), queue.get(0).args());
     inTransaction = true;
     try {
       for (Queued each : queue) {
@@ -277,16 +273,8 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
     }
   }
 
-  private Command noCommand() {
-    return engine.commands().all().get(0);
-  }
-
   @Override
-  protected void run(
-      io.sentinelha.resp.server.CommandCall running,
-      ServerClient client,
-      Command command,
-      Args args) {
+  protected void run(CommandCall running, ServerClient client, Command command, Args args) {
     if (gate != null) {
       gate.runs(command, args);
     }
@@ -294,7 +282,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
   }
 
   @Override
-  protected void handle(io.sentinelha.resp.server.CommandCall running) {
+  protected void handle(CommandCall running) {
     budget.run((DataCall) running);
   }
 
@@ -320,7 +308,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
   }
 
   @Override
-  protected void afterCommand(io.sentinelha.resp.server.CommandCall ended, Args args) {
+  protected void afterCommand(CommandCall ended, Args args) {
     DataCall running = (DataCall) ended;
     running.updateMemoryUsage();
     engine.addChanges(running.dirty());

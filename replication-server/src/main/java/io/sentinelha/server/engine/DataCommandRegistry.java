@@ -2,6 +2,7 @@ package io.sentinelha.server.engine;
 
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.server.CommandGuard;
+import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.server.keyspace.PropagationSink;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import java.util.function.Consumer;
@@ -13,24 +14,24 @@ import java.util.function.Consumer;
 public final class DataCommandRegistry {
 
   private final DataEngine engine;
-  private final io.sentinelha.resp.server.CommandRegistry common;
+  private final CommandRegistry common;
 
-  DataCommandRegistry(DataEngine engine, io.sentinelha.resp.server.CommandRegistry common) {
+  DataCommandRegistry(DataEngine engine, CommandRegistry common) {
     this.engine = engine;
     this.common = common;
   }
 
-  /** The engine, which is still under construction: keep the reference, but do not use it yet. */
+  /** The engine, which is not open yet and has no databases. */
   public DataEngine engine() {
     return engine;
   }
 
   /** The underlying registry, for commands that do not access data. */
-  public io.sentinelha.resp.server.CommandRegistry common() {
+  public CommandRegistry common() {
     return common;
   }
 
-  /** See {@link io.sentinelha.resp.server.CommandRegistry#table}. */
+  /** See {@link CommandRegistry#table}. */
   public DataCommandRegistry table(Class<?> beside, String resource) {
     common.table(beside, resource);
     return this;
@@ -46,7 +47,7 @@ public final class DataCommandRegistry {
     return this;
   }
 
-  /** See {@link io.sentinelha.resp.server.CommandRegistry#setting}. */
+  /** See {@link CommandRegistry#setting}. */
   public <S extends Setting> S setting(S setting) {
     return common.setting(setting);
   }
@@ -70,13 +71,13 @@ public final class DataCommandRegistry {
     return this;
   }
 
-  /** See {@link io.sentinelha.resp.server.CommandRegistry#cron}. */
+  /** See {@link CommandRegistry#cron}. */
   public DataCommandRegistry cron(Runnable task) {
     common.cron(task);
     return this;
   }
 
-  /** See {@link io.sentinelha.resp.server.CommandRegistry#endOfIteration}. */
+  /** See {@link CommandRegistry#endOfIteration}. */
   public DataCommandRegistry endOfIteration(Runnable task) {
     common.endOfIteration(task);
     return this;
@@ -116,7 +117,7 @@ public final class DataCommandRegistry {
     return this;
   }
 
-  /** See {@link io.sentinelha.resp.server.CommandRegistry#guard}. */
+  /** See {@link CommandRegistry#guard}. */
   public CommandGuard.Switch guard(CommandGuard.GuardStage place, CommandGuard guard) {
     return common.guard(place, guard);
   }

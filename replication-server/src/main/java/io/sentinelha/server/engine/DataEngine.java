@@ -81,24 +81,16 @@ public final class DataEngine extends CommandServer {
   private long changes;
 
   /**
-   * Creates an empty engine. Call {@link #open} before use.
+   * Creates an empty engine. Call {@link #register} and {@link #open} before use.
    *
    * @param scheduler runs tasks on the engine's thread
    */
-  public DataEngine(
-      ServerClock clock,
-      RandomGenerator random,
-      TaskScheduler scheduler,
-      List<CommandFamily> families) {
-    this(clock, random, scheduler, families, new DataStats());
+  public DataEngine(ServerClock clock, RandomGenerator random, TaskScheduler scheduler) {
+    this(clock, random, scheduler, new DataStats());
   }
 
   private DataEngine(
-      ServerClock clock,
-      RandomGenerator random,
-      TaskScheduler scheduler,
-      List<CommandFamily> families,
-      DataStats stats) {
+      ServerClock clock, RandomGenerator random, TaskScheduler scheduler, DataStats stats) {
     super(clock, random, scheduler, stats);
     this.stats = stats;
     this.encodingLimits = new EncodingLimits(random);
@@ -106,10 +98,9 @@ public final class DataEngine extends CommandServer {
     PagePool pages = new PagePool(shares.directPages(), shares.pagesAndOutput());
     this.databases = new Databases(pages, encodingLimits, random);
     clients().onClose(this::releaseClient);
-    DataCommandRegistry registry = new DataCommandRegistry(this, registry());
     databases.register(registry());
-    registry.setting(new KeyspaceEventsSetting(notifications));
-    registry.setting(new RenameSetting(commands()).fixed());
+    registry().setting(new KeyspaceEventsSetting(notifications));
+    registry().setting(new RenameSetting(commands()).fixed());
     diagnostics = new ServerDiagnostics(this, stats, registry());
     invalidations = new TrackingInvalidations(this, executor, registry());
     ReadyKeys ready = new ReadyKeys();
@@ -123,6 +114,11 @@ public final class DataEngine extends CommandServer {
         new Eviction(
             this, executor, databases, keys, blocking, diagnostics.latency(), memory, registry());
     clientEviction = new ClientEviction(clients(), stats, eviction::limit, registry());
+  }
+
+  /** Adds all commands, with their settings and hooks. Call it once. */
+  public void register(List<CommandFamily> families) {
+    DataCommandRegistry registry = new DataCommandRegistry(this, registry());
     families.forEach(family -> family.register(registry));
     complete();
   }

@@ -38,6 +38,11 @@ public interface ShutdownTask {
         throw new IllegalArgumentException(
             "argument(s) must be 'default', or some of save or nosave, now, force");
       }
+      return of(tokens);
+    }
+
+    /** Collects options in lower case, and ignores any other token. */
+    public static ShutdownOptions of(List<String> tokens) {
       return new ShutdownOptions(
           tokens.contains("save"),
           tokens.contains("nosave"),

@@ -118,14 +118,13 @@ public final class Eviction {
                 policy.configName(),
                 EvictionPolicy.configNames(false),
                 EvictionPolicy.configNames(true)));
-    LongSetting samples =
-        registry.setting(LongSetting.of("maxmemory-samples", 5, 1, Integer.MAX_VALUE));
+    evictor = new KeyEvictor(server, databases, keys, random);
+    registry.setting(evictor.samples);
     tenacity = registry.setting(LongSetting.of("maxmemory-eviction-tenacity", 10, 0, 100));
     LongSetting factor =
         registry.setting(LongSetting.of("lfu-log-factor", 10, 0, Integer.MAX_VALUE));
     LongSetting decay = registry.setting(LongSetting.of("lfu-decay-time", 1, 0, Integer.MAX_VALUE));
-    BoolSetting lazy = registry.setting(new BoolSetting("lazyfree-lazy-eviction", false));
-    evictor = new KeyEvictor(server, databases, keys, random, samples, lazy);
+    registry.setting(evictor.lazy);
     BoolSetting lazyExpiry = registry.setting(new BoolSetting("lazyfree-lazy-expire", false));
     lazyExpiry.onChange(() -> keys.lazyExpiry(lazyExpiry.value()));
     replicaIgnoresMaxmemory = new BoolSetting("replica-ignore-maxmemory", true);

@@ -14,26 +14,19 @@ final class KeyEvictor {
   private final Databases databases;
   private final KeyLifecycle keys;
   private final SplittableRandom random;
-  private final LongSetting samples;
-  private final BoolSetting lazy;
+  final LongSetting samples = LongSetting.of("maxmemory-samples", 5, 1, Integer.MAX_VALUE);
+  final BoolSetting lazy = new BoolSetting("lazyfree-lazy-eviction", false);
   private final EvictionPool pool = new EvictionPool();
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
   private AccessClock accessClock = AccessClock.seconds();
   private int nextDb;
 
   KeyEvictor(
-      CommandServer server,
-      Databases databases,
-      KeyLifecycle keys,
-      SplittableRandom random,
-      LongSetting samples,
-      BoolSetting lazy) {
+      CommandServer server, Databases databases, KeyLifecycle keys, SplittableRandom random) {
     this.server = server;
     this.databases = databases;
     this.keys = keys;
     this.random = random;
-    this.samples = samples;
-    this.lazy = lazy;
   }
 
   void use(EvictionPolicy policy, AccessClock accessClock) {

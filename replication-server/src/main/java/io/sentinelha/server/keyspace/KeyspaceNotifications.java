@@ -5,12 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.server.PubSub;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Publishes keyspace notifications on the {@code __keyspace@} and {@code __keyevent@} channels. */
 public final class KeyspaceNotifications {
 
   private final PubSub pubSub;
-  private int enabled;
+  private Set<NotificationClass> enabled = EnumSet.noneOf(NotificationClass.class);
 
   public KeyspaceNotifications(PubSub pubSub) {
     this.pubSub = pubSub;
@@ -18,7 +21,7 @@ public final class KeyspaceNotifications {
 
   /** Publishes an event if its class is enabled. */
   public void send(NotificationClass kind, String event, byte[] key, Database db) {
-    if ((enabled & kind.bit()) == 0) {
+    if (!isEnabled(kind)) {
       return;
     }
     if (isEnabled(NotificationClass.KEYSPACE)) {
@@ -33,42 +36,29 @@ public final class KeyspaceNotifications {
   }
 
   public boolean isEnabled(NotificationClass kind) {
-    return (enabled & kind.bit()) != 0;
+    return enabled.contains(kind);
   }
 
   /** Parses a value of {@code notify-keyspace-events}; rejects unknown letters. */
   void enable(String letters) {
-    int bits = 0;
-    for (int i = 0; i < letters.length(); i++) {
-      char letter = letters.charAt(i);
-      int before = bits;
-      for (NotificationClass kind : NotificationClass.values()) {
-        if (kind.letter() == letter || (letter == 'A' && kind.isInAll())) {
-          bits |= kind.bit();
-        }
-      }
-      if (bits == before && "KEg$lshzxetmdnA".indexOf(letter) < 0) {
-        throw new IllegalArgumentException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
-      }
+    if (!letters.matches("[KEg$lshzxetmdnA]*")) {
+      throw new IllegalArgumentException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
     }
-    enabled = bits;
+    enabled = EnumSet.allOf(NotificationClass.class);
+    enabled.removeIf(
+        kind -> letters.indexOf(kind.letter()) < 0 && !(kind.isInAll() && letters.contains("A")));
   }
 
   /** The value that CONFIG GET returns. */
   String letters() {
-    StringBuilder text = new StringBuilder();
-    boolean all = true;
-    for (NotificationClass kind : NotificationClass.values()) {
-      all &= !kind.isInAll() || isEnabled(kind);
-    }
-    if (all) {
-      text.append('A');
-    }
-    for (NotificationClass kind : NotificationClass.values()) {
-      if (isEnabled(kind) && !(all && kind.isInAll())) {
-        text.append(kind.letter());
-      }
-    }
+    boolean all =
+        Stream.of(NotificationClass.values())
+            .filter(NotificationClass::isInAll)
+            .allMatch(this::isEnabled);
+    StringBuilder text = new StringBuilder(all ? "A" : "");
+    enabled.stream()
+        .filter(kind -> !(all && kind.isInAll()))
+        .forEach(kind -> text.append(kind.letter()));
     return text.toString();
   }
 }

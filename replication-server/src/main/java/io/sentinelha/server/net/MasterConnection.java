@@ -28,7 +28,6 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   private final boolean tls;
   private @Nullable Channel channel;
   private @Nullable String problem;
-  private boolean reads = true;
 
   /** Set once this side has started to close the connection. */
   private boolean closing;
@@ -134,9 +133,8 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void reading(boolean on) {
-    reads = on;
     if (channel != null) {
-      channel.config().setAutoRead(reads);
+      channel.config().setAutoRead(on);
     }
   }
 
@@ -158,16 +156,12 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void closeAfterReply() {
-    closing();
+    close();
   }
 
   @Override
-  public void close() {
-    closing();
-  }
-
   @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
-  private void closing() {
+  public void close() {
     closing = true;
     Channel to = channel;
     if (to != null) {

@@ -1,5 +1,6 @@
 package io.sentinelha.server.observe;
 
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -40,11 +41,7 @@ public final class InstantaneousRates {
     Rate rate = rates.computeIfAbsent(counter, unused -> new Rate());
     rate.perSecond[slot] = seconds > 0 ? Math.max(0, value - rate.last) / seconds : 0;
     rate.last = value;
-    double sum = 0;
-    for (double sample : rate.perSecond) {
-      sum += sample;
-    }
-    rate.mean = sum / SAMPLES;
+    rate.mean = Arrays.stream(rate.perSecond).sum() / SAMPLES;
   }
 
   public double perSecond(Counter counter) {

@@ -9,7 +9,6 @@ import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.SlowCommandObserver;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -45,15 +44,9 @@ public final class LatencyMonitor implements SlowCommandObserver {
     private void add(long seconds, long millis) {
       longest = Math.max(longest, millis);
       Sample last = samples.peekLast();
-      if (last != null && last.seconds() == seconds) {
-        // Keep only the highest sample of each second.
-        if (millis > last.millis()) {
-          samples.removeLast();
-          samples.addLast(new Sample(seconds, millis));
-        }
-        return;
-      }
-      samples.addLast(new Sample(seconds, millis));
+      // Keep only the highest sample of each second.
+      long highest = last != null && last.seconds() == seconds ? samples.removeLast().millis() : 0;
+      samples.addLast(new Sample(seconds, Math.max(highest, millis)));
       if (samples.size() > SAMPLES) {
         samples.removeFirst();
       }
@@ -102,12 +95,8 @@ public final class LatencyMonitor implements SlowCommandObserver {
 
   /** Removes the named events, or all if none is named. Returns the number removed. */
   public int reset(Collection<String> names) {
-    int count = 0;
-    for (String name : names.isEmpty() ? new ArrayList<>(events.keySet()) : names) {
-      if (events.remove(name) != null) {
-        count++;
-      }
-    }
-    return count;
+    int before = events.size();
+    events.keySet().removeIf(name -> names.isEmpty() || names.contains(name));
+    return before - events.size();
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.server.persist;
 
 import io.sentinelha.server.persist.file.AofManifest;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,15 +104,8 @@ final class AofFiles {
     }
     List<AofManifest.Part> history = manifest.history();
     write(manifest.withoutHistory());
-    helper.execute(() -> history.forEach(this::delete)); // Deleting large files is slow.
-  }
-
-  private void delete(AofManifest.Part part) {
-    try {
-      Files.deleteIfExists(path(part.name()));
-    } catch (IOException e) {
-      log.warn("{} cannot be deleted: {}", path(part.name()), e.toString());
-    }
+    // Deleting large files is slow.
+    helper.execute(() -> history.forEach(part -> StaleTempFiles.discard(path(part.name()))));
   }
 
   /** The size of a file, or 0 if it does not exist. */

@@ -5,9 +5,9 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandGuard;
 import io.sentinelha.resp.server.ServerClient;
-import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.engine.CommandFamily;
+import io.sentinelha.server.engine.DataCommandExecutor;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownTask;
@@ -27,7 +27,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,25 +63,19 @@ public final class Persistence implements CommandFamily {
   private static final String SURVIVES_REBOOT = "reboot";
 
   private final String thisBoot = survivesUntilReboot();
-  private final Executor snapshotHelper;
-  private final Executor syncHelper;
   private final PersistenceSettings settings = new PersistenceSettings();
-  private @Nullable Parts parts;
+  private final DataEngine engine;
+  private final SnapshotRunner snapshots;
+  private final SnapshotEncoderFactory encoders;
+  private final RdbSaver saves;
+  private final AofWriter aof;
+  private final AofRewriter rewrites;
+  private final DataFileLoader loader;
   private @Nullable LoadProgress syncProgress;
   private long spools;
 
   /** The file of the most recent full sync. */
   private @Nullable RdbSpoolStream installed;
-
-  /** The components that are created at registration, when the engine is available. */
-  private record Parts(
-      DataEngine engine,
-      SnapshotRunner snapshots,
-      SnapshotEncoderFactory dumps,
-      RdbSaver saves,
-      AofRewriter rewrites,
-      AofWriter aof,
-      DataFileLoader recoveries) {}
 
   /**
    * Creates the command family.
@@ -90,32 +83,28 @@ public final class Persistence implements CommandFamily {
    * @param snapshotHelper a thread that encodes, writes and reads files, and may block for long
    * @param syncHelper a separate thread for AOF fsyncs
    */
-  public Persistence(Executor snapshotHelper, Executor syncHelper) {
-    this.snapshotHelper = snapshotHelper;
-    this.syncHelper = syncHelper;
+  public Persistence(DataEngine engine, Executor snapshotHelper, Executor syncHelper) {
+    this.engine = engine;
+    snapshots = new SnapshotRunner(engine, snapshotHelper);
+    encoders = new SnapshotEncoderFactory(engine, settings);
+    saves = new RdbSaver(engine, settings, snapshots, encoders);
+    aof = new AofWriter(engine, settings, snapshots, syncHelper);
+    AofFiles files = new AofFiles(settings, snapshotHelper);
+    rewrites = new AofRewriter(engine, settings, snapshots, encoders, aof, files);
+    loader = new DataFileLoader(engine, settings, snapshotHelper, encoders, files, rewrites, saves);
   }
 
   @Override
   public void register(DataCommandRegistry registry) {
     settings.register(registry);
-    DataEngine engine = registry.engine();
-    SnapshotRunner snapshots = new SnapshotRunner(engine, snapshotHelper);
-    SnapshotEncoderFactory dumps = new SnapshotEncoderFactory(engine, settings);
-    RdbSaver saves = new RdbSaver(engine, settings, snapshots, dumps);
-    AofWriter aof = new AofWriter(engine, settings, snapshots, syncHelper);
-    AofFiles files = new AofFiles(settings, snapshotHelper);
-    AofRewriter rewrites = new AofRewriter(engine, settings, snapshots, dumps, aof, files);
-    DataFileLoader recoveries =
-        new DataFileLoader(engine, settings, snapshotHelper, dumps, files, rewrites, saves);
-    parts = new Parts(engine, snapshots, dumps, saves, rewrites, aof, recoveries);
     registry
         .table(Persistence.class, "persistence.txt")
         .on("save", saves::save)
         .on("bgsave", saves::saveInBackground)
         .on("lastsave", saves::lastSave)
         .on("bgrewriteaof", rewrites::rewrite)
-        .debug("reload", recoveries::reload)
-        .debug("loadaof", recoveries::loadAof)
+        .debug("reload", loader::reload)
+        .debug("loadaof", loader::loadAof)
         .info("Persistence", this::info)
         .cron(saves::cron)
         .cron(rewrites::cron)
@@ -125,7 +114,7 @@ public final class Persistence implements CommandFamily {
         .beforeShutdown(this::beforeShutdown)
         .propagation(aof);
     settings.appendOnly.onChange(this::switchAof);
-    recoveries.onLoading(registry.guard(CommandGuard.GuardStage.LOADING, this::isLoaded)::set);
+    loader.onLoading(registry.guard(CommandGuard.GuardStage.LOADING, this::isLoaded)::set);
     CommandGuard.Switch disk = registry.guard(CommandGuard.GuardStage.DISK, this::mayWrite);
     Runnable updateDiskGuard = () -> disk.set(saves.hasFailed() || aof.file() != null);
     saves.onChange(updateDiskGuard);
@@ -137,27 +126,23 @@ public final class Persistence implements CommandFamily {
     settings.fileSystem(fileSystem);
   }
 
-  private Parts parts() {
-    return Objects.requireNonNull(parts, "not registered");
-  }
-
   /**
    * Looks for data files. If there are none, the server is ready when this returns.
    *
    * @return whether {@link #load} must follow; clients get LOADING until it completes
    */
   public boolean open() throws IOException {
-    return parts().recoveries().open();
+    return loader.open();
   }
 
   /** Starts loading in slices on the engine's thread. A failure stops the server. */
   public void load() {
-    parts().recoveries().load();
+    loader.load();
   }
 
   /** Runs a task once the initial load is complete. Thread-safe. */
   public void whenLoaded(Runnable task) {
-    parts().recoveries().whenLoaded(task);
+    loader.whenLoaded(task);
   }
 
   /** Replaces a small file as a whole; it is on disk when this returns. */
@@ -177,7 +162,7 @@ public final class Persistence implements CommandFamily {
   public FullSyncLoad loadFullSync(
       InputStream in, long size, boolean spools, Executor helper, FullSyncLoad.Listener listener) {
     Path file = spools ? spoolFile() : null;
-    FullSyncLoad load = new FullSyncLoad(parts().engine(), helper, in, size, file, listener);
+    FullSyncLoad load = new FullSyncLoad(engine, helper, in, size, file, listener);
     syncProgress = load.progress();
     return load;
   }
@@ -196,18 +181,17 @@ public final class Persistence implements CommandFamily {
    *     old one is not marked with the new replication position
    */
   public void install(FullSyncLoad load, boolean deletesFile, Runnable adoptHistory) {
-    Parts all = parts();
-    boolean appends = all.rewrites().isEnabled();
-    all.saves().cancel();
+    boolean appends = rewrites.isEnabled();
+    saves.cancel();
     if (appends) {
-      all.rewrites().disable();
+      rewrites.disable();
     }
     adoptHistory.run();
-    all.engine().replace(load.databases());
-    all.dumps().functions.clear();
-    all.dumps().functions.addAll(load.functions());
+    engine.replace(load.databases());
+    encoders.functions.clear();
+    encoders.functions.addAll(load.functions());
     if (appends) {
-      all.rewrites().restart();
+      rewrites.restart();
     }
     keepSyncFile(load, deletesFile);
   }
@@ -218,23 +202,24 @@ public final class Persistence implements CommandFamily {
     if (file == null) {
       return;
     }
-    boolean persists = parts().rewrites().isEnabled() || !settings.save.points().isEmpty();
+    boolean persists = rewrites.isEnabled() || !settings.save.points().isEmpty();
     if (deletesFile && !persists) {
       load.deleteFile();
     } else {
       installed = file;
-      keepWhenSynced(load, file, parts().saves().completedCount(), parts().engine().changes());
+      keepWhenSynced(load, file, saves.completedCount(), engine.changes());
     }
   }
 
-  private void keepWhenSynced(FullSyncLoad load, RdbSpoolStream file, long saves, long changes) {
+  private void keepWhenSynced(
+      FullSyncLoad load, RdbSpoolStream file, long saveCount, long changes) {
     switch (file.state()) {
-      case WRITING -> pollAgain(load, file, saves, changes);
+      case WRITING -> pollAgain(load, file, saveCount, changes);
       case SYNCED -> {
-        if (file != installed || saves != parts().saves().completedCount()) {
+        if (file != installed || saveCount != saves.completedCount()) {
           load.deleteFile(); // A newer RDB file exists.
-        } else if (parts().saves().isRunning()) {
-          pollAgain(load, file, saves, changes); // The running save may supersede it.
+        } else if (saves.isRunning()) {
+          pollAgain(load, file, saveCount, changes); // The running save may supersede it.
         } else {
           keepNow(load, file.path(), changes);
         }
@@ -243,15 +228,14 @@ public final class Persistence implements CommandFamily {
     }
   }
 
-  private void pollAgain(FullSyncLoad load, RdbSpoolStream file, long saves, long changes) {
-    TaskScheduler later = parts().engine().scheduler();
-    later.after(POLL_MILLIS, () -> keepWhenSynced(load, file, saves, changes));
+  private void pollAgain(FullSyncLoad load, RdbSpoolStream file, long saveCount, long changes) {
+    engine.scheduler().after(POLL_MILLIS, () -> keepWhenSynced(load, file, saveCount, changes));
   }
 
   private void keepNow(FullSyncLoad load, Path file, long changes) {
     try {
       Files.move(file, settings.rdbFile(), StandardCopyOption.ATOMIC_MOVE);
-      parts().saves().received(changes);
+      saves.received(changes);
     } catch (IOException e) {
       log.error(
           "Cannot rename the master's RDB {} to {}: {}. That file is out of date until"
@@ -265,9 +249,9 @@ public final class Persistence implements CommandFamily {
 
   /** Cancels any save and syncs the AOF. The last task on the engine's thread. */
   public void close() {
-    parts().saves().cancel();
-    if (parts().rewrites().isEnabled()) {
-      parts().rewrites().disable();
+    saves.cancel();
+    if (rewrites.isEnabled()) {
+      rewrites.disable();
     }
   }
 
@@ -284,26 +268,23 @@ public final class Persistence implements CommandFamily {
 
   /** Writes the AOF up to a replication offset. Returns false if it is enabled but incomplete. */
   public boolean catchUp(long offset) {
-    parts().aof().writeUpTo(offset);
+    aof.writeUpTo(offset);
     return !isAppendOnly() || isAofComplete();
   }
 
   private boolean isAofComplete() {
-    Parts all = parts();
-    return all.rewrites().isEnabled()
-        && all.aof().error() == null
-        && !all.rewrites().awaitsFirstBase();
+    return rewrites.isEnabled() && aof.error() == null && !rewrites.awaitsFirstBase();
   }
 
   /** The sequence number of the last write to the AOF. */
   public long aofSequence() {
-    return parts().aof().appendedSequence();
+    return aof.appendedSequence();
   }
 
   /** The sequence number up to which the AOF is on disk; -1 if it is disabled or incomplete. */
   public long fsyncedSequence() {
     // Read first: a successful fsync after a failed one proves nothing.
-    long synced = parts().aof().syncedSequence();
+    long synced = aof.syncedSequence();
     return isAofComplete() ? synced : -1;
   }
 
@@ -315,7 +296,7 @@ public final class Persistence implements CommandFamily {
     if (!isAppendOnly()) {
       return VOLATILE;
     }
-    return parts().aof().syncsEveryWrite() ? SURVIVES_REBOOT : thisBoot;
+    return aof.syncsEveryWrite() ? SURVIVES_REBOOT : thisBoot;
   }
 
   /** Whether the loaded data has all acknowledged writes, given the durability they had. */
@@ -336,20 +317,20 @@ public final class Persistence implements CommandFamily {
   /** Records the replication position in the append-only file, and syncs the file if asked. */
   public void markPosition(boolean sync) throws IOException {
     if (sync) {
-      parts().aof().writeAndSync();
+      aof.writeAndSync();
     } else {
-      parts().aof().markNow();
+      aof.markNow();
     }
   }
 
   /** Whether a snapshot can start now. Only one runs at a time. */
   public boolean maySnapshot() {
-    return !parts().snapshots().isActive() && !parts().recoveries().isLoading();
+    return !snapshots.isActive() && !loader.isLoading();
   }
 
   /** The version that a snapshot of the current data needs, for a reader of this dialect. */
   public RdbVersion snapshotVersion(RdbVersion dialect) {
-    return parts().dumps().version(dialect);
+    return encoders.version(dialect);
   }
 
   /**
@@ -359,61 +340,58 @@ public final class Persistence implements CommandFamily {
    */
   public void snapshot(RdbVersion version, SnapshotOutput output, SnapshotRunner.Listener onEnd)
       throws IOException {
-    Parts all = parts();
     if (!maySnapshot()) {
       throw new IOException("another snapshot is in progress");
     }
-    all.saves().replicaSnapshotRunning(true);
-    all.snapshots()
-        .begin(
-            all.dumps().rdbEncoder(all.dumps().auxFields(false), version),
-            output,
-            failure -> {
-              all.saves().replicaSnapshotRunning(false);
-              onEnd.ended(failure);
-            });
+    saves.replicaSnapshotRunning(true);
+    snapshots.begin(
+        encoders.rdbEncoder(encoders.auxFields(false), version),
+        output,
+        failure -> {
+          saves.replicaSnapshotRunning(false);
+          onEnd.ended(failure);
+        });
   }
 
   /** Cancels the snapshot started by {@link #snapshot}, if it is still running. */
   public void cancelSnapshot() {
-    if (parts().saves().replicaSnapshotRunning()) {
-      parts().snapshots().cancel();
-      parts().saves().replicaSnapshotRunning(false);
+    if (saves.replicaSnapshotRunning()) {
+      snapshots.cancel();
+      saves.replicaSnapshotRunning(false);
     }
   }
 
   /** Sets the source of the replication position, which supplies null if there is none. */
   public void position(Supplier<@Nullable SavedReplicationPosition> source) {
-    parts().dumps().position = source;
-    parts().aof().marks().source(source);
+    encoders.position = source;
+    aof.marks().source(source);
   }
 
   /** Sets the listener for the initial load. */
   public void onLoad(LoadListener listener) {
-    parts().recoveries().listener(listener);
+    loader.listener(listener);
   }
 
   private void switchAof() {
-    Parts all = parts();
-    if (!all.recoveries().isOpen()) {
+    if (!loader.isOpen()) {
       return; // Still reading the configuration; open() applies the value.
     }
     boolean wanted = settings.appendOnly.value();
-    if (all.recoveries().isLoading()) {
-      if (wanted != all.recoveries().beganWithAof()) {
+    if (loader.isLoading()) {
+      if (wanted != loader.beganWithAof()) {
         throw new IllegalArgumentException("the data is still being loaded: try again afterwards");
       }
       return;
     }
-    if (wanted == all.rewrites().isEnabled()) {
+    if (wanted == rewrites.isEnabled()) {
       return;
     }
     if (!wanted) {
-      all.rewrites().disable();
+      rewrites.disable();
       return;
     }
     try {
-      all.rewrites().enable();
+      rewrites.enable();
     } catch (IOException e) {
       log.error("appendonly cannot be turned on: {}", e.toString());
       throw new IllegalArgumentException("Unable to turn on AOF. Check server logs.", e);
@@ -421,14 +399,12 @@ public final class Persistence implements CommandFamily {
   }
 
   private @Nullable CommandError mayWrite(ServerClient client, Command command, Args args) {
-    Parts all = parts();
-    boolean unsaved = all.saves().refusesWrites();
-    String error = all.aof().error();
-    if ((!unsaved && error == null) || all.engine().isReplica()) {
+    boolean unsaved = saves.refusesWrites();
+    String error = aof.error();
+    if ((!unsaved && error == null) || engine.isReplica()) {
       return null;
     }
-    if (!io.sentinelha.server.engine.DataCommandExecutor.changesData(client, command)
-        && !command.name().equals("ping")) {
+    if (!DataCommandExecutor.changesData(client, command) && !command.name().equals("ping")) {
       return null;
     }
     return unsaved
@@ -437,24 +413,23 @@ public final class Persistence implements CommandFamily {
   }
 
   private @Nullable CommandError isLoaded(ServerClient client, Command command, Args args) {
-    return parts().recoveries().isLoading() && !command.has(CommandFlag.LOADING) ? LOADING : null;
+    return loader.isLoading() && !command.has(CommandFlag.LOADING) ? LOADING : null;
   }
 
   private @Nullable CommandError beforeShutdown(ShutdownTask.ShutdownOptions options) {
-    String problem = parts().rewrites().beforeShutdown(options.force());
+    String problem = rewrites.beforeShutdown(options.force());
     if (problem != null) {
       log.warn("{}", problem);
       return SHUTDOWN_FAILED;
     }
-    return parts().saves().beforeShutdown(options) ? null : SHUTDOWN_FAILED;
+    return saves.beforeShutdown(options) ? null : SHUTDOWN_FAILED;
   }
 
   private void info(InfoText line) {
-    Parts all = parts();
-    LoadProgress progress = all.recoveries().progress();
+    LoadProgress progress = loader.progress();
     LoadProgress running = syncProgress;
     boolean isAsyncLoading = running != null && running.isActive();
-    line.accept("loading", all.recoveries().isLoading() ? 1 : 0);
+    line.accept("loading", loader.isLoading() ? 1 : 0);
     line.accept("async_loading", isAsyncLoading ? 1 : 0);
     line.constants(
         """
@@ -463,18 +438,18 @@ public final class Persistence implements CommandFamily {
         current_cow_size_age:0
         current_fork_perc:0.00
         """);
-    line.accept("current_save_keys_processed", all.snapshots().keysWritten());
-    line.accept("current_save_keys_total", all.snapshots().keysTotal());
-    all.saves().info(line);
+    line.accept("current_save_keys_processed", snapshots.keysWritten());
+    line.accept("current_save_keys_total", snapshots.keysTotal());
+    saves.info(line);
     line.accept("rdb_last_load_keys_expired", progress.keysExpired());
     line.accept("rdb_last_load_keys_loaded", progress.keysLoaded());
-    all.rewrites().info(line);
+    rewrites.info(line);
     line.accept("module_fork_in_progress", 0);
     line.accept("module_fork_last_cow_size", 0);
-    all.rewrites().infoWhenEnabled(line);
-    all.recoveries().info(line);
+    rewrites.infoWhenEnabled(line);
+    loader.info(line);
     if (running != null && isAsyncLoading) {
-      running.info(line, all.engine().clock().millis());
+      running.info(line, engine.clock().millis());
     }
   }
 }

@@ -70,12 +70,9 @@ final class RdbSaver {
   }
 
   void saveInBackground(DataCall call) {
-    boolean schedule = false;
-    if (call.args().count() > 1) {
-      schedule = call.args().count() == 2 && call.args().is(1, "SCHEDULE");
-      if (!schedule) {
-        throw CommandError.SYNTAX;
-      }
+    boolean schedule = call.args().count() == 2 && call.args().is(1, "SCHEDULE");
+    if (call.args().count() > 1 && !schedule) {
+      throw CommandError.SYNTAX;
     }
     if (running) {
       throw IN_PROGRESS;

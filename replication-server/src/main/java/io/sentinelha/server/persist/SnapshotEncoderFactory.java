@@ -65,7 +65,7 @@ final class SnapshotEncoderFactory {
 
   Function<RdbOutput.Sink, SnapshotEncoder> rdbEncoder(
       Map<String, String> auxFields, RdbVersion version) {
-    List<SnapshotDatabase> databases = SnapshotDatabase.of(engine);
+    List<SnapshotDatabase> databases = SnapshotDatabase.of(engine.databases());
     List<byte[]> sources = functions.sources();
     boolean compresses = settings.compression.value();
     boolean sums = settings.checksum.value();

@@ -56,7 +56,7 @@ final class FunctionCommands {
 
   private void run(DataCall call) {
     FunctionLibrary.RegisteredFunction member =
-        functions.members().get(ScriptText.text(call.args(), 1).toLowerCase(Locale.ROOT));
+        functions.members().get(call.args().latin(1).toLowerCase(Locale.ROOT));
     if (member == null) {
       throw CommandError.of("ERR Function not found");
     }
@@ -89,8 +89,7 @@ final class FunctionCommands {
     }
     byte[] source = args.bytes(last);
     boolean isNew = !LinkRole.isReplaying(call.client());
-    String name =
-        isNew ? FunctionLibrary.nameOf(ScriptText.text(args, last)) : FunctionSources.name(source);
+    String name = isNew ? FunctionLibrary.nameOf(args.latin(last)) : FunctionSources.name(source);
     if (name == null) {
       throw NO_NAME;
     }
@@ -159,7 +158,7 @@ final class FunctionCommands {
 
   /** FUNCTION DELETE name. */
   private static void delete(DataCall call) {
-    if (!libraries(call).remove(new String(call.args().bytes(2), ISO_8859_1))) {
+    if (!libraries(call).remove(call.args().latin(2))) {
       throw NO_LIBRARY;
     }
     call.changed();

@@ -70,7 +70,7 @@ final class LuaScriptRunner {
   private static LuaTable table(Args args, int from, int to) {
     Object[] items = new Object[to - from];
     for (int i = from; i < to; i++) {
-      items[i - from] = ScriptText.text(args, i);
+      items[i - from] = args.latin(i);
     }
     return new LuaTable(items);
   }

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.DoubleFormat;
+import io.sentinelha.resp.server.Command;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaState;
@@ -210,12 +212,9 @@ final class RedisApi {
   private Object isAllowed(LuaArguments a) {
     Args args = request(a);
     try {
-      return run()
-              .call
-              .engine()
-              .access()
-              .checkForScript(run().call.client(), run().find(args), args, false)
-          == null;
+      DataCall call = run().call;
+      Command command = run().find(args);
+      return call.engine().access().checkForScript(call.client(), command, args, false) == null;
     } catch (CommandError e) {
       throw error("Invalid command passed to redis.acl_check_cmd()");
     }

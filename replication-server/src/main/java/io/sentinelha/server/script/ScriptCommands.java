@@ -2,6 +2,7 @@ package io.sentinelha.server.script;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -12,6 +13,7 @@ import io.sentinelha.server.lua.LuaValues;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,9 +45,7 @@ public final class ScriptCommands {
         .on("eval_ro", call -> scripts.run(call, scripts.cache::evaluate))
         .on("evalsha", call -> scripts.run(call, scripts::find))
         .on("evalsha_ro", call -> scripts.run(call, scripts::find))
-        .on(
-            "script|load",
-            call -> call.reply().bulk(scripts.load(ScriptText.text(call.args(), 2)).name()))
+        .on("script|load", call -> call.reply().bulk(scripts.load(call.args().latin(2)).name()))
         .on("script|debug", ScriptCommands::debug)
         .on("script|exists", scripts::exists)
         .on("script|flush", scripts::flush)
@@ -64,19 +64,19 @@ public final class ScriptCommands {
         .engine()
         .executor()
         .setReadOnlyScriptTest(
-            (command, args) -> {
-              String text = ScriptText.text(args, 1);
-              return switch (command.name()) {
-                case "eval" -> declaresNoWrites(text);
-                case "evalsha" ->
-                    scripts
-                        .cache
-                        .source(text.toLowerCase(Locale.ROOT))
-                        .filter(ScriptCommands::declaresNoWrites)
-                        .isPresent();
-                default -> functions.declaresNoWrites(text);
-              };
-            });
+            (command, args) -> scripts.isReadOnly(command, args.latin(1), functions));
+  }
+
+  private boolean isReadOnly(Command command, String script, FunctionCommands functions) {
+    return switch (command.name()) {
+      case "eval" -> declaresNoWrites(script);
+      case "evalsha" -> source(script).filter(ScriptCommands::declaresNoWrites).isPresent();
+      default -> functions.declaresNoWrites(script);
+    };
+  }
+
+  private Optional<String> source(String sha) {
+    return cache.source(sha.toLowerCase(Locale.ROOT));
   }
 
   private static boolean declaresNoWrites(String source) {
@@ -96,7 +96,7 @@ public final class ScriptCommands {
 
   private void run(DataCall call, Function<String, CompiledScript> source) {
     Object[] parameters = LuaScriptRunner.parameters(call.args(), call.args().number(2));
-    CompiledScript script = source.apply(ScriptText.text(call.args(), 1));
+    CompiledScript script = source.apply(call.args().latin(1));
     state().globals().force("KEYS", parameters[0]);
     state().globals().force("ARGV", parameters[1]);
     runner.run(state(), script, call, LuaValues.results());
@@ -162,11 +162,7 @@ public final class ScriptCommands {
   private void exists(DataCall call) {
     call.reply().array(call.args().count() - 2);
     for (int i = 2; i < call.args().count(); i++) {
-      call.reply()
-          .integer(
-              cache.source(ScriptText.text(call.args(), i).toLowerCase(Locale.ROOT)).isPresent()
-                  ? 1
-                  : 0);
+      call.reply().integer(source(call.args().latin(i)).isPresent() ? 1 : 0);
     }
   }
 

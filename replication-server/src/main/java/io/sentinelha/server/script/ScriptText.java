@@ -2,7 +2,6 @@ package io.sentinelha.server.script;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.QuotedTokens;
 import java.security.MessageDigest;
@@ -15,10 +14,6 @@ import java.util.stream.Stream;
 final class ScriptText {
 
   private ScriptText() {}
-
-  static String text(Args args, int index) {
-    return new String(args.buffer(), args.start(index), args.length(index), ISO_8859_1);
-  }
 
   static String sha1(String text) {
     try {

@@ -291,8 +291,13 @@ public abstract class BucketTable {
     return (position & -width) + width;
   }
 
+  @FunctionalInterface
+  public interface ItemVisitor<E extends Exception> {
+    void accept(Object item) throws E;
+  }
+
   /** Emits all items. The table must not change meanwhile. */
-  public final void forEach(Consumer<Object> items) {
+  public final <E extends Exception> void forEach(ItemVisitor<E> items) throws E {
     for (int i = 0; i < directory.length; i += span(directory[i])) {
       for (int slot = 0; slot < KeyTableSegment.SLOTS; slot++) {
         if (directory[i].isTaken(slot)) {
@@ -335,10 +340,7 @@ public abstract class BucketTable {
     long next = Long.MAX_VALUE;
     for (int slot = segment.nextExpiring(0);
         slot != KeyTableSegment.NONE;
-        slot =
-            slot + 1 < KeyTableSegment.SLOTS
-                ? segment.nextExpiring(slot + 1)
-                : KeyTableSegment.NONE) {
+        slot = segment.nextExpiring(slot + 1)) {
       long expireAt = expireAt(segment.address(slot));
       if (expireAt <= now) {
         due.add(item(segment.address(slot)));

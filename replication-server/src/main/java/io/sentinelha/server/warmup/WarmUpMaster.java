@@ -121,13 +121,18 @@ final class WarmUpMaster implements AutoCloseable {
 
   static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        throw new IOException("the server closed the connection");
-      }
-      line.append((char) next);
+    for (char next = next(in); next != '\n'; next = next(in)) {
+      line.append(next);
     }
     return line.toString().strip();
+  }
+
+  static char next(InputStream in) throws IOException {
+    int next = in.read();
+    if (next < 0) {
+      throw new IOException("the server closed the connection");
+    }
+    return (char) next;
   }
 
   @Override

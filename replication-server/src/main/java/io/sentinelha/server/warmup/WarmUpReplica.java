@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
-import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -118,21 +117,11 @@ final class WarmUpReplica implements AutoCloseable {
   }
 
   private byte[] upTo(String end) throws IOException {
-    byte[] mark = end.getBytes(ISO_8859_1);
-    byte[] all = new byte[1 << 20];
-    int length = 0;
-    while (length < mark.length
-        || !Arrays.equals(all, length - mark.length, length, mark, 0, mark.length)) {
-      int next = in.read();
-      if (next < 0) {
-        throw new IOException("the server closed the connection");
-      }
-      if (length == all.length) {
-        all = Arrays.copyOf(all, 2 * length);
-      }
-      all[length++] = (byte) next;
+    StringBuilder all = new StringBuilder();
+    while (all.indexOf(end, all.length() - end.length()) < 0) {
+      all.append(WarmUpMaster.next(in));
     }
-    return Arrays.copyOf(all, length - mark.length);
+    return all.substring(0, all.length() - end.length()).getBytes(ISO_8859_1);
   }
 
   /** Disconnects, and returns the position from which to resume. */

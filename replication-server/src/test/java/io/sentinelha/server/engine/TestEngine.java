@@ -3,7 +3,11 @@ package io.sentinelha.server.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.RequestReader;
+import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.keyspace.PropagationSink;
+import io.sentinelha.server.net.MigrateCommand;
+import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.replication.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -20,7 +24,8 @@ public final class TestEngine {
   public TestEngine(List<CommandFamily> families) {
     List<CommandFamily> all = new ArrayList<>(families);
     all.add(registry -> registry.propagation(new Recorder()));
-    engine = new DataEngine(clock, new SplittableRandom(7), clock, all);
+    engine = new DataEngine(clock, new SplittableRandom(7), clock);
+    engine.register(all);
     engine.open();
   }
 
@@ -57,5 +62,19 @@ public final class TestEngine {
         throw new IllegalStateException(e);
       }
     }
+  }
+
+  /** Every command of the server, also those that need files or sockets. */
+  public static List<CommandFamily> allFamilies() {
+    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
+    families.add(MigrateCommand::register);
+    families.add(
+        registry -> {
+          Persistence persistence =
+              new Persistence(registry.engine(), Runnable::run, Runnable::run);
+          new Replication(persistence).register(registry);
+          persistence.register(registry);
+        });
+    return families;
   }
 }

@@ -5,12 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.spec.CommandFlag;
-import io.sentinelha.server.command.CommandFamilies;
-import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.TestEngine;
-import io.sentinelha.server.net.MigrateCommand;
-import io.sentinelha.server.persist.Persistence;
-import io.sentinelha.server.replication.Replication;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -46,11 +41,8 @@ record LargeRequests(long heap, int elementBytes) {
   }
 
   static List<String> generated() throws IOException {
-    List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
-    Persistence persistence = new Persistence(Runnable::run, Runnable::run);
-    families.addAll(List.of(new Replication(persistence), persistence, MigrateCommand::register));
     List<String> written = written();
-    return new TestEngine(families)
+    return new TestEngine(TestEngine.allFamilies())
         .engine.commands().all().stream()
             .flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()))
             .filter(command -> !REPLICATING.contains(command.fullName()))

@@ -42,10 +42,11 @@ final class PersistentTestEngine implements AutoCloseable {
   }
 
   private PersistentTestEngine(boolean load, Path folder, String... directives) throws IOException {
-    persistence = new Persistence(snapshots, syncs);
+    engine = new DataEngine(new Ticking(), new SplittableRandom(7), time);
+    persistence = new Persistence(engine, snapshots, syncs);
     List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
     families.add(persistence);
-    engine = new DataEngine(new Ticking(), new SplittableRandom(7), time, families);
+    engine.register(families);
     set("enable-debug-command", "yes");
     set("dir", folder.toString());
     set("save", "");

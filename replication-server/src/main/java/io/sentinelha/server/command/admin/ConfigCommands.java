@@ -42,24 +42,23 @@ final class ConfigCommands {
 
   private static void get(DataCall call) {
     Settings settings = call.engine().settings();
-    Set<String> matched = new LinkedHashSet<>();
+    Map<String, Setting> matched = new LinkedHashMap<>();
     for (int i = 2; i < call.args().count(); i++) {
       Glob glob = Glob.ignoringCase(call.args().value(i));
-      String asked = call.args().text(i);
-      settings.names().stream()
-          .filter(
-              name ->
-                  Objects.requireNonNull(settings.find(name)).isHidden()
-                      ? name.equalsIgnoreCase(asked)
-                      : glob.matches(Bytes.utf8(name)))
-          .forEach(matched::add);
+      for (String name : settings.names()) {
+        Setting setting = Objects.requireNonNull(settings.find(name));
+        boolean matches =
+            setting.isHidden()
+                ? name.equalsIgnoreCase(call.args().text(i))
+                : glob.matches(Bytes.utf8(name));
+        if (matches && setting.isShown()) {
+          matched.put(name, setting);
+        }
+      }
     }
-    matched.removeIf(name -> !Objects.requireNonNull(settings.find(name)).isShown());
     call.reply().map(matched.size());
-    for (String name : matched) {
-      Setting setting = settings.find(name);
-      call.reply().bulk(name).bulk(ByteText.toBytes(setting == null ? "" : setting.get()));
-    }
+    matched.forEach(
+        (name, setting) -> call.reply().bulk(name).bulk(ByteText.toBytes(setting.get())));
   }
 
   /** Evaluates a {@code yes}, {@code no} or {@code local} setting for the calling client. */

@@ -1,6 +1,5 @@
 package io.sentinelha.server.command.admin;
 
-import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.config.TextSetting;
@@ -35,13 +34,10 @@ final class DebugCommands {
               + " you can run it from a local connection, otherwise you need to set this option in"
               + " the configuration file, and then restart the server.");
     }
-    String word = call.args().text(1);
-    DataCommandHandler found = call.engine().debugHandler(word.toLowerCase(Locale.ROOT));
+    DataCommandHandler found =
+        call.engine().debugHandler(call.args().text(1).toLowerCase(Locale.ROOT));
     if (found == null) {
-      throw CommandError.of(
-          "ERR unknown subcommand or wrong number of arguments for '"
-              + word
-              + "'. Try DEBUG HELP.");
+      throw SubcommandHelp.wrongSubcommand(call.args(), "DEBUG");
     }
     found.run(call);
   }
@@ -81,8 +77,7 @@ final class DebugCommands {
 
   private static void setActiveExpire(DataCall call) {
     requireArgument(call);
-    Args args = call.args();
-    call.engine().keys().activeExpiry(!args.is(2, "0"));
+    call.engine().keys().activeExpiry(!call.args().is(2, "0"));
     call.reply().ok();
   }
 }

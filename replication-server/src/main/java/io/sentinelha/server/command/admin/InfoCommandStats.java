@@ -11,9 +11,9 @@ import io.sentinelha.server.observe.InfoText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the Commandstats and Latencystats sections of INFO. */
 final class InfoCommandStats {
@@ -72,17 +72,12 @@ final class InfoCommandStats {
   private static void latency(Command command, String percentiles, InfoText line) {
     LatencyHistogram latencies = command.stats().latencies();
     if (latencies != null && !percentiles.isEmpty()) {
-      line.accept(
-          "latency_percentiles_usec_" + command.fullName(),
-          Stream.of(percentiles.split(" "))
-              .map(
-                  p ->
-                      String.format(
-                          Locale.ROOT,
-                          "p%s=%.3f",
-                          p,
-                          latencies.percentile(Double.parseDouble(p)) / 1000.0))
-              .collect(Collectors.joining(",")));
+      StringJoiner values = new StringJoiner(",");
+      for (String each : percentiles.split(" ")) {
+        double micros = latencies.percentile(Double.parseDouble(each)) / 1000.0;
+        values.add(String.format(Locale.ROOT, "p%s=%.3f", each, micros));
+      }
+      line.accept("latency_percentiles_usec_" + command.fullName(), values);
     }
   }
 }

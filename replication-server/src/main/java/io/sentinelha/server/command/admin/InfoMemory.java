@@ -2,6 +2,7 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.observe.HostUsage;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
 
@@ -23,7 +24,8 @@ final class InfoMemory implements InfoFieldProvider {
     long pages = engine.memory().pages().allocatedBytes();
     long active = heap.totalMemory() + pages;
     long allocated = active - heap.freeMemory();
-    long resident = engine.diagnostics().hostUsage().residentBytes();
+    HostUsage host = engine.diagnostics().hostUsage();
+    long resident = host.residentBytes();
     long used = engine.usedMemory();
     long peak = engine.memory().peak(used);
     long data = engine.memory().data();
@@ -38,11 +40,7 @@ final class InfoMemory implements InfoFieldProvider {
     line.accept("allocator_allocated", allocated);
     line.accept("allocator_active", active);
     line.accept("allocator_resident", active);
-    bytes(
-        line,
-        "total_system_memory",
-        "total_system_memory_human",
-        engine.diagnostics().hostUsage().totalBytes());
+    bytes(line, "total_system_memory", "total_system_memory_human", host.totalBytes());
     line.constants(
         """
         used_memory_lua:0

@@ -1,8 +1,6 @@
 package io.sentinelha.server.command.admin;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import io.sentinelha.resp.Numbers;
+import java.math.BigDecimal;
 
 /** Formats the decimals of INFO. String.format would cost more than the rest of the reply. */
 final class InfoNumbers {
@@ -22,18 +20,6 @@ final class InfoNumbers {
   }
 
   private static String fixedPoint(long value, int decimals) {
-    byte[] text = new byte[Numbers.MAX_LENGTH + 1];
-    int point = text.length - 1 - decimals;
-    int at = text.length;
-    for (long rest = value; rest != 0 || at >= point; rest /= 10) {
-      if (at - 1 == point) {
-        text[--at] = '.';
-      }
-      text[--at] = (byte) ('0' + Math.abs(rest % 10));
-    }
-    if (value < 0) {
-      text[--at] = '-';
-    }
-    return new String(text, at, text.length - at, ISO_8859_1);
+    return BigDecimal.valueOf(value, decimals).toPlainString();
   }
 }

@@ -7,6 +7,8 @@ import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
+import io.sentinelha.server.observe.DataStats;
+import io.sentinelha.server.observe.HostUsage;
 import io.sentinelha.server.observe.HostUsage.CpuTime;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
@@ -25,14 +27,14 @@ final class InfoSections {
         .info("Server", server(engine, zone))
         .info("Clients", new InfoClients(engine))
         .info("Memory", new InfoMemory(engine))
-        .info("Stats", new InfoStats(engine))
-        .info("CPU", cpu(engine))
+        .info("Stats", line -> InfoStats.write(engine.stats(), engine.diagnostics().rates(), line))
+        .info("CPU", line -> cpu(engine.diagnostics().hostUsage(), line))
         .info("Commandstats", InfoCommandStats.counts(engine))
         .info("Latencystats", InfoCommandStats.latencies(registry))
         .info("Stats", engine.invalidations()::info)
-        .info("Errorstats", errorStats(engine))
+        .info("Errorstats", line -> errorStats(engine.stats(), line))
         .info("Cluster", line -> line.accept("cluster_enabled", 0))
-        .info("Keyspace", keyspace(engine));
+        .info("Keyspace", line -> keyspace(engine, line));
   }
 
   /**
@@ -110,48 +112,39 @@ final class InfoSections {
     return unit == 0 ? bytes + "B" : InfoNumbers.twoDecimals(value) + units.charAt(unit);
   }
 
-  private static InfoFieldProvider cpu(DataEngine engine) {
-    return line -> {
-      CpuTime all = engine.diagnostics().hostUsage().process();
-      CpuTime thread = engine.diagnostics().hostUsage().thread();
-      seconds(line, "used_cpu_sys", all.system());
-      seconds(line, "used_cpu_user", all.user());
-      seconds(line, "used_cpu_sys_children", 0);
-      seconds(line, "used_cpu_user_children", 0);
-      seconds(line, "used_cpu_sys_main_thread", thread.system());
-      seconds(line, "used_cpu_user_main_thread", thread.user());
-    };
+  private static void cpu(HostUsage host, InfoText line) {
+    CpuTime all = host.process();
+    CpuTime thread = host.thread();
+    seconds(line, "used_cpu_sys", all.system());
+    seconds(line, "used_cpu_user", all.user());
+    seconds(line, "used_cpu_sys_children", 0);
+    seconds(line, "used_cpu_user_children", 0);
+    seconds(line, "used_cpu_sys_main_thread", thread.system());
+    seconds(line, "used_cpu_user_main_thread", thread.user());
   }
 
   private static void seconds(InfoText line, String field, long micros) {
     line.accept(field, micros, InfoNumbers::seconds);
   }
 
-  private static InfoFieldProvider errorStats(DataEngine engine) {
-    return line ->
-        engine
-            .stats()
-            .errorKinds()
-            .forEach(
-                (kind, count) ->
-                    line.accept(
-                        "errorstat_" + new String(kind.getBytes(UTF_8), ISO_8859_1),
-                        "count=" + count));
+  private static void errorStats(DataStats stats, InfoText line) {
+    for (var each : stats.errorKinds().entrySet()) {
+      String kind = new String(each.getKey().getBytes(UTF_8), ISO_8859_1);
+      line.accept("errorstat_" + kind, "count=" + each.getValue());
+    }
   }
 
-  private static InfoFieldProvider keyspace(DataEngine engine) {
-    return line -> {
-      for (Database db : engine.databases()) {
-        long keys = db.keys().size();
-        if (keys > 0) {
-          String ttl = ",avg_ttl=" + averageMillis(engine, db);
-          if (db.keys().expiringHashes() > 0) {
-            ttl += ",subexpiry=" + db.keys().expiringHashes();
-          }
-          line.accept("db" + db.index(), "keys=" + keys + ",expires=" + db.keys().expiring() + ttl);
+  private static void keyspace(DataEngine engine, InfoText line) {
+    for (Database db : engine.databases()) {
+      long keys = db.keys().size();
+      if (keys > 0) {
+        String ttl = ",avg_ttl=" + averageMillis(engine, db);
+        if (db.keys().expiringHashes() > 0) {
+          ttl += ",subexpiry=" + db.keys().expiringHashes();
         }
+        line.accept("db" + db.index(), "keys=" + keys + ",expires=" + db.keys().expiring() + ttl);
       }
-    };
+    }
   }
 
   /** The average TTL of a random sample of keys. */

@@ -1,14 +1,12 @@
 package io.sentinelha.server.command.admin;
 
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.DataStats;
-import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.observe.InstantaneousRates;
 import io.sentinelha.server.observe.InstantaneousRates.Counter;
 
 /** Writes the Stats section of INFO. */
-final class InfoStats implements InfoFieldProvider {
+final class InfoStats {
 
   /** Redis counters that are always 0 here. Monitoring tools still expect them. */
   private static final String ALWAYS_ZERO =
@@ -31,16 +29,9 @@ final class InfoStats implements InfoFieldProvider {
       reply_buffer_expands:0
       """;
 
-  private final DataEngine engine;
+  private InfoStats() {}
 
-  InfoStats(DataEngine engine) {
-    this.engine = engine;
-  }
-
-  @Override
-  public void write(InfoText line) {
-    DataStats stats = engine.stats();
-    InstantaneousRates rates = engine.diagnostics().rates();
+  static void write(DataStats stats, InstantaneousRates rates, InfoText line) {
     line.accept("total_connections_received", stats.connections);
     line.accept("total_commands_processed", stats.commands);
     line.accept("instantaneous_ops_per_sec", Math.round(rates.perSecond(Counter.COMMANDS)));

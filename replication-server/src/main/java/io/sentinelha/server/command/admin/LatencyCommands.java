@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Implements LATENCY: latency spikes by event, and histograms by command. */
@@ -110,10 +111,7 @@ final class LatencyCommands {
     wanted.removeIf(command -> command.stats().latencies() == null);
     ReplyBuffer reply = call.reply().map(wanted.size());
     for (Command command : wanted) {
-      LatencyHistogram latencies = command.stats().latencies();
-      if (latencies != null) {
-        write(reply.bulk(command.fullName()), latencies);
-      }
+      write(reply.bulk(command.fullName()), Objects.requireNonNull(command.stats().latencies()));
     }
   }
 

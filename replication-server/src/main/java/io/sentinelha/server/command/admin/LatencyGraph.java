@@ -2,7 +2,6 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.server.observe.LatencyMonitor.Sample;
 import io.sentinelha.server.observe.LatencyMonitor.Series;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -54,13 +53,8 @@ final class LatencyGraph {
   }
 
   private static void ages(StringBuilder text, List<Sample> shown, long nowSeconds) {
-    List<String> ages = new ArrayList<>();
-    int longest = 0;
-    for (Sample sample : shown) {
-      String age = age(nowSeconds - sample.seconds());
-      ages.add(age);
-      longest = Math.max(longest, age.length());
-    }
+    List<String> ages = shown.stream().map(sample -> age(nowSeconds - sample.seconds())).toList();
+    int longest = ages.stream().mapToInt(String::length).max().orElse(0);
     for (int i = 0; i < longest; i++) {
       for (String age : ages) {
         text.append(i < age.length() ? age.charAt(i) : ' ');

@@ -53,7 +53,7 @@ final class MemoryCommands {
     List<Database> used = engine.databases().stream().filter(db -> db.keys().size() > 0).toList();
     long total = engine.usedMemory();
     long peak = engine.memory().peak();
-    long keys = used.stream().mapToLong(db -> db.keys().size()).sum();
+    long keys = engine.databases().keyCount();
     long data = engine.memory().data();
     MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
     long resident = engine.diagnostics().hostUsage().residentBytes();

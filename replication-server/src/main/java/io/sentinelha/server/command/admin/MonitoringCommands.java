@@ -1,8 +1,10 @@
 package io.sentinelha.server.command.admin;
 
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.command.SubcommandHelp;
+import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -42,17 +44,14 @@ public final class MonitoringCommands implements CommandFamily {
   }
 
   private static void slowLog(DataCall call) {
-    CommandError refusal = CommandError.of("ERR count should be greater than or equal to -1");
-    long count = DEFAULT_SLOWLOG_COUNT;
-    if (call.args().count() == 3) {
-      count = call.args().number(2, refusal);
-      if (count < -1) {
-        throw refusal;
-      }
-    } else if (call.args().count() > 3) {
+    Args args = call.args();
+    if (args.count() > 3) {
       throw CommandError.of(
           "ERR unknown subcommand or wrong number of arguments for 'get'. Try SLOWLOG HELP.");
     }
+    CommandError refusal = CommandError.of("ERR count should be greater than or equal to -1");
+    long count =
+        args.count() == 3 ? CommandArguments.atLeast(-1, args, 2, refusal) : DEFAULT_SLOWLOG_COUNT;
     List<SlowLog.Entry> entries = call.engine().diagnostics().slowLog().newest(count);
     ReplyBuffer reply = call.reply().array(entries.size());
     for (SlowLog.Entry entry : entries) {

@@ -66,12 +66,7 @@ public final class ServerCommands implements CommandFamily {
       call.reply().ok();
       return;
     }
-    ShutdownTask.ShutdownOptions request =
-        new ShutdownTask.ShutdownOptions(
-            options.contains("save"),
-            options.contains("nosave"),
-            options.contains("now"),
-            options.contains("force"));
+    ShutdownTask.ShutdownOptions request = ShutdownTask.ShutdownOptions.of(options);
     if (!List.of("save", "nosave", "now", "force").containsAll(options)
         || (request.save() && request.noSave())) {
       throw CommandError.SYNTAX;

@@ -9,7 +9,6 @@ import io.sentinelha.server.keyspace.Databases;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
-import io.sentinelha.server.store.collection.ElementView;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
@@ -18,7 +17,6 @@ import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.nio.ByteBuffer;
-import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -38,7 +36,6 @@ final class DatasetDigest {
   private static final byte[] EXPIRES = "!!expire!!".getBytes(ISO_8859_1);
 
   private final MessageDigest sha;
-  private final byte[] sum = new byte[SIZE];
   private final byte[] element = new byte[SIZE];
 
   DatasetDigest() {
@@ -64,7 +61,7 @@ final class DatasetDigest {
                 Arrays.fill(one, (byte) 0);
                 mix(one, Items.keySlice(item));
                 add(one, item);
-                xor(all, one, 0, SIZE);
+                xor(all, Slice.of(one));
               });
     }
     return all;
@@ -85,36 +82,35 @@ final class DatasetDigest {
       add(digest, ((HeapEntry) item).value());
     }
     if (Items.expireAt(item) != Items.NEVER) {
-      xor(digest, EXPIRES, 0, EXPIRES.length);
+      xor(digest, Slice.of(EXPIRES));
     }
   }
 
   private void add(byte[] digest, Value value) {
     if (value instanceof ListValue list) {
       for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); ) {
-        mix(digest, cursor.element());
+        mix(digest, cursor.element().slice());
       }
     } else if (value instanceof SetValue set) {
       for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
-        ElementView member = cursor.member();
-        xor(digest, member.array(), member.start(), member.length());
+        xor(digest, cursor.member().slice());
       }
     } else if (value instanceof ZsetValue zset) {
       for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
         Arrays.fill(element, (byte) 0);
-        mix(element, cursor.member());
+        mix(element, cursor.member().slice());
         mix(element, DoubleFormat.format(cursor.score()).getBytes(ISO_8859_1));
-        xor(digest, element, 0, SIZE);
+        xor(digest, Slice.of(element));
       }
     } else if (value instanceof HashValue hash) {
       for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
         Arrays.fill(element, (byte) 0);
-        mix(element, cursor.name());
-        mix(element, cursor.value());
+        mix(element, cursor.name().slice());
+        mix(element, cursor.value().slice());
         if (hash.expiryOf(cursor.name().slice()) != Items.NEVER) {
-          xor(element, FIELD_EXPIRES, 0, FIELD_EXPIRES.length);
+          xor(element, Slice.of(FIELD_EXPIRES));
         }
-        xor(digest, element, 0, SIZE);
+        xor(digest, Slice.of(element));
       }
     } else if (value instanceof StreamValue stream) {
       for (StreamCursor cursor = stream.range(StreamId.MIN, StreamId.MAX, false); cursor.next(); ) {
@@ -133,36 +129,20 @@ final class DatasetDigest {
     return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
   }
 
-  private void mix(byte[] digest, ElementView text) {
-    mix(digest, text.array(), text.start(), text.length());
-  }
-
   private void mix(byte[] digest, Slice text) {
-    mix(digest, text.array(), text.start(), text.length());
+    xor(digest, text);
+    System.arraycopy(sha.digest(digest), 0, digest, 0, SIZE);
   }
 
   private void mix(byte[] digest, byte[] text) {
-    mix(digest, text, 0, text.length);
+    mix(digest, Slice.of(text));
   }
 
-  private void mix(byte[] digest, byte[] bytes, int from, int length) {
-    xor(digest, bytes, from, length);
-    hash(digest, 0, SIZE, digest);
-  }
-
-  private void xor(byte[] digest, byte[] bytes, int from, int length) {
-    hash(bytes, from, length, sum);
+  private void xor(byte[] digest, Slice text) {
+    sha.update(text.array(), text.start(), text.length());
+    byte[] sum = sha.digest();
     for (int i = 0; i < SIZE; i++) {
       digest[i] ^= sum[i];
-    }
-  }
-
-  private void hash(byte[] bytes, int from, int length, byte[] into) {
-    sha.update(bytes, from, length);
-    try {
-      sha.digest(into, 0, SIZE);
-    } catch (DigestException e) {
-      throw new IllegalStateException("SHA-1 has " + SIZE + " bytes", e);
     }
   }
 }

@@ -4,13 +4,14 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.engine.DataCommandHandler;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 
 /** Implements OBJECT and DEBUG OBJECT, reporting the encodings that Redis would use. */
 final class ObjectCommands {
@@ -25,27 +26,24 @@ final class ObjectCommands {
 
   void register(DataCommandRegistry registry) {
     registry
-        .on("object|encoding", ObjectCommands::encoding)
-        .on("object|refcount", ObjectCommands::refCount)
-        .on("object|idletime", ObjectCommands::idleTime)
-        .on("object|freq", ObjectCommands::frequency)
+        .on("object|encoding", withItem((call, item) -> call.reply().bulk(encoding(item))))
+        .on("object|refcount", withItem((call, item) -> call.reply().integer(refCount(item))))
+        .on("object|idletime", withItem(ObjectCommands::idleTime))
+        .on("object|freq", withItem(ObjectCommands::frequency))
         .debug("object", ObjectCommands::describe)
         .on("object|help", call -> SubcommandHelp.write(call, "OBJECT"));
   }
 
-  private static @Nullable Object find(DataCall call) {
-    Object item = call.inspect(2);
-    if (item == null) {
-      call.reply().nil();
-    }
-    return item;
-  }
-
-  private static void encoding(DataCall call) {
-    Object item = find(call);
-    if (item != null) {
-      call.reply().bulk(encoding(item));
-    }
+  /** Replies nil for a missing key. */
+  private static DataCommandHandler withItem(BiConsumer<DataCall, Object> handler) {
+    return call -> {
+      Object item = call.inspect(2);
+      if (item == null) {
+        call.reply().nil();
+      } else {
+        handler.accept(call, item);
+      }
+    };
   }
 
   static String encoding(Object item) {
@@ -62,26 +60,15 @@ final class ObjectCommands {
     return length <= EMBEDDED ? "embstr" : "raw";
   }
 
-  private static void refCount(DataCall call) {
-    Object item = find(call);
-    if (item != null) {
-      call.reply().integer(isShared(item) ? SHARED : 1);
-    }
-  }
-
-  private static boolean isShared(Object item) {
+  private static int refCount(Object item) {
     if (!(item instanceof byte[]) || !encoding(item).equals("int")) {
-      return false;
+      return 1;
     }
     long value = Long.parseLong(Items.text(item).toString());
-    return value >= 0 && value < 10_000;
+    return value >= 0 && value < 10_000 ? SHARED : 1;
   }
 
-  private static void idleTime(DataCall call) {
-    Object item = find(call);
-    if (item == null) {
-      return;
-    }
+  private static void idleTime(DataCall call, Object item) {
     long seconds = call.engine().accessClock().idleSeconds(Items.access(item), call.now());
     if (seconds < 0) {
       throw CommandError.of(
@@ -92,11 +79,7 @@ final class ObjectCommands {
     call.reply().integer(seconds);
   }
 
-  private static void frequency(DataCall call) {
-    Object item = find(call);
-    if (item == null) {
-      return;
-    }
+  private static void frequency(DataCall call, Object item) {
     int frequency = call.engine().accessClock().frequency(Items.access(item), call.now());
     if (frequency < 0) {
       throw CommandError.of(
@@ -122,7 +105,7 @@ final class ObjectCommands {
             String.format(
                 Locale.ROOT,
                 "Value at:0x0 refcount:%d encoding:%s serializedlength:%d lru:%d lru_seconds_idle:%d",
-                isShared(item) ? SHARED : 1,
+                refCount(item),
                 encoding(item),
                 DumpPayload.length(item, RdbVersion.dialect(call.engine().settings())) - DUMP_FRAME,
                 access,

@@ -85,29 +85,14 @@ final class MathLibrary {
             x -> ~bits(x),
             "bswap",
             x -> Integer.reverseBytes(bits(x))));
-    Map.<String, IntBinaryOperator>of(
-            "band", (x, y) -> x & y, "bor", (x, y) -> x | y, "bxor", (x, y) -> x ^ y)
-        .forEach(
-            (name, f) ->
-                define(
-                    bit,
-                    name,
-                    a -> (double) bits(fold(a, (x, y) -> f.applyAsInt(bits(x), bits(y))))));
-    Map.<String, IntBinaryOperator>of(
-            "lshift",
-            (x, n) -> x << n,
-            "rshift",
-            (x, n) -> x >>> n,
-            "arshift",
-            (x, n) -> x >> n,
-            "rol",
-            Integer::rotateLeft,
-            "ror",
-            Integer::rotateRight)
-        .forEach(
-            (name, f) ->
-                define(
-                    bit, name, a -> (double) f.applyAsInt(bits(a.number(1)), bits(a.number(2)))));
+    folding(bit, "band", (x, y) -> x & y);
+    folding(bit, "bor", (x, y) -> x | y);
+    folding(bit, "bxor", (x, y) -> x ^ y);
+    shifting(bit, "lshift", (x, n) -> x << n);
+    shifting(bit, "rshift", (x, n) -> x >>> n);
+    shifting(bit, "arshift", (x, n) -> x >> n);
+    shifting(bit, "rol", Integer::rotateLeft);
+    shifting(bit, "ror", Integer::rotateRight);
     define(
         bit,
         "tohex",
@@ -117,6 +102,14 @@ final class MathLibrary {
               .substring(8 - Math.abs(digits));
         });
     return bit;
+  }
+
+  private static void folding(LuaTable bit, String name, IntBinaryOperator f) {
+    define(bit, name, a -> (double) bits(fold(a, (x, y) -> f.applyAsInt(bits(x), bits(y)))));
+  }
+
+  private static void shifting(LuaTable bit, String name, IntBinaryOperator f) {
+    define(bit, name, a -> (double) f.applyAsInt(bits(a.number(1)), bits(a.number(2))));
   }
 
   /** Rounds modulo 2^32: adding the constant moves the integer part into the lowest bits. */

@@ -1,5 +1,6 @@
 package io.sentinelha.server.persist.snapshot;
 
+import io.sentinelha.resp.server.loop.ServerClock;
 import io.sentinelha.server.engine.DataEngine;
 import java.io.IOException;
 import java.util.Arrays;
@@ -26,7 +27,7 @@ final class BackgroundSnapshot {
   /** The scan pauses while the helper is this many batches behind. Commands do not. */
   private static final int MAX_PENDING_BATCHES = 16;
 
-  private final DataEngine engine;
+  private final ServerClock clock;
   private final Executor helper;
   private final SnapshotEncoder encoder;
   private final SnapshotOutput out;
@@ -52,12 +53,12 @@ final class BackgroundSnapshot {
   /** Starts a snapshot of the current data. */
   BackgroundSnapshot(
       DataEngine engine, Executor helper, SnapshotEncoder encoder, SnapshotOutput out) {
-    this.engine = engine;
+    this.clock = engine.clock();
     this.helper = helper;
     this.encoder = encoder;
     this.out = out;
     this.delayMicros = KeyDelay.SAVE.micros(engine.settings());
-    this.databases = SnapshotDatabase.of(engine);
+    this.databases = SnapshotDatabase.of(engine.databases());
     this.collectors = new Collector[databases.size()];
     for (int i = 0; i < collectors.length; i++) {
       Collector collector = new Collector(databases.get(i));
@@ -150,7 +151,7 @@ final class BackgroundSnapshot {
     if (failure != null && scanIndex < databases.size()) {
       release();
     }
-    long end = engine.clock().nanos() + budgetNanos;
+    long end = clock.nanos() + budgetNanos;
     while (scanIndex < databases.size() && pending.get() < MAX_PENDING_BATCHES) {
       if (databases.get(scanIndex).keys().advanceSnapshot(1)) {
         collectors[scanIndex].submitBatch();
@@ -159,7 +160,7 @@ final class BackgroundSnapshot {
           end();
         }
       }
-      if (engine.clock().nanos() >= end) {
+      if (clock.nanos() >= end) {
         break;
       }
     }

@@ -1,7 +1,6 @@
 package io.sentinelha.server.persist.snapshot;
 
-import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.keyspace.Database;
+import io.sentinelha.server.keyspace.Databases;
 import io.sentinelha.server.store.Keyspace;
 import java.util.List;
 
@@ -12,14 +11,12 @@ import java.util.List;
 public record SnapshotDatabase(int index, Keyspace keys, long size, long expiring) {
 
   /** Captures all non-empty databases. */
-  public static List<SnapshotDatabase> of(DataEngine engine) {
-    return engine.databases().stream()
+  public static List<SnapshotDatabase> of(Databases databases) {
+    return databases.stream()
         .filter(db -> db.keys().size() > 0)
-        .map(SnapshotDatabase::of)
+        .map(
+            db ->
+                new SnapshotDatabase(db.index(), db.keys(), db.keys().size(), db.keys().expiring()))
         .toList();
-  }
-
-  private static SnapshotDatabase of(Database db) {
-    return new SnapshotDatabase(db.index(), db.keys(), db.keys().size(), db.keys().expiring());
   }
 }

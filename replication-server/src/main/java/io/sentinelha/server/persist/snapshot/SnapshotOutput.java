@@ -15,7 +15,7 @@ public interface SnapshotOutput {
   default void prepare() throws IOException {}
 
   /** Commits the snapshot, for example by renaming its file. Must be fast. */
-  void finish() throws IOException;
+  default void finish() throws IOException {}
 
   /** Discards the output. Also called after the output itself has failed. */
   void abort();

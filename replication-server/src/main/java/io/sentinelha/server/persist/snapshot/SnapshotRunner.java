@@ -106,9 +106,9 @@ public final class SnapshotRunner {
     try {
       SnapshotEncoder now = encoder.apply(output::write);
       now.begin();
-      for (SnapshotDatabase database : SnapshotDatabase.of(engine)) {
+      for (SnapshotDatabase database : SnapshotDatabase.of(engine.databases())) {
         now.database(database.index());
-        ItemIteration.each(database.keys(), now::item);
+        database.keys().forEach(now::item);
       }
       now.end();
       output.prepare();

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.server.loop.Transport;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
@@ -45,9 +45,6 @@ final class DiskSyncSnapshot implements SnapshotOutput {
   }
 
   @Override
-  public void finish() {}
-
-  @Override
   public void abort() {
     file.abort();
   }
@@ -61,11 +58,7 @@ final class DiskSyncSnapshot implements SnapshotOutput {
 
   /** Deletes the file. Open transfers can still read it. */
   void remove() {
-    try {
-      Files.deleteIfExists(path);
-    } catch (IOException e) {
-      log.warn("{} cannot be removed: {}", path, e.toString());
-    }
+    StaleTempFiles.discard(path);
   }
 
   private static final class Transfer implements SnapshotTransfer {

@@ -114,9 +114,6 @@ public final class DisklessSyncSnapshot implements SnapshotOutput {
   }
 
   @Override
-  public void finish() {}
-
-  @Override
   public void abort() {
     closed = true;
   }
