@@ -89,7 +89,7 @@ public final class Replication implements CommandFamily {
         .info("Replication", line -> ReplicationInfo.write(parts, upstream, line))
         .info("Memory", line -> ReplicationInfo.memory(stream, settings, line))
         .propagation(own);
-    AckRequester acks = new AckRequester(engine, own);
+    AckRequester acks = new AckRequester(engine.pause(), own);
     ReplicaSetKeeper keeper = new ReplicaSetKeeper(parts);
     SynchronousWrites synced = new SynchronousWrites(parts, acks, keeper);
     upstream.unmanaged().setConfirmedOffset(synced::confirmed);

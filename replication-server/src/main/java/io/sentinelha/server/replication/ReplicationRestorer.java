@@ -6,7 +6,6 @@ import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.master.SynchronousWrites;
-import io.sentinelha.server.replication.replica.EmptyMasterGuard;
 import io.sentinelha.server.replication.replica.RoleManager;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +77,7 @@ final class ReplicationRestorer implements LoadListener {
   }
 
   private void started(@Nullable SavedReplicationPosition position) {
-    parts.ranking().start(position, EmptyMasterGuard.keyCount(parts.engine()) == 0);
+    parts.ranking().start(position, parts.engine().databases().keyCount() == 0);
     parts.participant().restarted(position);
     synced.started();
     claims.start(upstream.unmanaged().fencedIn());

@@ -1,6 +1,6 @@
 package io.sentinelha.server.replication.master;
 
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.ClientPause;
 import io.sentinelha.server.replication.stream.MasterStreamWriter;
 
 /**
@@ -9,13 +9,13 @@ import io.sentinelha.server.replication.stream.MasterStreamWriter;
  */
 public final class AckRequester {
 
-  private final DataEngine engine;
+  private final ClientPause pause;
   private final MasterStreamWriter own;
   private boolean wanted;
   private boolean needsPing;
 
-  public AckRequester(DataEngine engine, MasterStreamWriter own) {
-    this.engine = engine;
+  public AckRequester(ClientPause pause, MasterStreamWriter own) {
+    this.pause = pause;
     this.own = own;
   }
 
@@ -36,7 +36,7 @@ public final class AckRequester {
 
   /** Sends the pending request, unless writes are paused: the offset must not advance then. */
   public void endOfIteration() {
-    if (wanted && !engine.pause().isActive()) {
+    if (wanted && !pause.isActive()) {
       wanted = false;
       if (own.isActive()) {
         if (needsPing) {

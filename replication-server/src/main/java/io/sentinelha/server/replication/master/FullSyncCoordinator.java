@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.rdb.RdbVersion;
+import io.sentinelha.server.replication.master.ConnectedReplica.State;
 import io.sentinelha.server.replication.stream.MasterStreamWriter;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -79,25 +80,19 @@ public final class FullSyncCoordinator {
       log.info(
           "Replica {} cannot join the running snapshot, and waits for the next one",
           replica.name());
-    } else if (settings.diskless.value()
-        && replica.announced().supportsEofMark
-        && settings.disklessDelay.value() > 0
-        && !areWritesStalled()) {
-      log.info("Delay next BGSAVE for diskless SYNC");
-      beginIfDue();
-    } else {
-      beginIfDue();
+      return;
     }
+    if (streams(List.of(replica)) && settings.disklessDelay.value() > 0 && !areWritesStalled()) {
+      log.info("Delay next BGSAVE for diskless SYNC");
+    }
+    beginIfDue();
   }
 
   /**
    * Shares the running snapshot, if another replica's cursor retains the stream since its start.
    */
   private boolean join(ConnectedReplica late) {
-    for (ConnectedReplica other : replicas.all()) {
-      if (other.state() != ConnectedReplica.State.SNAPSHOT) {
-        continue;
-      }
+    for (ConnectedReplica other : inState(State.SNAPSHOT)) {
       ReplicationStream.Cursor from = other.cursorAtSnapshot(stream);
       if (from != null) {
         log.info("Waiting for end of BGSAVE for SYNC: replica {}", late.name());
@@ -112,7 +107,7 @@ public final class FullSyncCoordinator {
 
   /** Starts a snapshot for the waiting replicas once the diskless sync delay allows it. */
   public void beginIfDue() {
-    List<ConnectedReplica> waiting = waiting();
+    List<ConnectedReplica> waiting = inState(State.WAITING);
     if (waiting.isEmpty() || isActive() || !persistence.maySnapshot()) {
       return;
     }
@@ -150,10 +145,9 @@ public final class FullSyncCoordinator {
     return wanted > 0 && replicas.offsetAcknowledgedBy(wanted) < 0;
   }
 
-  private List<ConnectedReplica> waiting() {
-    return replicas.all().stream()
-        .filter(replica -> replica.state() == ConnectedReplica.State.WAITING)
-        .toList();
+  /** A copy, because closing a replica changes the list. */
+  private List<ConnectedReplica> inState(State state) {
+    return replicas.all().stream().filter(replica -> replica.state() == state).toList();
   }
 
   private boolean streams(List<ConnectedReplica> waiting) {
@@ -229,10 +223,7 @@ public final class FullSyncCoordinator {
   }
 
   private void cancelIfUnused() {
-    boolean wanted =
-        replicas.all().stream()
-            .anyMatch(replica -> replica.state() == ConnectedReplica.State.SNAPSHOT);
-    if (wanted || !isActive()) {
+    if (!inState(State.SNAPSHOT).isEmpty() || !isActive()) {
       return;
     }
     if (diskless != null && diskless.receivers() == 0 && diskless.isDistributed()) {
@@ -262,20 +253,12 @@ public final class FullSyncCoordinator {
           "The snapshot for replicas failed: {}. They are disconnected and will retry",
           failure.toString());
       discardSnapshot();
-      for (ConnectedReplica replica : List.copyOf(replicas.all())) {
-        if (replica.state() == ConnectedReplica.State.SNAPSHOT) {
-          replica.close();
-        }
-      }
+      inState(State.SNAPSHOT).forEach(ConnectedReplica::close);
       return;
     }
     if (file != null) {
       diskBased = null;
-      for (ConnectedReplica replica : List.copyOf(replicas.all())) {
-        if (replica.state() == ConnectedReplica.State.SNAPSHOT) {
-          send(file, replica);
-        }
-      }
+      inState(State.SNAPSHOT).forEach(replica -> send(file, replica));
       file.remove();
       beginIfDue();
       return;
@@ -312,11 +295,9 @@ public final class FullSyncCoordinator {
 
   /** Sends a keep-alive newline to the replicas that wait for a snapshot. Runs once a second. */
   public void sendKeepAlives() {
-    for (ConnectedReplica replica : List.copyOf(replicas.all())) {
-      if (replica.state() == ConnectedReplica.State.WAITING
-          || (replica.state() == ConnectedReplica.State.SNAPSHOT && diskBased != null)) {
-        replica.sendRaw(NEWLINE);
-      }
+    inState(State.WAITING).forEach(replica -> replica.sendRaw(NEWLINE));
+    if (diskBased != null) {
+      inState(State.SNAPSHOT).forEach(replica -> replica.sendRaw(NEWLINE));
     }
   }
 

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Implements {@code sync-reads} (linearizable reads) by deciding which replies reveal data. {@link
@@ -26,18 +26,18 @@ final class LinearizableReads {
   /** Function libraries are replicated data, but these commands have no flag that shows it. */
   private static final Set<String> LIBRARY_READS = Set.of("function|list", "function|dump");
 
-  private final DataEngine engine;
+  private final BooleanSupplier isReplica;
   private final ReplicationSettings settings;
   private boolean revealsData;
 
-  LinearizableReads(DataEngine engine, ReplicationSettings settings) {
-    this.engine = engine;
+  LinearizableReads(BooleanSupplier isReplica, ReplicationSettings settings) {
+    this.isReplica = isReplica;
     this.settings = settings;
   }
 
   /** Reads on a replica never wait. */
   boolean isOn() {
-    return settings.syncReads.value() && !engine.isReplica();
+    return settings.syncReads.value() && !isReplica.getAsBoolean();
   }
 
   /** A request begins. EXEC after WATCH reveals whether the watched keys have changed. */

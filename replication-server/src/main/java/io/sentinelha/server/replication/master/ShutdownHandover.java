@@ -43,7 +43,7 @@ public final class ShutdownHandover implements ShutdownDelay {
   public ShutdownHandover(ReplicationContext parts, ShutdownCatchUpWait catchUpWait) {
     this.engine = parts.engine();
     this.settings = parts.settings();
-    this.supervisors = new SupervisorTracker(engine);
+    this.supervisors = new SupervisorTracker(engine.pubSub(), engine::now);
     this.replicas = parts.replicas();
     this.catchUpWait = catchUpWait;
   }

@@ -4,19 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.server.PubSub;
-import io.sentinelha.server.engine.DataEngine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Tracks the supervisors that publish hello messages on this server, and sends them handover
  * requests. A hello has eight fields: IP, port, run ID, epoch, group name, master IP, master port
  * and configuration epoch.
  */
-public final class SupervisorTracker {
+final class SupervisorTracker {
 
   private static final Bytes CHANNEL = Bytes.utf8("__sentinel__:hello");
   private static final int FIELDS = 8;
@@ -29,14 +29,16 @@ public final class SupervisorTracker {
   /** A supervisor's run ID, its name for this server's group, and the time of its last hello. */
   record Supervisor(String id, String group, long heardAt) {}
 
-  private final DataEngine engine;
+  private final PubSub pubSub;
+  private final LongSupplier clock;
 
   /** By ID, ordered from the oldest hello to the newest. */
   private final Map<String, Supervisor> all = new LinkedHashMap<>();
 
-  public SupervisorTracker(DataEngine engine) {
-    this.engine = engine;
-    engine.pubSub().listenInternally(CHANNEL, this::onHello);
+  SupervisorTracker(PubSub pubSub, LongSupplier clock) {
+    this.pubSub = pubSub;
+    this.clock = clock;
+    pubSub.listenInternally(CHANNEL, this::onHello);
   }
 
   private void onHello(byte[] message) {
@@ -47,7 +49,7 @@ public final class SupervisorTracker {
     if (fields.length != FIELDS) {
       return;
     }
-    Supervisor sender = new Supervisor(fields[2], fields[4], engine.now());
+    Supervisor sender = new Supervisor(fields[2], fields[4], clock.getAsLong());
     all.remove(sender.id());
     all.put(sender.id(), sender);
     if (all.size() > MAX_SUPERVISORS) {
@@ -57,7 +59,7 @@ public final class SupervisorTracker {
 
   /** The supervisors with a recent hello, newest first. */
   List<Supervisor> recent() {
-    all.values().removeIf(s -> s.heardAt() + REMEMBERED_MILLIS < engine.now());
+    all.values().removeIf(s -> s.heardAt() + REMEMBERED_MILLIS < clock.getAsLong());
     List<Supervisor> found = new ArrayList<>(all.values());
     Collections.reverse(found);
     return found;
@@ -71,12 +73,12 @@ public final class SupervisorTracker {
 
   /** Whether the hello channel has subscribers. */
   boolean areListening() {
-    return engine.pubSub().subscribers(PubSub.Kind.CHANNEL, CHANNEL) > 0;
+    return pubSub.subscribers(PubSub.Kind.CHANNEL, CHANNEL) > 0;
   }
 
   /** Asks a supervisor to promote a replica. Redis Sentinel ignores the message as malformed. */
   void requestHandover(Supervisor asked) {
     String text = "handover,1," + asked.id() + "," + asked.group();
-    engine.pubSub().publish(CHANNEL, text.getBytes(UTF_8));
+    pubSub.publish(CHANNEL, text.getBytes(UTF_8));
   }
 }

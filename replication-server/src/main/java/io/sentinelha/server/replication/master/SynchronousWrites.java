@@ -97,7 +97,7 @@ public final class SynchronousWrites implements RequestInterceptor {
     this.acks = acks;
     this.participant = parts.participant();
     this.keeper = keeper;
-    this.reads = new LinearizableReads(engine, settings);
+    this.reads = new LinearizableReads(engine::isReplica, settings);
   }
 
   /** Called when the data is loaded, which may be long after the process started. */

@@ -1,7 +1,6 @@
 package io.sentinelha.server.replication.master;
 
 import io.sentinelha.quorum.view.ServerState;
-import io.sentinelha.server.engine.DataEngine;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -16,7 +15,6 @@ public final class TermAnnouncer {
   /** Announced in place of a view: the replicas leave the protocol. */
   public static final String DISSOLVED = "dissolved";
 
-  private final DataEngine engine;
   private final ReplicationContext parts;
   private final SynchronousWrites synced;
   private final Supplier<String> term;
@@ -27,7 +25,6 @@ public final class TermAnnouncer {
    * @param term starts a term if there is none, and returns its text form
    */
   public TermAnnouncer(ReplicationContext parts, SynchronousWrites synced, Supplier<String> term) {
-    this.engine = parts.engine();
     this.parts = parts;
     this.synced = synced;
     this.term = term;
@@ -35,7 +32,7 @@ public final class TermAnnouncer {
 
   /** Announces if necessary, unless writes are paused: the offset must not advance then. */
   public void endOfIteration() {
-    if (!synced.isOn() || !isDue() || engine.pause().isActive()) {
+    if (!synced.isOn() || !isDue() || parts.engine().pause().isActive()) {
       return;
     }
     List<ConnectedReplica> online =

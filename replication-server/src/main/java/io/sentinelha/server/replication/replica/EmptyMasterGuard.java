@@ -3,7 +3,8 @@ package io.sentinelha.server.replication.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Bytes;
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.PubSub;
+import io.sentinelha.server.keyspace.Databases;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import org.jspecify.annotations.Nullable;
@@ -15,23 +16,21 @@ import org.slf4j.LoggerFactory;
  * restarted empty, with an unknown replication ID. An operator overrides this by repeating
  * REPLICAOF.
  */
-public final class EmptyMasterGuard {
+final class EmptyMasterGuard {
 
   private static final Logger log = LoggerFactory.getLogger(EmptyMasterGuard.class);
   private static final Bytes EVENT = Bytes.of("+refused-empty-master".getBytes(UTF_8));
 
-  private final DataEngine engine;
+  private final Databases databases;
+  private final PubSub pubSub;
   private final ReplicationSettings settings;
   private boolean refused;
   private boolean allowed;
 
-  EmptyMasterGuard(DataEngine engine, ReplicationSettings settings) {
-    this.engine = engine;
+  EmptyMasterGuard(Databases databases, PubSub pubSub, ReplicationSettings settings) {
+    this.databases = databases;
+    this.pubSub = pubSub;
     this.settings = settings;
-  }
-
-  public static long keyCount(DataEngine engine) {
-    return engine.databases().stream().mapToLong(db -> db.keys().size()).sum();
   }
 
   /** Whether the last sync was refused. */
@@ -56,7 +55,7 @@ public final class EmptyMasterGuard {
     boolean isSameHistory =
         from.snapshotId().equalsIgnoreCase(history.id())
             && from.snapshotOffset() >= history.offset();
-    long keys = keyCount(engine);
+    long keys = databases.keyCount();
     if (!settings.refuseEmptyMaster.value() || keys == 0 || allowed || isSameHistory) {
       return null;
     }
@@ -65,7 +64,7 @@ public final class EmptyMasterGuard {
         "+refused-empty-master {}: the master is empty, and this replica has {} keys",
         master,
         keys);
-    engine.pubSub().publish(EVENT, (master + " " + keys).getBytes(UTF_8));
+    pubSub.publish(EVENT, (master + " " + keys).getBytes(UTF_8));
     return "the master is empty and has an unknown replication ID, so this replica keeps"
         + " its data. Repeat REPLICAOF to discard the data and sync anyway";
   }

@@ -3,6 +3,7 @@ package io.sentinelha.server.replication.replica;
 import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.wire.IncomingRdb;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,17 +36,14 @@ final class FullSyncInstaller {
   }
 
   FullSyncLoad load(IncomingRdb payload, FullSyncLoad.Listener listener) {
-    Executor other = helper;
-    if (other == null) {
-      throw new IllegalStateException("no helper");
-    }
     String how = parts.settings().disklessLoad.value();
     boolean fromSocket =
         how.equals("swapdb")
-            || (how.equals("on-empty-db") && EmptyMasterGuard.keyCount(parts.engine()) == 0);
+            || (how.equals("on-empty-db") && parts.engine().databases().keyCount() == 0);
     return parts
         .persistence()
-        .loadFullSync(payload.pipe(), payload.size(), !fromSocket, other, listener);
+        .loadFullSync(
+            payload.pipe(), payload.size(), !fromSocket, Objects.requireNonNull(helper), listener);
   }
 
   /** Installs the loaded data. Returns the reason for refusing it, or null. */

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.resp.Bytes;
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.PubSub;
+import io.sentinelha.server.keyspace.Databases;
+import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.rank.RankTracker;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -37,7 +39,8 @@ public final class LostWritesGuard {
   private static final Logger log = LoggerFactory.getLogger(LostWritesGuard.class);
   private static final Bytes EVENT = Bytes.of("+master-lost-writes".getBytes(UTF_8));
 
-  private final DataEngine engine;
+  private final Databases databases;
+  private final PubSub pubSub;
   private final ReplicationSettings settings;
   private final RankTracker ranking;
 
@@ -52,10 +55,11 @@ public final class LostWritesGuard {
 
   private boolean refused;
 
-  LostWritesGuard(DataEngine engine, ReplicationSettings settings, RankTracker ranking) {
-    this.ranking = ranking;
-    this.engine = engine;
-    this.settings = settings;
+  LostWritesGuard(ReplicationContext parts) {
+    this.databases = parts.engine().databases();
+    this.pubSub = parts.engine().pubSub();
+    this.settings = parts.settings();
+    this.ranking = parts.ranking();
   }
 
   /** Whether the last handshake ended because the master lacks writes that this replica has. */
@@ -122,7 +126,7 @@ public final class LostWritesGuard {
       handshake.send(false, "REPLCONF", INHERITED, inherited);
     }
     Rank rank = ranking.rank();
-    if (isOn && rank != null && !rank.equals(Rank.NONE) && EmptyMasterGuard.keyCount(engine) > 0) {
+    if (isOn && rank != null && !rank.equals(Rank.NONE) && databases.keyCount() > 0) {
       handshake.send(false, "REPLCONF", HOLDS, all + ":" + rank);
     }
   }
@@ -142,7 +146,7 @@ public final class LostWritesGuard {
           master,
           history.offset(),
           history.id());
-      engine.pubSub().publish(EVENT, (master + " " + history.offset()).getBytes(UTF_8));
+      pubSub.publish(EVENT, (master + " " + history.offset()).getBytes(UTF_8));
     }
     refused = true;
   }

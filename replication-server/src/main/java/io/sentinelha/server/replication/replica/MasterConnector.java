@@ -16,13 +16,11 @@ final class MasterConnector {
 
   private final ReplicationContext parts;
   private final PsyncState psyncState;
-  private final DataEngine engine;
   private @Nullable ReplicationDialer dialer;
 
   MasterConnector(ReplicationContext parts, PsyncState psyncState) {
     this.parts = parts;
     this.psyncState = psyncState;
-    this.engine = parts.engine();
   }
 
   /** Sets the dialer; null at shutdown. */
@@ -40,9 +38,7 @@ final class MasterConnector {
     if (current == null) {
       return null;
     }
-    MasterLink next =
-        new MasterLink(
-            engine, parts.history(), parts.stream(), owner, psyncState.id(), asksToTakeOver);
+    MasterLink next = new MasterLink(parts, owner, psyncState.id(), asksToTakeOver);
     ReplicationDialer.Route route =
         new ReplicationDialer.Route(
             master.host(),
@@ -76,6 +72,7 @@ final class MasterConnector {
   }
 
   private int ownPort() {
+    DataEngine engine = parts.engine();
     Setting tlsPort = parts.settings().tls.value() ? engine.settings().find("tls-port") : null;
     return tlsPort == null ? engine.port() : Integer.parseInt(tlsPort.get());
   }

@@ -1,15 +1,13 @@
 package io.sentinelha.server.replication.replica;
 
 import static io.sentinelha.server.keyspace.NotificationClass.STREAM;
+import static java.util.Objects.requireNonNull;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.persist.load.FullSyncLoad;
+import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
-import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import io.sentinelha.server.replication.wire.IncomingRdb;
 import io.sentinelha.server.replication.wire.MasterLineBuffer;
@@ -33,8 +31,6 @@ final class MasterLink
   /** The time allowed for the rest of a partly received line. */
   private static final long LINE_MILLIS = 5000;
 
-  private static final long PAUSE_POLL_MILLIS = 2;
-
   private final DataEngine engine;
   private final ReplicationStream stream;
   private final MasterLinkOwner owner;
@@ -42,12 +38,14 @@ final class MasterLink
   private final MasterLineBuffer line = new MasterLineBuffer();
   private final ReplicationHandshake handshake;
   private final FsyncedOffset fsyncedOffset = new FsyncedOffset();
-  private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+
+  /** Stream bytes that arrive behind the RDB while it is still being loaded. */
+  private final ByteArrayOutputStream early = new ByteArrayOutputStream();
+
   private MasterLinkStage stage = MasterLinkStage.CONNECTING;
   private @Nullable MasterTransport wire;
   private @Nullable RdbReceiver reception;
-  private @Nullable ServerClient client;
-  private @Nullable ReplicationStreamApplier applier;
+  private @Nullable MasterStream commands;
   private String snapshotId = "";
   private long snapshotOffset;
 
@@ -63,18 +61,12 @@ final class MasterLink
    * @param id the replication ID to resume, or {@code ?} for a full sync
    * @param handsOver whether to promote the peer with PSYNC FAILOVER
    */
-  MasterLink(
-      DataEngine engine,
-      ReplicationHistory history,
-      ReplicationStream stream,
-      MasterLinkOwner owner,
-      String id,
-      boolean handsOver) {
-    this.engine = engine;
-    this.stream = stream;
+  MasterLink(ReplicationContext parts, MasterLinkOwner owner, String id, boolean handsOver) {
+    this.engine = parts.engine();
+    this.stream = parts.stream();
     this.owner = owner;
     this.lastReadMillis = engine.now();
-    long from = id.equals("?") ? -1 : history.offset() + 1;
+    long from = id.equals("?") ? -1 : parts.history().offset() + 1;
     this.handshake = new ReplicationHandshake(this, output, id, from, handsOver);
   }
 
@@ -102,26 +94,22 @@ final class MasterLink
 
   /** The RDB being received or loaded, or null. */
   @Nullable IncomingRdb dump() {
-    RdbReceiver running = reception;
-    return running == null ? null : running.dump();
+    return reception == null ? null : reception.dump();
   }
 
   /** The number of received stream bytes that are not yet part of the offset. */
   long pending() {
-    ReplicationStreamApplier running = applier;
-    return running == null ? 0 : running.pending() + held.size();
+    return commands == null ? 0 : commands.pending();
   }
 
   /** The database that the stream has selected. */
   int database() {
-    ServerClient running = client;
-    return running == null ? 0 : DataSession.of(running).db().index();
+    return commands == null ? 0 : commands.database();
   }
 
   /** The command that stopped the stream, or null. */
   @Nullable FailedMasterCommand refusal() {
-    ReplicationStreamApplier running = applier;
-    return running == null ? null : running.failure();
+    return commands == null ? null : commands.failure();
   }
 
   /** Whether the master supports only SYNC. */
@@ -158,11 +146,11 @@ final class MasterLink
         case HANDSHAKE, AWAITING_RDB -> at = lineFrom(bytes, at, to);
         case TRANSFER -> at = transferred(bytes, at, to);
         case STREAM -> {
-          streamed(bytes, at, to);
+          requireNonNull(commands).receive(bytes, at, to);
           return;
         }
         default -> {
-          held.write(bytes, at, to - at); // Stream bytes after the RDB; reading is suspended.
+          early.write(bytes, at, to - at); // Reading is suspended.
           return;
         }
       }
@@ -199,7 +187,7 @@ final class MasterLink
         "MASTER <-> REPLICA sync: receiving {} from master",
         announced.hasMark() ? "streamed RDB" : announced.size() + " bytes");
     stage = MasterLinkStage.TRANSFER;
-    reception = new RdbReceiver(engine, announced, owner::load, this);
+    reception = new RdbReceiver(engine.scheduler(), announced, owner::load, this);
     if (announced.isComplete()) {
       beginLoading();
       reception.arrived();
@@ -207,10 +195,7 @@ final class MasterLink
   }
 
   private int transferred(byte[] bytes, int from, int to) {
-    RdbReceiver running = reception;
-    if (running == null) {
-      throw new IllegalStateException("no dump was announced");
-    }
+    RdbReceiver running = requireNonNull(reception);
     int at = running.take(bytes, from, to);
     if (stage == MasterLinkStage.TRANSFER && running.dump().isComplete()) {
       beginLoading();
@@ -248,81 +233,32 @@ final class MasterLink
     close(CloseReason.UNUSABLE, why);
   }
 
-  private void streamed(byte[] bytes, int from, int to) {
-    ReplicationStreamApplier running = applier;
-    if (running == null) {
-      throw new IllegalStateException("the command stream has no applier");
-    }
-    if (held.size() > 0 || engine.pause().isRequestedByClient()) {
-      hold(bytes, from, to);
-      return;
-    }
-    String problem = running.receive(bytes, from, to);
-    if (problem != null) {
-      close(running.failure() == null ? CloseReason.UNUSABLE : CloseReason.COMMAND_FAILED, problem);
-    }
+  private void streamFailed(String problem) {
+    close(refusal() == null ? CloseReason.UNUSABLE : CloseReason.COMMAND_FAILED, problem);
   }
 
   /** Enters the command stream stage. */
   private void startStream(int database) {
-    MasterTransport to = wire;
-    if (to == null) {
-      throw new IllegalStateException("no connection");
-    }
-    ServerClient master = engine.clients().open(to);
-    master.authenticate(true, "default");
-    master.replyMode(ServerClient.ReplyMode.OFF);
-    master.attach(LinkRole.class, LinkRole.MASTER);
-    DataSession.of(master).select(engine.databases().get(database));
-    client = master;
-    applier = new ReplicationStreamApplier(engine, stream, master, this::onGetAck);
+    MasterStream started =
+        new MasterStream(
+            engine, stream, requireNonNull(wire), database, this::onGetAck, this::streamFailed);
+    commands = started;
     stage = MasterLinkStage.STREAM;
     upMillis = engine.now();
     lastReadMillis = engine.now();
     owner.onLinkUp(this);
     acknowledge();
-    runHeld();
-  }
-
-  /** Buffers the stream during CLIENT PAUSE, which also freezes a replica's data. */
-  private void hold(byte[] bytes, int from, int to) {
-    if (held.size() == 0) {
-      reading(false);
-      awaitEndOfPause();
-    }
-    held.write(bytes, from, to - from);
-  }
-
-  private void awaitEndOfPause() {
-    if (stage != MasterLinkStage.STREAM) {
-      return;
-    }
-    engine.updateTime();
-    lastReadMillis = engine.now();
-    if (engine.pause().isRequestedByClient()) {
-      engine.scheduler().after(PAUSE_POLL_MILLIS, this::awaitEndOfPause);
-    } else {
-      runHeld();
-      engine.endIteration();
-    }
-  }
-
-  private void runHeld() {
-    reading(true);
-    byte[] early = held.toByteArray();
-    held.reset();
-    if (early.length > 0 && stage == MasterLinkStage.STREAM) {
-      streamed(early, 0, early.length);
-    }
+    started.resume(early);
   }
 
   // --- Timers and acknowledgements ---
 
   /** Checks the timeouts. Runs every 100 ms. */
   void tick(long timeoutMillis) {
-    RdbReceiver running = reception;
     long silence = engine.now() - lastReadMillis;
-    if (stage == MasterLinkStage.LOADING || (running != null && running.isSuspended())) {
+    if (stage == MasterLinkStage.LOADING
+        || (reception != null && reception.isSuspended())
+        || (commands != null && commands.isHeld())) {
       lastReadMillis = engine.now();
     } else if (silence > timeoutMillis) {
       close(CloseReason.BROKEN, stage.timeoutText());
@@ -384,20 +320,20 @@ final class MasterLink
     if (stage == MasterLinkStage.CLOSED) {
       return;
     }
-    if (applier != null) {
-      applier.end();
+    if (commands != null) {
+      commands.end();
     }
     if (reception != null) {
       reception.cancel(why);
     }
     owner.onLinkClosed(this, loss, why);
     stage = MasterLinkStage.CLOSED;
-    held.reset();
+    early.reset();
     if (wire != null) {
       wire.close();
     }
-    if (client != null) {
-      engine.clients().close(client);
+    if (commands != null) {
+      commands.closeClient();
     }
   }
 

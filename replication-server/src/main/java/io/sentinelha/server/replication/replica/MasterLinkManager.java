@@ -57,10 +57,11 @@ public final class MasterLinkManager implements MasterLinkOwner {
     this.replicaOf = replicaOf;
     this.psyncState = psyncState;
     this.unmanaged = unmanaged;
-    this.emptyMasterGuard = new EmptyMasterGuard(engine, parts.settings());
+    this.emptyMasterGuard =
+        new EmptyMasterGuard(engine.databases(), engine.pubSub(), parts.settings());
     this.failover = failover;
     this.connector = new MasterConnector(parts, psyncState);
-    this.retries = new MasterReconnectBackoff(engine);
+    this.retries = new MasterReconnectBackoff(engine::now);
     this.installer = new FullSyncInstaller(parts, psyncState, unmanaged, emptyMasterGuard);
     this.fetch = new ReplicaFetch(this, connector, parts, psyncState);
   }

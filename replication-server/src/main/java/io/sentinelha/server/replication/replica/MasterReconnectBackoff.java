@@ -1,7 +1,7 @@
 package io.sentinelha.server.replication.replica;
 
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,7 @@ final class MasterReconnectBackoff {
    */
   private static final long STABLE_MILLIS = 600_000;
 
-  private final DataEngine engine;
+  private final LongSupplier clock;
   private long dueMillis;
 
   /** The number of consecutive unusable syncs. */
@@ -35,27 +35,27 @@ final class MasterReconnectBackoff {
 
   private long syncedMillis;
 
-  MasterReconnectBackoff(DataEngine engine) {
-    this.engine = engine;
+  MasterReconnectBackoff(LongSupplier clock) {
+    this.clock = clock;
   }
 
   boolean isDue() {
-    return engine.now() >= dueMillis;
+    return clock.getAsLong() >= dueMillis;
   }
 
   /** Makes the next attempt due immediately. */
   void now() {
-    dueMillis = engine.now();
+    dueMillis = clock.getAsLong();
   }
 
   /** Records the start of an attempt. */
   void began() {
-    dueMillis = engine.now() + SECOND;
+    dueMillis = clock.getAsLong() + SECOND;
   }
 
   /** Records a successful full sync. */
   void synced() {
-    syncedMillis = engine.now();
+    syncedMillis = clock.getAsLong();
   }
 
   /** Resets the backoff. */
@@ -66,12 +66,12 @@ final class MasterReconnectBackoff {
 
   /** Schedules the next attempt after a link failure. Returns true to reconnect immediately. */
   boolean lost(MasterLink link, CloseReason loss, String master) {
-    if (link.isUp() && loss == CloseReason.BROKEN && engine.now() - link.upMillis() > SECOND) {
+    if (link.isUp() && loss == CloseReason.BROKEN && clock.getAsLong() - link.upMillis() > SECOND) {
       log.info("Reconnecting to MASTER {} after its loss", master);
       return true;
     }
     long wait = wait(link, loss);
-    dueMillis = engine.now() + wait;
+    dueMillis = clock.getAsLong() + wait;
     if (wait > SECOND || loss == CloseReason.UNUSABLE || loss == CloseReason.COMMAND_FAILED) {
       log.warn("Next attempt to sync with master {} in {} s", master, wait / SECOND);
     }
@@ -86,7 +86,7 @@ final class MasterReconnectBackoff {
       failures = 0;
     }
     if (loss == CloseReason.COMMAND_FAILED) {
-      refusals = engine.now() - syncedMillis > STABLE_MILLIS ? 1 : refusals + 1;
+      refusals = clock.getAsLong() - syncedMillis > STABLE_MILLIS ? 1 : refusals + 1;
       return doubled(refusals);
     }
     return SECOND;

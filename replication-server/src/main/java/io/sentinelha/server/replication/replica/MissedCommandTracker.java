@@ -3,7 +3,8 @@ package io.sentinelha.server.replication.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Bytes;
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.PubSub;
+import io.sentinelha.server.observe.DataStats;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,17 +18,18 @@ final class MissedCommandTracker {
   private static final Logger log = LoggerFactory.getLogger(MissedCommandTracker.class);
   private static final Bytes EVENT = Bytes.of("+refused-master-command".getBytes(UTF_8));
 
-  private final DataEngine engine;
+  private final DataStats stats;
+  private final PubSub pubSub;
   private @Nullable FailedMasterCommand missed;
 
-  MissedCommandTracker(DataEngine engine) {
-    this.engine = engine;
+  MissedCommandTracker(DataStats stats, PubSub pubSub) {
+    this.stats = stats;
+    this.pubSub = pubSub;
   }
 
   /** The name of the command, or null if none is missing. */
   @Nullable String name() {
-    FailedMasterCommand now = missed;
-    return now == null ? null : now.command();
+    return missed == null ? null : missed.command();
   }
 
   /**
@@ -35,21 +37,20 @@ final class MissedCommandTracker {
    * partial resync may start from it.
    */
   boolean isPartlyApplied() {
-    FailedMasterCommand now = missed;
-    return now != null && now.isPartlyApplied();
+    return missed != null && missed.isPartlyApplied();
   }
 
   /** Records, logs and publishes the command that stopped the stream. */
   void onFailure(FailedMasterCommand refusal, String master) {
     missed = refusal;
-    engine.stats().unexpectedErrors++;
+    stats.unexpectedErrors++;
     log.error(
         "+refused-master-command {} {}: {}. Replication has stopped at this command,"
             + " and resumes with a full sync",
         master,
         refusal.command(),
         refusal.reason());
-    engine.pubSub().publish(EVENT, (master + " " + refusal.command()).getBytes(UTF_8));
+    pubSub.publish(EVENT, (master + " " + refusal.command()).getBytes(UTF_8));
   }
 
   /** Clears the record after a full sync or a promotion. */

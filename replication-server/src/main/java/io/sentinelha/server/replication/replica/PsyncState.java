@@ -31,7 +31,7 @@ public final class PsyncState {
   PsyncState(ReplicationContext parts) {
     this.parts = parts;
     this.engine = parts.engine();
-    this.missedCommand = new MissedCommandTracker(engine);
+    this.missedCommand = new MissedCommandTracker(engine.stats(), engine.pubSub());
   }
 
   /** Whether a partial resync may be requested. */

@@ -1,6 +1,6 @@
 package io.sentinelha.server.replication.replica;
 
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.replication.wire.IncomingRdb;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class RdbReceiver {
   /** How often to poll whether the loader has caught up, while reading is suspended. */
   private static final long POLL_MILLIS = 1;
 
-  private final DataEngine engine;
+  private final TaskScheduler scheduler;
   private final IncomingRdb dump;
   private final Listener listener;
   private final FullSyncLoad load;
@@ -41,11 +41,11 @@ final class RdbReceiver {
   private boolean finished;
 
   RdbReceiver(
-      DataEngine engine,
+      TaskScheduler scheduler,
       IncomingRdb dump,
       BiFunction<IncomingRdb, FullSyncLoad.Listener, FullSyncLoad> loader,
       Listener listener) {
-    this.engine = engine;
+    this.scheduler = scheduler;
     this.dump = dump;
     this.listener = listener;
     this.load = loader.apply(dump, this::loaded);
@@ -66,7 +66,7 @@ final class RdbReceiver {
     } else if (dump.pipe().isFull() && !isSuspended) {
       isSuspended = true;
       listener.reading(false);
-      engine.scheduler().after(POLL_MILLIS, this::resumeIfDrained);
+      scheduler.after(POLL_MILLIS, this::resumeIfDrained);
     }
     return at;
   }
@@ -108,7 +108,7 @@ final class RdbReceiver {
       isSuspended = false;
       listener.reading(true);
     } else {
-      engine.scheduler().after(POLL_MILLIS, this::resumeIfDrained);
+      scheduler.after(POLL_MILLIS, this::resumeIfDrained);
     }
   }
 

@@ -181,7 +181,7 @@ final class ReplicationHandshake {
 
   private void full(String[] arguments) {
     if (arguments.length < 3 || !isId(arguments[1]) || !arguments[2].matches("\\d{1,18}")) {
-      listener.failed(CloseReason.BROKEN, "Master replied with wrong +FULLRESYNC syntax.");
+      fail("Master replied with wrong +FULLRESYNC syntax.");
       return;
     }
     listener.full(arguments[1], Long.parseLong(arguments[2]));
@@ -190,14 +190,13 @@ final class ReplicationHandshake {
   private void partial(String line) {
     String rest = line.substring("+CONTINUE".length()).strip();
     if (from < 0) {
-      listener.failed(
-          CloseReason.BROKEN, "the master replied +CONTINUE to a request for a full sync");
+      fail("the master replied +CONTINUE to a request for a full sync");
     } else if (rest.isEmpty()) {
       listener.partial(null);
     } else if (isId(rest)) {
       listener.partial(rest);
     } else {
-      listener.failed(CloseReason.BROKEN, "Master replied with wrong +CONTINUE syntax.");
+      fail("Master replied with wrong +CONTINUE syntax.");
     }
   }
 

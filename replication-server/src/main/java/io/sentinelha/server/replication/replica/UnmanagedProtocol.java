@@ -26,7 +26,7 @@ public final class UnmanagedProtocol {
     this.parts = parts;
     this.psyncState = psyncState;
     this.fence = new FenceState(parts.persistence());
-    this.lostWrites = new LostWritesGuard(parts.engine(), parts.settings(), parts.ranking());
+    this.lostWrites = new LostWritesGuard(parts);
   }
 
   /** Sets the source of the confirmed offset, which a demoted master must not lose. */

@@ -44,8 +44,7 @@ public final class ReplicaOfSetting extends Setting {
 
   @Override
   public String get() {
-    Master now = master;
-    return now == null ? "" : now.host() + " " + now.port();
+    return master == null ? "" : master.host() + " " + master.port();
   }
 
   @Override
