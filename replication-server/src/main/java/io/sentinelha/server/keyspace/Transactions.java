@@ -14,9 +14,6 @@ import java.util.Set;
 /** Implements MULTI, EXEC, DISCARD and WATCH on top of each client's {@link DataSession}. */
 public final class Transactions {
 
-  private static final CommandError ABORTED =
-      CommandError.of("EXECABORT Transaction discarded because of previous errors.");
-
   private final CommandExecution executor;
   private final KeyLifecycle keys;
 
@@ -95,7 +92,7 @@ public final class Transactions {
     boolean changed = session.watchedChanged || expired;
     discard(client);
     if (broken) {
-      throw ABORTED;
+      throw CommandError.of("EXECABORT Transaction discarded because of previous errors.");
     }
     if (changed) {
       call.reply().nilArray();

@@ -20,10 +20,6 @@ final class RdbSaver {
   private static final Logger log = LoggerFactory.getLogger(RdbSaver.class);
   private static final CommandError IN_PROGRESS =
       CommandError.of("ERR Background save already in progress");
-  private static final CommandError BUSY =
-      CommandError.of(
-          "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE"
-              + " in order to schedule a BGSAVE whenever possible.");
 
   /** The delay before a failed background save is retried. */
   private static final long RETRY_MILLIS = 5_000;
@@ -79,7 +75,9 @@ final class RdbSaver {
     }
     if (snapshots.isActive() || engine.isInTransaction()) {
       if (!schedule && !engine.isInTransaction()) {
-        throw BUSY;
+        throw CommandError.of(
+            "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE"
+                + " in order to schedule a BGSAVE whenever possible.");
       }
       scheduled = true;
       call.reply().simple("Background saving scheduled");

@@ -24,9 +24,6 @@ import org.slf4j.LoggerFactory;
 final class ViewCommands {
 
   private static final Logger log = LoggerFactory.getLogger(ViewCommands.class);
-  private static final CommandError UNSAVED =
-      CommandError.of(
-          "ERR replication.view cannot be written, so nothing has changed: see the log");
 
   private final ReplicationContext parts;
   private final RoleManager upstream;
@@ -137,7 +134,8 @@ final class ViewCommands {
 
   private static void require(boolean saved) {
     if (!saved) {
-      throw UNSAVED;
+      throw CommandError.of(
+          "ERR replication.view cannot be written, so nothing has changed: see the log");
     }
   }
 }

@@ -18,14 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Implements FCALL and FUNCTION. Libraries from the master or the AOF are not validated again. */
 final class FunctionCommands {
 
-  private static final CommandError NO_LIBRARY = CommandError.of("ERR Library not found");
-  private static final CommandError NO_NAME = CommandError.of("ERR Library name was not given");
-  private static final CommandError NOT_INTACT =
-      CommandError.of("ERR DUMP payload version or checksum are wrong");
-  private static final CommandError NO_POLICY =
-      CommandError.of(
-          "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
-
   private final LuaScriptRunner runner;
   private final CompiledLibraries functions;
 
@@ -91,7 +83,7 @@ final class FunctionCommands {
     boolean isNew = !LinkRole.isReplaying(call.client());
     String name = isNew ? FunctionLibrary.nameOf(args.latin(last)) : FunctionSources.name(source);
     if (name == null) {
-      throw NO_NAME;
+      throw CommandError.of("ERR Library name was not given");
     }
     if (last == 2 && libraries(call).has(name)) {
       throw exists(name);
@@ -116,7 +108,8 @@ final class FunctionCommands {
     boolean replace = more && args.is(3, "REPLACE");
     requireAtMost(call, 4);
     if (more && !flush && !replace && !args.is(3, "APPEND")) {
-      throw NO_POLICY;
+      throw CommandError.of(
+          "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
     }
     FunctionSources restored = restored(args);
     FunctionSources existing = libraries(call);
@@ -141,7 +134,7 @@ final class FunctionCommands {
 
   private static FunctionSources restored(Args args) {
     if (!DumpPayload.isIntact(args.slice(2))) {
-      throw NOT_INTACT;
+      throw CommandError.of("ERR DUMP payload version or checksum are wrong");
     }
     FunctionSources restored = new FunctionSources();
     try {
@@ -159,7 +152,7 @@ final class FunctionCommands {
   /** FUNCTION DELETE name. */
   private static void delete(DataCall call) {
     if (!libraries(call).remove(call.args().latin(2))) {
-      throw NO_LIBRARY;
+      throw CommandError.of("ERR Library not found");
     }
     call.changed();
     call.reply().ok();

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** The options of the SCAN commands. Null means that there is no filter. */
 public record ScanOptions(
     @Nullable Glob glob, long count, @Nullable String type, boolean withValues) {
-  private static final CommandError INVALID_CURSOR = CommandError.of("ERR invalid cursor");
 
   /** Parses the options for a collection of the given type, or for the keys if it is null. */
   public static ScanOptions parse(Args args, int from, @Nullable ValueType scanned) {
@@ -44,7 +43,7 @@ public record ScanOptions(
       }
       return text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
     } catch (NumberFormatException e) {
-      throw INVALID_CURSOR;
+      throw CommandError.of("ERR invalid cursor");
     }
   }
 

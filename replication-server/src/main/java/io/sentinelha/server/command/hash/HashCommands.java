@@ -24,8 +24,6 @@ public final class HashCommands implements CommandFamily {
   private static final CommandError NO_INTEGER =
       CommandError.of("ERR hash value is not an integer");
   private static final CommandError NO_FLOAT = CommandError.of("ERR hash value is not a float");
-  private static final CommandError NAN_OR_INFINITY =
-      CommandError.of("ERR value is NaN or Infinity");
 
   @Override
   public void register(DataCommandRegistry registry) {
@@ -143,7 +141,7 @@ public final class HashCommands implements CommandFamily {
     Args args = call.args();
     LongDouble by = LongDouble.parse(args.slice(3), CommandError.NOT_A_FLOAT);
     if (!by.isFinite()) {
-      throw NAN_OR_INFINITY;
+      throw CommandError.of("ERR value is NaN or Infinity");
     }
     HashValue hash = HashAccess.write(call, 2, 3, 1);
     ElementView found = HashAccess.find(call, hash, 2);

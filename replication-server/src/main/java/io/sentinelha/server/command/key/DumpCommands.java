@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
 /** Implements DUMP and RESTORE, which serialize one value in RDB format. */
 public final class DumpCommands implements CommandFamily {
   private static final Logger log = LoggerFactory.getLogger(DumpCommands.class);
-  private static final CommandError NOT_INTACT =
-      CommandError.of("ERR DUMP payload version or checksum are wrong");
-  private static final CommandError BAD_FORMAT = CommandError.of("ERR Bad data format");
 
   /** The options of RESTORE. {@code idle} (seconds) and {@code frequency} are -1 if not given. */
   private record Options(boolean replace, boolean absolute, long idle, int frequency) {}
@@ -59,7 +56,7 @@ public final class DumpCommands implements CommandFamily {
     long time =
         CommandArguments.numberFrom(0, call.args(), 2, "ERR Invalid TTL value, must be >= 0");
     if (!DumpPayload.isIntact(call.args().slice(3))) {
-      throw NOT_INTACT;
+      throw CommandError.of("ERR DUMP payload version or checksum are wrong");
     }
     long expireAt = expireAt(call, time, options.absolute());
     Object item = item(call, expireAt);
@@ -101,7 +98,7 @@ public final class DumpCommands implements CommandFamily {
       log.debug("RESTORE: {}", e.getMessage());
     }
     if (item == null) {
-      throw BAD_FORMAT;
+      throw CommandError.of("ERR Bad data format");
     }
     return item;
   }

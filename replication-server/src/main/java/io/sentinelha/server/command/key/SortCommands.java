@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements SORT and SORT_RO. */
 public final class SortCommands implements CommandFamily {
-  private static final CommandError NOT_A_NUMBER =
-      CommandError.of("ERR One or more scores can't be converted into double");
   private static final byte[] NOTHING = new byte[0];
 
   /** An element with its sort key. */
@@ -104,7 +102,7 @@ public final class SortCommands implements CommandFamily {
       if (!options.alpha() && text != null) {
         weight = FloatParser.weight(text);
         if (Double.isNaN(weight)) {
-          throw NOT_A_NUMBER;
+          throw CommandError.of("ERR One or more scores can't be converted into double");
         }
       }
       all.add(new Sorted(element, weight, text));

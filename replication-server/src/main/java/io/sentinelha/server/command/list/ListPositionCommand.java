@@ -11,10 +11,6 @@ import java.util.List;
 /** Implements LPOS, which finds the positions of an element in a list. */
 final class ListPositionCommand {
 
-  private static final CommandError RANK_ZERO =
-      CommandError.of(
-          "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ..."
-              + " or use negative to start from the end of the list");
   private static final CommandError BAD_COUNT = CommandError.of("ERR COUNT can't be negative");
   private static final CommandError BAD_LENGTH = CommandError.of("ERR MAXLEN can't be negative");
 
@@ -30,7 +26,9 @@ final class ListPositionCommand {
       if (more && args.is(i, "RANK")) {
         rank = args.number(i + 1);
         if (rank == 0) {
-          throw RANK_ZERO;
+          throw CommandError.of(
+              "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ..."
+                  + " or use negative to start from the end of the list");
         }
       } else if (more && args.is(i, "COUNT")) {
         count = CommandArguments.atLeast(0, args, i + 1, BAD_COUNT);

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class SetAlgebra {
   private static final CommandError NO_KEYS =
       CommandError.of("ERR numkeys should be greater than 0");
-  private static final CommandError TOO_MANY_KEYS =
-      CommandError.of("ERR Number of keys can't be greater than number of args");
   private static final CommandError BAD_LIMIT = CommandError.of("ERR LIMIT can't be negative");
 
   /** An operation on several sets, in which null stands for a missing key. */
@@ -70,7 +68,7 @@ final class SetAlgebra {
     Args args = call.args();
     long keys = CommandArguments.atLeast(1, args, 1, NO_KEYS);
     if (keys > args.count() - 2) {
-      throw TOO_MANY_KEYS;
+      throw CommandError.of("ERR Number of keys can't be greater than number of args");
     }
     int behind = 2 + (int) keys;
     long limit = 0;

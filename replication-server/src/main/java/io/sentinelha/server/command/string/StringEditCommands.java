@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements INCR and its variants, APPEND, SETRANGE and GETRANGE. */
 final class StringEditCommands {
-  private static final CommandError OVERFLOW =
-      CommandError.of("ERR increment or decrement would overflow");
 
   private final byte[] digits = Allocations.bytes(Numbers.MAX_LENGTH);
 
@@ -56,7 +54,7 @@ final class StringEditCommands {
                 CommandError.NOT_AN_INTEGER);
     long sum = value + by;
     if (((value ^ sum) & (by ^ sum)) < 0) {
-      throw OVERFLOW;
+      throw CommandError.of("ERR increment or decrement would overflow");
     }
     int length = Numbers.write(digits, 0, sum);
     call.putString(1, old, digits, 0, length, expireAt(old), false);

@@ -8,9 +8,6 @@ import io.sentinelha.server.store.collection.ZsetValue;
 /** A lexicographic range, as in ZRANGEBYLEX. It refers to the request's buffer without copying. */
 record LexBounds(Bound min, Bound max) implements RankBounds {
 
-  private static final CommandError INVALID =
-      CommandError.of("ERR min or max not valid string range item");
-
   private enum Kind {
     LEAST,
     MOST,
@@ -27,7 +24,7 @@ record LexBounds(Bound min, Bound max) implements RankBounds {
         return new Bound(first == '-' ? Kind.LEAST : Kind.MOST, all);
       }
       if (first != '[' && first != '(') {
-        throw INVALID;
+        throw CommandError.of("ERR min or max not valid string range item");
       }
       Slice text = new Slice(all.array(), all.start() + 1, all.length() - 1);
       return new Bound(first == '[' ? Kind.WITH : Kind.WITHOUT, text);

@@ -9,8 +9,6 @@ import io.sentinelha.server.store.collection.ZsetValue;
 record ScoreBounds(double min, boolean withoutMin, double max, boolean withoutMax)
     implements RankBounds {
 
-  private static final CommandError NO_FLOAT = CommandError.of("ERR min or max is not a float");
-
   static ScoreBounds parse(Args args, int min, int max) {
     return new ScoreBounds(
         score(args, min), isExclusive(args, min), score(args, max), isExclusive(args, max));
@@ -25,7 +23,7 @@ record ScoreBounds(double min, boolean withoutMin, double max, boolean withoutMa
     double score =
         FloatParser.lenient(args.buffer(), args.start(index) + skip, args.length(index) - skip);
     if (Double.isNaN(score)) {
-      throw NO_FLOAT;
+      throw CommandError.of("ERR min or max is not a float");
     }
     return score;
   }

@@ -14,14 +14,6 @@ import java.util.Set;
 
 /** Implements ZADD and ZINCRBY. */
 public final class ZsetAdd {
-  private static final CommandError XX_AND_NX =
-      CommandError.of("ERR XX and NX options at the same time are not compatible");
-  private static final CommandError GT_LT_NX =
-      CommandError.of("ERR GT, LT, and/or NX options at the same time are not compatible");
-  private static final CommandError ONE_PAIR =
-      CommandError.of("ERR INCR option supports a single increment-element pair");
-  private static final CommandError NO_NUMBER =
-      CommandError.of("ERR resulting score is not a number (NaN)");
 
   private enum Flag {
     NX,
@@ -50,13 +42,13 @@ public final class ZsetAdd {
         throw CommandError.SYNTAX;
       }
       if (has(Flag.NX) && has(Flag.XX)) {
-        throw XX_AND_NX;
+        throw CommandError.of("ERR XX and NX options at the same time are not compatible");
       }
       if (has(Flag.NX) ? has(Flag.GT) || has(Flag.LT) : has(Flag.GT) && has(Flag.LT)) {
-        throw GT_LT_NX;
+        throw CommandError.of("ERR GT, LT, and/or NX options at the same time are not compatible");
       }
       if (has(Flag.INCR) && rest > 2) {
-        throw ONE_PAIR;
+        throw CommandError.of("ERR INCR option supports a single increment-element pair");
       }
     }
 
@@ -77,7 +69,7 @@ public final class ZsetAdd {
       }
       double score = has(Flag.INCR) ? before + given : given;
       if (Double.isNaN(score)) {
-        throw NO_NUMBER;
+        throw CommandError.of("ERR resulting score is not a number (NaN)");
       }
       if ((has(Flag.LT) && score >= before) || (has(Flag.GT) && score <= before)) {
         return;

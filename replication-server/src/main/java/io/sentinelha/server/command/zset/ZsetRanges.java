@@ -13,11 +13,6 @@ import io.sentinelha.server.store.collection.ZsetValue;
 
 /** Implements ZRANGE and its older forms, ZRANGESTORE, ZCOUNT and ZLEXCOUNT. */
 final class ZsetRanges {
-  private static final CommandError NO_LIMIT =
-      CommandError.of(
-          "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
-  private static final CommandError NO_SCORES =
-      CommandError.of("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
 
   private enum By {
     OPEN,
@@ -71,10 +66,12 @@ final class ZsetRanges {
       }
       by = by == By.OPEN ? By.RANK : by;
       if (limit != -1 && by == By.RANK) {
-        throw NO_LIMIT;
+        throw CommandError.of(
+            "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
       }
       if (withScores && by == By.LEX) {
-        throw NO_SCORES;
+        throw CommandError.of(
+            "ERR syntax error, WITHSCORES not supported in combination with BYLEX");
       }
     }
 
