@@ -10,6 +10,7 @@ import io.sentinelha.server.persist.snapshot.SnapshotAbandonedException;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,7 +204,7 @@ final class RdbSaver {
     }
     for (SavePoints.Point point : settings.save.points()) {
       if (engine.changes() >= point.changes()
-          && now - lastSaveMillis > 1000 * point.seconds()
+          && now - lastSaveMillis > TimeUnit.SECONDS.toMillis(point.seconds())
           && mayTry) {
         log.info("{} changes in {} seconds. Saving...", point.changes(), point.seconds());
         begin();

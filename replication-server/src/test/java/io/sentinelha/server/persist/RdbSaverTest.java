@@ -84,6 +84,16 @@ final class RdbSaverTest {
   }
 
   @Test
+  void savePointWithTheLongestIntervalIsNeverDue() throws Exception {
+    try (PersistentTestEngine server =
+        new PersistentTestEngine(folder, "save", Long.MAX_VALUE + " 1")) {
+      server.line("SET a 1");
+      server.engine.cron();
+      assertThat(server.info("rdb_bgsave_in_progress")).isEqualTo("0");
+    }
+  }
+
+  @Test
   void writesAreRefusedWhileDataCannotBeSavedAndAfterwardsNot() throws Exception {
     try (PersistentTestEngine server = new PersistentTestEngine(folder, "save", "1000 1000")) {
       server.line("SET a 1");
