@@ -40,6 +40,7 @@ public final class DataStats extends CommandServerStats {
     evicted = 0;
     evictedClients = 0;
     expiryNanos = 0;
+    expiryTimeCapReached = 0;
     hits = 0;
     misses = 0;
     fullSyncs = 0;

@@ -85,6 +85,13 @@ final class MonitoringCommandsTest {
   }
 
   @Test
+  void resetStatClearsTheCountOfCappedExpiryCycles() {
+    test.engine.stats().expiryTimeCapReached = 3;
+    client.line("CONFIG RESETSTAT");
+    assertThat(client.line("INFO stats")).contains("expired_time_cap_reached_count:0\r\n");
+  }
+
+  @Test
   void memoryIsAccountedPerKeyAndInAll() {
     client.call("SET", "k", "v".repeat(1000));
     String usage = client.line("MEMORY USAGE k");
