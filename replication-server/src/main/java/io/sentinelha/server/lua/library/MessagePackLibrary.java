@@ -40,7 +40,7 @@ final class MessagePackLibrary {
   }
 
   private String pack(LuaArguments a) {
-    a.require(a.count() > 0, 0, "MessagePackLibrary pack needs input.");
+    a.require(a.count() > 0, 0, "MessagePack pack needs input.");
     for (Object value : a.from(1)) {
       write(value, 0);
     }

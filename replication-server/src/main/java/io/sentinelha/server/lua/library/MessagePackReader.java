@@ -81,7 +81,7 @@ final class MessagePackReader {
 
   private LuaTable table(long size, boolean isMap, int depth) {
     if (depth == MAX_DEPTH) {
-      throw new LuaError("stack overflow (MessagePackLibrary is nested too deeply)");
+      throw new LuaError("stack overflow (MessagePack data is nested too deeply)");
     }
     // Presized, so that a nil element does not end the array.
     int items =
