@@ -3,14 +3,16 @@ package io.sentinelha.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.server.observe.HostUsage;
+import io.sentinelha.server.observe.HostUsage.CpuTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads memory and CPU usage from Linux's /proc. Returns zeros on other systems. */
-final class ProcHostUsage implements HostUsage {
+final class ProcHostUsage implements Supplier<HostUsage> {
   private static final Pattern BLANKS = Pattern.compile("\\s+");
   private static final long PAGE = 4096;
   private static final long TICK_MICROS = 10_000;
@@ -18,40 +20,19 @@ final class ProcHostUsage implements HostUsage {
   /** Clients send INFO on connecting, so hundreds arrive together after a failover. */
   private static final long SAMPLE_NANOS = 100_000_000;
 
-  private record Sample(long takenNanos, long residentBytes, CpuTime process, CpuTime thread) {}
-
   private final long totalBytes = 1024 * secondField("/proc/meminfo");
-  private @Nullable Sample last;
+  private @Nullable HostUsage last;
+  private long sampledNanos;
 
   @Override
-  public long residentBytes() {
-    return sample().residentBytes();
-  }
-
-  @Override
-  public long totalBytes() {
-    return totalBytes;
-  }
-
-  @Override
-  public CpuTime process() {
-    return sample().process();
-  }
-
-  @Override
-  public CpuTime thread() {
-    return sample().thread();
-  }
-
-  private Sample sample() {
+  public HostUsage get() {
     long now = System.nanoTime();
-    if (last == null || now - last.takenNanos() >= SAMPLE_NANOS) {
+    if (last == null || now - sampledNanos >= SAMPLE_NANOS) {
+      sampledNanos = now;
+      long resident = PAGE * secondField("/proc/self/statm");
       last =
-          new Sample(
-              now,
-              PAGE * secondField("/proc/self/statm"),
-              times("/proc/self/stat"),
-              times("/proc/thread-self/stat"));
+          new HostUsage(
+              resident, totalBytes, times("/proc/self/stat"), times("/proc/thread-self/stat"));
     }
     return last;
   }

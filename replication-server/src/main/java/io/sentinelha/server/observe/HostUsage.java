@@ -1,30 +1,16 @@
 package io.sentinelha.server.observe;
 
-/** Memory and CPU usage as the operating system reports it, for INFO. */
-public interface HostUsage {
+/**
+ * Memory and CPU usage as the operating system reports it, for INFO. Unknown values are 0.
+ *
+ * @param residentBytes the resident set size of the process
+ * @param totalBytes the machine's physical memory
+ * @param thread the CPU time of the event loop
+ */
+public record HostUsage(long residentBytes, long totalBytes, CpuTime process, CpuTime thread) {
 
-  HostUsage UNKNOWN = new HostUsage() {};
+  static final HostUsage UNKNOWN = new HostUsage(0, 0, new CpuTime(0, 0), new CpuTime(0, 0));
 
   /** CPU time in microseconds. */
-  record CpuTime(long user, long system) {}
-
-  /** The resident set size of the process, or 0 if unknown. */
-  default long residentBytes() {
-    return 0;
-  }
-
-  /** The machine's physical memory, or 0 if unknown. */
-  default long totalBytes() {
-    return 0;
-  }
-
-  /** The CPU time of the process. */
-  default CpuTime process() {
-    return new CpuTime(0, 0);
-  }
-
-  /** The CPU time of the calling thread. */
-  default CpuTime thread() {
-    return new CpuTime(0, 0);
-  }
+  public record CpuTime(long user, long system) {}
 }

@@ -3,6 +3,7 @@ package io.sentinelha.server.observe;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
+import java.util.function.Supplier;
 
 /** Holds the server's diagnostic facilities: MONITOR, slow log, latency monitor and rates. */
 public final class ServerDiagnostics {
@@ -14,7 +15,7 @@ public final class ServerDiagnostics {
   private final LatencyMonitor latency;
   private final InstantaneousRates rates = new InstantaneousRates();
   private final BoolSetting latencyTracking = new BoolSetting("latency-tracking", true);
-  private HostUsage hostUsage = HostUsage.UNKNOWN;
+  private Supplier<HostUsage> hostUsage = () -> HostUsage.UNKNOWN;
 
   public ServerDiagnostics(CommandServer server, DataStats stats, CommandRegistry registry) {
     this.server = server;
@@ -47,10 +48,10 @@ public final class ServerDiagnostics {
   }
 
   public HostUsage hostUsage() {
-    return hostUsage;
+    return hostUsage.get();
   }
 
-  public void hostUsage(HostUsage other) {
+  public void hostUsage(Supplier<HostUsage> other) {
     hostUsage = other;
   }
 

@@ -17,7 +17,6 @@ import io.sentinelha.server.persist.load.IncrementalFileLoader;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.LoadSequence;
-import io.sentinelha.server.persist.load.PreambleAofLoader;
 import io.sentinelha.server.persist.load.RdbFileLoader;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
 import io.sentinelha.server.rdb.RdbInput;
@@ -27,7 +26,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,7 @@ final class DataFileLoader {
   private final AofRewriter rewrites;
   private final RdbSaver saves;
   private final LoadProgress progress = new LoadProgress();
+
   private @Nullable ServerClient replayer;
   private LoadListener listener = LoadListener.NONE;
   private Consumer<Boolean> onLoading = yes -> {};
@@ -166,9 +168,9 @@ final class DataFileLoader {
 
   /** See {@link Persistence#load}. */
   void load() {
-    List<LoadSequence.Source> sources =
-        settings.appendOnly.value() ? openAof() : List.of(this::startingDump);
-    new LoadSequence(engine, sources.iterator(), this::started).slice();
+    Deque<LoadSequence.Source> sources =
+        settings.appendOnly.value() ? openAof() : only(this::startingDump);
+    new LoadSequence(engine, sources, this::started).slice();
   }
 
   private void started(@Nullable IOException failure) {
@@ -225,8 +227,12 @@ final class DataFileLoader {
         loadListener);
   }
 
-  private List<LoadSequence.Source> openAof() {
-    List<LoadSequence.Source> sources = new ArrayList<>();
+  private static Deque<LoadSequence.Source> only(LoadSequence.Source source) {
+    return new ArrayDeque<>(List.of(source));
+  }
+
+  private Deque<LoadSequence.Source> openAof() {
+    Deque<LoadSequence.Source> sources = new ArrayDeque<>();
     ServerClient client = replayer();
     marks = new AofPositionMarks.Reader();
     AofManifest manifest = files.manifest();
@@ -237,7 +243,7 @@ final class DataFileLoader {
     for (int i = 0; i < parts.size(); i++) {
       Path path = files.path(parts.get(i).name());
       boolean isLast = i == parts.size() - 1;
-      sources.add(() -> openAof(path, client, isLast));
+      sources.add(() -> openAof(path, client, isLast, sources));
     }
     return sources;
   }
@@ -251,7 +257,8 @@ final class DataFileLoader {
     return client;
   }
 
-  private IncrementalFileLoader openAof(Path path, ServerClient client, boolean isLast)
+  private IncrementalFileLoader openAof(
+      Path path, ServerClient client, boolean isLast, Deque<LoadSequence.Source> following)
       throws IOException {
     if (!Files.exists(path)) {
       throw new IOException(path + ": the AOF manifest lists this file, but it does not exist");
@@ -263,13 +270,13 @@ final class DataFileLoader {
     InputStream in = Files.newInputStream(path);
     RdbInput input = RdbInput.of(in, Files.size(path), RdbLimits.FILE);
     RdbKeyInserter loader = loader(RdbKeyInserter.Mode.AOF_BASE, LoadListener.NONE);
-    return new PreambleAofLoader(
-        new RdbFileLoader(engine, helper, in, input, loader, progress),
+    following.addFirst( // Commands may follow the RDB preamble.
         () -> {
           marks.base(SavedReplicationPosition.of(loader.auxFields()));
           return new AofCommandLoader(
               engine, client, path, input.offset(), mayTruncate, progress, marks);
         });
+    return new RdbFileLoader(engine, helper, in, input, loader, progress);
   }
 
   private static boolean isRdb(Path path) throws IOException {
@@ -307,7 +314,7 @@ final class DataFileLoader {
             ? RdbKeyInserter.Mode.MERGE
             : RdbKeyInserter.Mode.START;
     loadNow(
-        List.of(() -> dump(settings.rdbFile(), loader(mode, LoadListener.NONE))),
+        only(() -> dump(settings.rdbFile(), loader(mode, LoadListener.NONE))),
         "ERR Error trying to load the RDB dump, check server logs.");
     call.reply().ok();
   }
@@ -321,12 +328,12 @@ final class DataFileLoader {
     call.reply().ok();
   }
 
-  private void loadNow(List<LoadSequence.Source> sources, String errorReply) {
+  private void loadNow(Deque<LoadSequence.Source> sources, String errorReply) {
     begin(0);
     rewrites.pause(true);
     CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
     try {
-      new LoadSequence(engine, sources.iterator(), result::complete).runNow();
+      new LoadSequence(engine, sources, result::complete).runNow();
     } finally {
       rewrites.pause(false);
       end();

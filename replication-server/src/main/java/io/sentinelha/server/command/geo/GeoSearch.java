@@ -27,13 +27,9 @@ final class GeoSearch {
     SEARCH_STORE
   }
 
-  private enum Order {
-    NONE,
-    NEAREST,
-    FARTHEST
-  }
-
   private record Found(Slice member, double score, double distance) {}
+
+  private static final Comparator<Found> NEAREST = Comparator.comparingDouble(Found::distance);
 
   private final DataCall call;
   private final Args args;
@@ -53,7 +49,7 @@ final class GeoSearch {
   private boolean withCoordinates;
   private boolean any;
   private long count;
-  private Order order = Order.NONE;
+  private @Nullable Comparator<Found> order;
   private int store = -1;
   private boolean storeDistance;
 
@@ -78,27 +74,15 @@ final class GeoSearch {
   private void run() {
     parse(begin());
     check();
-    if (set == null) {
-      if (store >= 0) {
-        store(List.of());
-      } else {
-        call.reply().array(0);
-      }
-      return;
+    if (count > 0 && order == null && !any) {
+      order = NEAREST;
     }
-    if (count > 0 && order == Order.NONE && !any) {
-      order = Order.NEAREST;
-    }
-    List<Found> found = search(set);
-    Comparator<Found> nearest = Comparator.comparingDouble(Found::distance);
+    List<Found> found = search();
     boolean some = count > 0 && count < found.size();
-    if (order != Order.NONE) {
-      Comparator<Found> wanted = order == Order.NEAREST ? nearest : nearest.reversed();
-      if (some) {
-        PartialSort.first(found, wanted, (int) count);
-      } else {
-        found.sort(wanted);
-      }
+    if (order != null && some) {
+      PartialSort.first(found, order, (int) count);
+    } else if (order != null) {
+      found.sort(order);
     }
     List<Found> results = some ? found.subList(0, (int) count) : found;
     if (store >= 0) {
@@ -208,9 +192,9 @@ final class GeoSearch {
     } else if (args.is(at, "ANY")) {
       any = true;
     } else if (args.is(at, "ASC")) {
-      order = Order.NEAREST;
+      order = NEAREST;
     } else if (args.is(at, "DESC")) {
-      order = Order.FARTHEST;
+      order = NEAREST.reversed();
     } else if (args.is(at, "STOREDIST") && form == Form.SEARCH_STORE) {
       storeDistance = true;
     } else if (args.is(at, "COUNT") && more) {
@@ -252,16 +236,16 @@ final class GeoSearch {
 
   // --- The search ---
 
-  private List<Found> search(ZsetValue places) {
+  private List<Found> search() {
     List<Found> found = new ArrayList<>();
-    if (centre == null) {
+    if (set == null || centre == null) {
       return found;
     }
     GeoArea area =
         new GeoArea(centre[0], centre[1], width * unit, height < 0 ? height : height * unit);
     long enough = any ? count : Long.MAX_VALUE;
     for (long[] range : area.ranges()) {
-      ZsetValue.Cursor cursor = places.cursor(places.below((double) range[0], false), false);
+      ZsetValue.Cursor cursor = set.cursor(set.below((double) range[0], false), false);
       while (found.size() < enough && cursor.next() && cursor.score() < (double) range[1]) {
         double[] place = GeoGrid.place(cursor.score());
         double distance = area.distance(place[0], place[1]);

@@ -92,7 +92,7 @@ final class FieldExpiryCommands {
     FieldArguments fields = FieldArguments.afterKey(call);
     call.reply().array(fields.count());
     for (int i = fields.first(); i < fields.end(); i++) {
-      if (hash == null || !HashAccess.has(call, hash, i)) {
+      if (hash == null || HashAccess.find(call, hash, i) == null) {
         call.reply().integer(NO_FIELD);
       } else {
         long at = hash.expiryOf(call.args().slice(i));

@@ -33,12 +33,6 @@ final class HashAccess {
         : null;
   }
 
-  static boolean has(DataCall call, HashValue hash, int name) {
-    Args args = call.args();
-    return hash.has(args.buffer(), args.start(name), args.length(name))
-        && !isExpired(call, hash, name);
-  }
-
   private static boolean isExpired(DataCall call, HashValue hash, int name) {
     Args args = call.args();
     return hash.hasExpiringFields()

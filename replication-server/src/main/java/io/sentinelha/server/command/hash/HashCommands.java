@@ -82,7 +82,7 @@ public final class HashCommands implements CommandFamily {
   private static void setIfNew(DataCall call) {
     Args args = call.args();
     HashValue hash = HashAccess.write(call, 2, 3, 1);
-    if (hash != null && hash.has(args.buffer(), args.start(2), args.length(2))) {
+    if (hash != null && hash.has(args.slice(2))) {
       call.reply().integer(0);
       return;
     }
@@ -117,8 +117,7 @@ public final class HashCommands implements CommandFamily {
 
   private static void exists(DataCall call) {
     HashValue hash = call.read(1, HashValue.class);
-    boolean isThere = hash != null && HashAccess.has(call, hash, 2);
-    call.reply().integer(isThere ? 1 : 0);
+    call.reply().integer(HashAccess.find(call, hash, 2) != null ? 1 : 0);
   }
 
   private void add(DataCall call) {

@@ -44,24 +44,22 @@ public final class SortCommands implements CommandFamily {
   }
 
   private static void sort(DataCall call, boolean mayStore) {
-    SortOptions options = SortOptions.parse(call.args(), mayStore);
+    SortOptions options = new SortOptions(call.args(), mayStore);
     Object item = call.read(1);
     Value value = item instanceof HeapEntry entry ? entry.value() : null;
     List<byte[]> elements = elements(call, item, value);
-    boolean sorts = options.sorts();
-    if (!sorts
+    if (!options.sorts()
         && value instanceof SetValue
-        && (options.store() > 0 || call.engine().executor().isInScript())) {
+        && (options.store > 0 || call.engine().executor().isInScript())) {
       // A set's iteration order differs between servers, but the stored result must not.
-      options = options.alphabetical();
-      sorts = true;
-    }
-    if (!sorts && options.descending() && !(value instanceof SetValue)) {
-      Collections.reverse(elements);
+      options.alpha = true;
+      options.by = null;
     }
     SortPattern patterns = new SortPattern(call);
-    if (sorts) {
+    if (options.sorts()) {
       elements = sorted(patterns, elements, options);
+    } else if (options.descending && !(value instanceof SetValue)) {
+      Collections.reverse(elements);
     }
     answer(call, patterns, options.slice(elements), options);
   }
@@ -96,10 +94,9 @@ public final class SortCommands implements CommandFamily {
       SortPattern patterns, List<byte[]> elements, SortOptions options) {
     List<Sorted> all = new ArrayList<>();
     for (byte[] element : elements) {
-      Slice by = options.by();
-      byte[] text = by == null ? element : patterns.lookUp(by, element);
+      byte[] text = options.by == null ? element : patterns.lookUp(options.by, element);
       double weight = 0;
-      if (!options.alpha() && text != null) {
+      if (!options.alpha && text != null) {
         weight = FloatParser.weight(text);
         if (Double.isNaN(weight)) {
           throw CommandError.of("ERR One or more scores can't be converted into double");
@@ -107,8 +104,8 @@ public final class SortCommands implements CommandFamily {
       }
       all.add(new Sorted(element, weight, text));
     }
-    Comparator<Sorted> order = options.alpha() ? texts(options) : SortCommands::compareWeights;
-    all.sort(options.descending() ? order.reversed() : order);
+    Comparator<Sorted> order = options.alpha ? texts(options) : SortCommands::compareWeights;
+    all.sort(options.descending ? order.reversed() : order);
     return all.stream().map(Sorted::element).toList();
   }
 
@@ -120,8 +117,7 @@ public final class SortCommands implements CommandFamily {
   }
 
   private static Comparator<Sorted> texts(SortOptions options) {
-    Comparator<byte[]> order =
-        options.store() > 0 ? Arrays::compareUnsigned : SortCommands::collate;
+    Comparator<byte[]> order = options.store > 0 ? Arrays::compareUnsigned : SortCommands::collate;
     return Comparator.comparing(Sorted::text, Comparator.nullsFirst(order));
   }
 
@@ -143,18 +139,18 @@ public final class SortCommands implements CommandFamily {
       DataCall call, SortPattern patterns, List<byte[]> elements, SortOptions options) {
     List<byte @Nullable []> result = new ArrayList<>();
     for (byte[] element : elements) {
-      if (options.gets().isEmpty()) {
+      if (options.gets.isEmpty()) {
         result.add(element);
       }
-      for (Slice pattern : options.gets()) {
+      for (Slice pattern : options.gets) {
         result.add(patterns.lookUp(pattern, element));
       }
     }
-    if (options.store() > 0) {
+    if (options.store > 0) {
       if (patterns.hasHiddenField()) {
-        propagateResult(call, call.args().bytes(options.store()), result);
+        propagateResult(call, call.args().bytes(options.store), result);
       }
-      store(call, options.store(), result);
+      store(call, options.store, result);
       return;
     }
     ReplyBuffer reply = call.reply();

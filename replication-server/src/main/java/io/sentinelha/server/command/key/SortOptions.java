@@ -7,43 +7,36 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The parsed options of SORT.
- *
- * @param by the BY pattern; null to sort by the elements themselves
- * @param gets the GET patterns; empty to return the elements themselves
- * @param store the index of the STORE key; 0 if there is none
- * @param count the LIMIT count; negative for all
- */
-record SortOptions(
-    boolean alpha,
-    boolean descending,
-    @Nullable Slice by,
-    List<Slice> gets,
-    int store,
-    long offset,
-    long count) {
+/** The parsed options of SORT. */
+final class SortOptions {
 
-  static SortOptions parse(Args args, boolean mayStore) {
-    boolean alpha = false;
-    boolean descending = false;
-    Slice by = null;
-    List<Slice> gets = new ArrayList<>();
-    int store = 0;
-    long offset = 0;
-    long count = -1;
+  boolean alpha;
+  boolean descending;
+
+  /** Null to sort by the elements themselves. */
+  @Nullable Slice by;
+
+  /** Empty to return the elements themselves. */
+  final List<Slice> gets = new ArrayList<>();
+
+  /** The index of the STORE key; 0 if there is none. */
+  int store;
+
+  private long offset;
+
+  /** Negative for all. */
+  private long count = -1;
+
+  SortOptions(Args args, boolean mayStore) {
     for (int i = 2; i < args.count(); i++) {
       int left = args.count() - i - 1;
-      if (args.is(i, "ASC")) {
-        descending = false;
-      } else if (args.is(i, "DESC")) {
-        descending = true;
+      if (args.is(i, "ASC") || args.is(i, "DESC")) {
+        descending = args.is(i, "DESC");
       } else if (args.is(i, "ALPHA")) {
         alpha = true;
       } else if (args.is(i, "LIMIT") && left >= 2) {
-        offset = args.number(i + 1);
-        count = args.number(i + 2);
-        i += 2;
+        offset = args.number(++i);
+        count = args.number(++i);
       } else if (mayStore && args.is(i, "STORE") && left >= 1) {
         store = ++i;
       } else if (args.is(i, "BY") && left >= 1) {
@@ -54,16 +47,11 @@ record SortOptions(
         throw CommandError.SYNTAX;
       }
     }
-    return new SortOptions(alpha, descending, by, gets, store, offset, count);
   }
 
   /** A BY pattern without an asterisk disables sorting. */
   boolean sorts() {
     return by == null || by.toString().indexOf('*') >= 0;
-  }
-
-  SortOptions alphabetical() {
-    return new SortOptions(true, descending, null, gets, store, offset, count);
   }
 
   /** Applies LIMIT. */

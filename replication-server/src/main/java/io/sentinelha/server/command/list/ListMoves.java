@@ -20,8 +20,10 @@ final class ListMoves {
     registry
         .on("rpoplpush", call -> moveOrNil(call, true, false))
         .on("lmove", call -> moveOrNil(call, isTail(call.args(), 3), isTail(call.args(), 4)))
-        .on("brpoplpush", this::brpoplpush)
-        .on("blmove", this::blmove);
+        .on("brpoplpush", call -> moveOrBlock(call, "RPOPLPUSH", true, false))
+        .on(
+            "blmove",
+            call -> moveOrBlock(call, "LMOVE", isTail(call.args(), 3), isTail(call.args(), 4)));
   }
 
   private static boolean isTail(Args args, int index) {
@@ -51,29 +53,13 @@ final class ListMoves {
     return true;
   }
 
-  private void brpoplpush(DataCall call) {
-    long millis = CommandArguments.timeout(call.args(), 3, call.now());
-    if (move(call, true, false)) {
-      call.propagate("RPOPLPUSH", call.args().bytes(1), call.args().bytes(2));
-    } else {
-      waitForSource(call, millis);
-    }
-  }
-
-  private void blmove(DataCall call) {
-    Args args = call.args();
-    boolean fromTail = isTail(args, 3);
-    boolean toTail = isTail(args, 4);
-    long millis = CommandArguments.timeout(args, 5, call.now());
+  /** The timeout is the last argument; the others are those of the command to propagate. */
+  private void moveOrBlock(DataCall call, String command, boolean fromTail, boolean toTail) {
+    int last = call.args().count() - 1;
+    long millis = CommandArguments.timeout(call.args(), last, call.now());
     if (move(call, fromTail, toTail)) {
-      call.propagate("LMOVE", args.bytes(1), args.bytes(2), args.bytes(3), args.bytes(4));
-    } else {
-      waitForSource(call, millis);
-    }
-  }
-
-  private static void waitForSource(DataCall call, long millis) {
-    if (call.mayBlock()) {
+      call.propagate(command, CommandArguments.range(call.args(), 1, last));
+    } else if (call.mayBlock()) {
       call.block(
           List.of(call.args().value(1)), ValueType.LIST, false, millis, ReplyBuffer::nilArray);
     } else {

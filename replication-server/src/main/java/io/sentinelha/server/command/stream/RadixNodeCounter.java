@@ -17,7 +17,6 @@ final class RadixNodeCounter {
   private int depth;
   private long count;
   private StreamId last = StreamId.MIN;
-  private boolean any;
 
   private RadixNodeCounter() {}
 
@@ -28,26 +27,31 @@ final class RadixNodeCounter {
   }
 
   private void add(StreamId id) {
-    if (any) {
+    if (count > 0) {
       fork(common(last, id));
     }
-    any = true;
     last = id;
     count++; // The leaf.
   }
 
   /** The previous key and the next diverge at this depth, so the subtree below is complete. */
   private void fork(int at) {
+    int below = closeForksBelow(at);
+    if (depth == 0 || forks[depth - 1] < at) {
+      forks[depth++] = at;
+    }
+    run(at, below);
+  }
+
+  /** Counts the forks deeper than this; returns the depth of the outermost one, or of the leaf. */
+  private int closeForksBelow(int at) {
     int below = KEY;
     while (depth > 0 && forks[depth - 1] > at) {
       run(forks[depth - 1], below);
       below = forks[--depth];
       count++;
     }
-    if (depth == 0 || forks[depth - 1] < at) {
-      forks[depth++] = at;
-    }
-    run(at, below);
+    return below;
   }
 
   /** Counts the compressed run of bytes between a fork and its child, if there is one. */
@@ -58,12 +62,7 @@ final class RadixNodeCounter {
   }
 
   private long finish() {
-    int below = KEY;
-    while (depth > 0) {
-      run(forks[depth - 1], below);
-      below = forks[--depth];
-      count++;
-    }
+    int below = closeForksBelow(-1);
     // The root: a run of bytes, or empty; if the first byte forks already, it was counted.
     return below == 0 ? count : count + 1;
   }

@@ -31,6 +31,10 @@ final class StreamClaims {
   private final byte[] key;
   private final List<StreamId> claimed = new ArrayList<>();
   private boolean justIds;
+  private boolean force;
+  private long deliveredAt;
+  private long retryCount = -1;
+  private StreamId lastId = StreamId.MIN;
 
   private StreamClaims(DataCall call, StreamValue stream, ConsumerGroup group) {
     this.call = call;
@@ -38,6 +42,7 @@ final class StreamClaims {
     this.stream = stream;
     this.group = group;
     this.key = args.bytes(1);
+    this.deliveredAt = call.now();
   }
 
   static void register(DataCommandRegistry registry) {
@@ -68,76 +73,54 @@ final class StreamClaims {
 
   // --- XCLAIM ---
 
-  /** The options of XCLAIM. */
-  private static final class Options {
-    long deliveredAt = -1;
-    long count = -1;
-    boolean force;
-    boolean justIds;
-    StreamId lastId = StreamId.MIN;
-
-    static Options parse(DataCall call, int from) {
-      Options options = new Options();
-      Args args = call.args();
-      for (int i = from; i < args.count(); i++) {
-        boolean more = i + 1 < args.count();
-        if (args.is(i, "FORCE")) {
-          options.force = true;
-        } else if (args.is(i, "JUSTID")) {
-          options.justIds = true;
-        } else if (args.is(i, "IDLE") && more) {
-          options.deliveredAt = call.now() - number(call, ++i, "IDLE option argument");
-        } else if (args.is(i, "TIME") && more) {
-          options.deliveredAt = number(call, ++i, "TIME option argument");
-        } else if (args.is(i, "RETRYCOUNT") && more) {
-          options.count = number(call, ++i, "RETRYCOUNT option argument");
-        } else if (args.is(i, "LASTID") && more) {
-          options.lastId = StreamIds.strict(args, ++i);
-        } else {
-          throw CommandError.latin(
-              "ERR Unrecognized XCLAIM option '" + args.forErrorMessage(i) + "'");
-        }
-      }
-      return options;
-    }
-
-    /** A negative or future time is replaced by now, because clocks differ. */
-    long deliveredAt(long now) {
-      return deliveredAt < 0 || deliveredAt > now ? now : deliveredAt;
-    }
+  private static void claim(DataCall call) {
+    open(call.limitedTo(call.args().count())).claim();
   }
 
-  private static void claim(DataCall call) {
-    StreamClaims claims = open(call.limitedTo(call.args().count()));
-    Args args = call.args();
-    long idle = number(call, 4, "min-idle-time argument");
-    List<StreamId> ids = new ArrayList<>();
-    int at = 5;
-    for (; at < args.count(); at++) {
-      StreamId id = idOrNull(args, at);
-      if (id == null) {
-        break;
+  private void parseClaimOptions(int from) {
+    for (int i = from; i < args.count(); i++) {
+      boolean more = i + 1 < args.count();
+      if (args.is(i, "FORCE")) {
+        force = true;
+      } else if (args.is(i, "JUSTID")) {
+        justIds = true;
+      } else if (args.is(i, "IDLE") && more) {
+        deliveredAt = call.now() - number(call, ++i, "IDLE option argument");
+      } else if (args.is(i, "TIME") && more) {
+        deliveredAt = number(call, ++i, "TIME option argument");
+      } else if (args.is(i, "RETRYCOUNT") && more) {
+        retryCount = number(call, ++i, "RETRYCOUNT option argument");
+      } else if (args.is(i, "LASTID") && more) {
+        lastId = StreamIds.strict(args, ++i);
+      } else {
+        throw CommandError.latin(
+            "ERR Unrecognized XCLAIM option '" + args.forErrorMessage(i) + "'");
       }
-      ids.add(id);
     }
-    Options options = Options.parse(call, at);
-    call.doNotPropagate();
-    claims.claim(ids, Math.max(0, idle), options);
+    if (deliveredAt < 0 || deliveredAt > call.now()) {
+      deliveredAt = call.now(); // Clocks differ.
+    }
   }
 
   private static @Nullable StreamId idOrNull(Args args, int at) {
     try {
-      return StreamIds.strict(args, at);
+      return at < args.count() ? StreamIds.strict(args, at) : null;
     } catch (CommandError e) {
       return null; // The options begin here.
     }
   }
 
-  private void claim(List<StreamId> ids, long idle, Options options) {
-    justIds = options.justIds;
-    boolean position = options.lastId.isAfter(group.lastId());
+  private void claim() {
+    long idle = number(call, 4, "min-idle-time argument");
+    List<StreamId> ids = new ArrayList<>();
+    for (StreamId id; (id = idOrNull(args, 5 + ids.size())) != null; ) {
+      ids.add(id);
+    }
+    parseClaimOptions(5 + ids.size());
+    call.doNotPropagate();
+    boolean position = lastId.isAfter(group.lastId());
     if (position) {
-      group.lastId(options.lastId);
+      group.lastId(lastId);
     }
     for (StreamId id : ids) {
       PendingEntry entry = group.pending(id);
@@ -148,15 +131,11 @@ final class StreamClaims {
         }
         continue;
       }
-      if (entry == null && !options.force) {
-        continue;
-      }
-      if (entry != null && idle > 0 && call.now() - entry.deliveredAt() < idle) {
+      if (entry == null ? !force : idle > 0 && call.now() - entry.deliveredAt() < idle) {
         continue;
       }
       long before = entry == null ? 1 : entry.count();
-      long count = options.count >= 0 ? options.count : countAfterClaim(before);
-      take(id, options.deliveredAt(call.now()), count);
+      take(id, retryCount >= 0 ? retryCount : countAfterClaim(before));
       position = false;
     }
     if (position) {
@@ -170,7 +149,7 @@ final class StreamClaims {
     return justIds ? count : PendingEntry.nextCount(count);
   }
 
-  private void take(StreamId id, long deliveredAt, long count) {
+  private void take(StreamId id, long count) {
     if (group.consumer(consumer()) == null) {
       StreamGroups.addConsumer(call, 1, group, consumer());
     } else if (claimed.isEmpty()) {
@@ -240,7 +219,7 @@ final class StreamClaims {
         forget(entry);
         gone.add(entry.id());
       } else if (idle == 0 || call.now() - entry.deliveredAt() >= idle) {
-        take(entry.id(), call.now(), countAfterClaim(entry.count()));
+        take(entry.id(), countAfterClaim(entry.count()));
       }
     }
     ReplyBuffer reply = call.reply();

@@ -109,24 +109,22 @@ final class StreamInfo {
 
   /** Writes {@code entries-read} and {@code lag}, each nil if it is unknown. */
   private static void position(ReplyBuffer reply, StreamValue stream, ConsumerGroup group) {
-    reply.bulk("entries-read");
-    if (group.entriesRead() == ConsumerGroup.UNKNOWN) {
-      reply.nil();
-    } else {
-      reply.integer(group.entriesRead());
-    }
-    reply.bulk("lag");
     long read = group.entriesRead();
-    if (stream.entriesAdded() == 0) {
-      read = 0;
-    } else if (read == ConsumerGroup.UNKNOWN || stream.hasGapFrom(group.lastId())) {
+    integerOrNil(reply.bulk("entries-read"), read != ConsumerGroup.UNKNOWN, read);
+    if (stream.entriesAdded() == 0
+        || read == ConsumerGroup.UNKNOWN
+        || stream.hasGapFrom(group.lastId())) {
       read = stream.entriesUpTo(group.lastId());
-      if (read == ConsumerGroup.UNKNOWN) {
-        reply.nil();
-        return;
-      }
     }
-    reply.integer(stream.entriesAdded() - read);
+    integerOrNil(reply.bulk("lag"), read != ConsumerGroup.UNKNOWN, stream.entriesAdded() - read);
+  }
+
+  private static void integerOrNil(ReplyBuffer reply, boolean isKnown, long value) {
+    if (isKnown) {
+      reply.integer(value);
+    } else {
+      reply.nil();
+    }
   }
 
   private static void groups(DataCall call) {

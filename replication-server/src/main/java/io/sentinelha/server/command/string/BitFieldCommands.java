@@ -197,10 +197,8 @@ final class BitFieldCommands {
       return new Result(value + by, true);
     }
     int unused = 64 - bits;
-    return switch (what.overflow()) {
-      case WRAP -> new Result(((value + by) << unused) >> unused, false);
-      default -> new Result(over ? most : least, false);
-    };
+    long wrapped = ((value + by) << unused) >> unused;
+    return new Result(what.overflow() == Overflow.WRAP ? wrapped : over ? most : least, false);
   }
 
   private static Result fitUnsigned(Operation what, long value, long by) {
@@ -210,9 +208,7 @@ final class BitFieldCommands {
     if (!over && !under) {
       return new Result(value + by, true);
     }
-    return switch (what.overflow()) {
-      case WRAP -> new Result((value + by) & most, false);
-      default -> new Result(over ? most : 0, false);
-    };
+    return new Result(
+        what.overflow() == Overflow.WRAP ? (value + by) & most : over ? most : 0, false);
   }
 }

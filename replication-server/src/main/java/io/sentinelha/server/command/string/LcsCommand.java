@@ -113,17 +113,14 @@ final class LcsCommand {
     int left = common.length;
     int i = a.length();
     int j = b.length();
-    Match open = null;
     while (i > 0 && j > 0 && left > 0) {
       if (a.array()[a.start() + i - 1] == b.array()[b.start() + j - 1]) {
         common[--left] = a.array()[a.start() + i - 1];
-        if (open != null && open.a0() == i && open.b0() == j) {
-          open = new Match(i - 1, open.a1(), j - 1, open.b1());
+        Match run = matches.isEmpty() ? null : matches.get(matches.size() - 1);
+        if (run != null && run.a0() == i && run.b0() == j) {
+          matches.set(matches.size() - 1, new Match(i - 1, run.a1(), j - 1, run.b1()));
         } else {
-          if (open != null) {
-            matches.add(open);
-          }
-          open = new Match(i - 1, i - 1, j - 1, j - 1);
+          matches.add(new Match(i - 1, i - 1, j - 1, j - 1));
         }
         i--;
         j--;
@@ -132,9 +129,6 @@ final class LcsCommand {
       } else {
         j--;
       }
-    }
-    if (open != null) {
-      matches.add(open);
     }
     return matches;
   }

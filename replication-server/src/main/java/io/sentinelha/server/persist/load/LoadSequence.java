@@ -2,7 +2,7 @@ package io.sentinelha.server.persist.load;
 
 import io.sentinelha.server.engine.DataEngine;
 import java.io.IOException;
-import java.util.Iterator;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** Loads a sequence of files, either in time slices between client requests or all at once. */
@@ -24,11 +24,12 @@ public final class LoadSequence {
   }
 
   private final DataEngine engine;
-  private final Iterator<Source> sources;
+  private final Deque<Source> sources;
   private final Listener listener;
   private @Nullable IncrementalFileLoader stage;
 
-  public LoadSequence(DataEngine engine, Iterator<Source> sources, Listener listener) {
+  /** Takes the sources from the head of the queue. Opening one may put another at the head. */
+  public LoadSequence(DataEngine engine, Deque<Source> sources, Listener listener) {
     this.engine = engine;
     this.sources = sources;
     this.listener = listener;
@@ -79,10 +80,10 @@ public final class LoadSequence {
     while (true) {
       IncrementalFileLoader running = stage;
       if (running == null) {
-        if (!sources.hasNext()) {
+        if (sources.isEmpty()) {
           return true;
         }
-        running = sources.next().open();
+        running = sources.remove().open();
         stage = running;
       }
       if (!running.step(endNanos)) {

@@ -55,7 +55,4 @@ public final class CommandSnapshotEncoder implements SnapshotEncoder {
       out.write("SETRANGE", key, start, new Slice(text.array(), text.start() + start, end - start));
     }
   }
-
-  @Override
-  public void end() {}
 }

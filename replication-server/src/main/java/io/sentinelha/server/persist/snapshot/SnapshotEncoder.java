@@ -13,5 +13,5 @@ public interface SnapshotEncoder {
   /** Encodes an item, which does not change during the call. */
   void item(Object item) throws IOException;
 
-  void end() throws IOException;
+  default void end() throws IOException {}
 }

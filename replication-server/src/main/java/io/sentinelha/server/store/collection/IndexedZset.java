@@ -9,7 +9,9 @@ import io.sentinelha.server.store.SipHash;
 final class IndexedZset {
 
   private final CollectionTable table;
-  private final RankTree ranking;
+
+  /** For queries by order. Only this class changes it. */
+  final RankTree ranking;
 
   IndexedZset(SipHash hash) {
     this(new CollectionTable(ItemLayout.SCORED, hash), new RankTree());
@@ -67,18 +69,6 @@ final class IndexedZset {
   long rank(byte[] member, int from, int length) {
     byte[] item = table.find(member, from, length);
     return item == null ? -1 : ranking.rank(item);
-  }
-
-  long below(double score, boolean orEqual) {
-    return ranking.below(score, orEqual);
-  }
-
-  long belowText(byte[] text, int from, int length, boolean orEqual) {
-    return ranking.belowText(text, from, length, orEqual);
-  }
-
-  RankTree.Cursor cursor(long from, boolean backwards) {
-    return ranking.new Cursor(from, backwards);
   }
 
   long scan(long from, long most, ZsetValue.MemberVisitor into) {

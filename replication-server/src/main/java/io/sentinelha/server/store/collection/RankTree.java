@@ -33,19 +33,17 @@ final class RankTree {
 
   /** Adds a new item. */
   void add(byte[] item) {
-    RankNode writableRoot = root.writable(epoch);
-    root = writableRoot;
-    RankNode right = writableRoot.add(ItemLayout.score(item), item, true, epoch);
+    root = root.writable(epoch);
+    RankNode right = root.add(ItemLayout.score(item), item, true, epoch);
     if (right != null) {
-      root = RankInner.of(writableRoot, right, epoch);
+      root = RankInner.of(root, right, epoch);
     }
   }
 
   /** Removes an item, which must be the same array instance that was added. */
   void remove(byte[] item) {
-    RankNode writableRoot = root.writable(epoch);
-    root = writableRoot;
-    writableRoot.remove(ItemLayout.score(item), item, epoch);
+    root = root.writable(epoch);
+    root.remove(ItemLayout.score(item), item, epoch);
     while (root instanceof RankInner inner && inner.size == 1) {
       root = inner.children[0];
     }

@@ -172,7 +172,7 @@ public final class ZsetValue implements Value {
 
   /** Counts members with a lower score, or with {@code orEqual} a lower or equal one. */
   public long below(double score, boolean orEqual) {
-    return packed != null ? packed.below(score, orEqual) : indexed().below(score, orEqual);
+    return packed != null ? packed.below(score, orEqual) : indexed().ranking.below(score, orEqual);
   }
 
   /**
@@ -185,7 +185,7 @@ public final class ZsetValue implements Value {
       return packed.belowText(
           (int) first, array, text.start(), text.length(), orEqual, new ElementView());
     }
-    return indexed().belowText(array, text.start(), text.length(), orEqual) - first;
+    return indexed().ranking.belowText(array, text.start(), text.length(), orEqual) - first;
   }
 
   /** Iterates in either direction. The set must not change meanwhile. */
@@ -207,7 +207,7 @@ public final class ZsetValue implements Value {
         index = (int) from;
         at = left > 0 ? packed.members.at((int) from) : 0;
       } else {
-        items = indexed().cursor(from, backwards);
+        items = indexed().ranking.new Cursor(from, backwards);
       }
     }
 

@@ -90,12 +90,8 @@ public final class StreamCursor {
       }
       int first = node.firstEntryAt();
       while (at > first) {
-        int back = node.pack.previous(at);
-        for (long left = node.pack.number(back); left > 0; left--) {
-          back = node.pack.previous(back);
-        }
-        at = back;
-        read(back);
+        at = node.entryBefore(at);
+        read(at);
         if (isDeleted()) {
           continue;
         }
@@ -115,11 +111,7 @@ public final class StreamCursor {
 
   /** The offset after the current entry. */
   private int entryEnd() {
-    int p = elementAt;
-    for (long left = elementsLeft; left > 0; left--) {
-      p = node.pack.next(p);
-    }
-    return node.pack.next(p); // Skips the trailing element count.
+    return node.pack.skip(elementAt, elementsLeft + 1); // With the trailing element count.
   }
 
   private void read(int entryAt) {

@@ -68,6 +68,15 @@ final class StreamListpack {
     return ListpackEntry.next(bytes, at);
   }
 
+  /** The offset after this many elements. */
+  int skip(int from, long elements) {
+    int at = from;
+    for (long left = elements; left > 0; left--) {
+      at = next(at);
+    }
+    return at;
+  }
+
   /** The offset of the element before this offset. */
   int previous(int at) {
     return ListpackEntry.previous(bytes, at);

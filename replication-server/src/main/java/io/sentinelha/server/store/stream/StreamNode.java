@@ -86,11 +86,7 @@ final class StreamNode {
   }
 
   int firstEntryAt() {
-    int at = masterFieldsAt();
-    for (long left = masterFields() + 1; left > 0; left--) {
-      at = pack.next(at);
-    }
-    return at;
+    return pack.skip(masterFieldsAt(), masterFields() + 1);
   }
 
   static boolean isDeleted(long flags) {
@@ -167,26 +163,23 @@ final class StreamNode {
   }
 
   private int entryAfter(int entryAt) {
-    int at = pack.next(pack.next(pack.next(entryAt)));
-    long left = masterFields();
-    if (!hasMasterFields(pack.number(entryAt))) {
-      left = 2 * pack.number(at);
-      at = pack.next(at);
-    }
-    for (; left > 0; left--) {
-      at = pack.next(at);
-    }
-    return pack.next(at); // Skips the trailing element count.
+    int at = pack.skip(entryAt, 3);
+    long fields = hasMasterFields(pack.number(entryAt)) ? masterFields() : 1 + 2 * pack.number(at);
+    return pack.skip(at, fields + 1); // With the trailing element count.
   }
 
   /** The id of its last entry, deleted or not. */
   StreamId lastId() {
-    int at = pack.previous(pack.length() - 1);
+    return idAt(pack.next(entryBefore(pack.length() - 1)));
+  }
+
+  /** The offset of the entry that ends at this offset, with its element count. */
+  int entryBefore(int end) {
+    int at = pack.previous(end);
     for (long left = pack.number(at); left > 0; left--) {
       at = pack.previous(at);
     }
-    int msAt = pack.next(at);
-    return idAt(msAt);
+    return at;
   }
 
   StreamId idAt(int msAt) {
