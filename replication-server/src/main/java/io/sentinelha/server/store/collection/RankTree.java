@@ -63,6 +63,10 @@ final class RankTree {
     return root.belowText(text, from, length, orEqual);
   }
 
+  Cursor cursor(long from, boolean backwards) {
+    return new Cursor(from, backwards);
+  }
+
   /** Iterates over the items. Invalid once the tree changes. */
   final class Cursor {
     private final boolean backwards;

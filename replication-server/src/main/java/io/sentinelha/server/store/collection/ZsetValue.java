@@ -207,7 +207,7 @@ public final class ZsetValue implements Value {
         index = (int) from;
         at = left > 0 ? packed.members.at((int) from) : 0;
       } else {
-        items = indexed().ranking.new Cursor(from, backwards);
+        items = indexed().ranking.cursor(from, backwards);
       }
     }
 
