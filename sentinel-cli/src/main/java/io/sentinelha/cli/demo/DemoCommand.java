@@ -4,15 +4,18 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.Durations;
 import io.sentinelha.cli.base.SelfCommandLine;
 import io.sentinelha.cli.demo.DemoTimeline.ReceivedEvent;
+import io.sentinelha.group.Await;
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ScratchDirectory;
+import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -51,6 +54,8 @@ import picocli.CommandLine.Spec;
 public final class DemoCommand implements Callable<Integer> {
 
   private static final int AGREEMENT_MILLIS = 90_000;
+  private static final int WRITE_TIMEOUT_MILLIS = 60_000;
+  private static final long WRITE_PAUSE_NANOS = 1_000_000;
 
   @Spec private CommandSpec spec;
 
@@ -158,14 +163,18 @@ public final class DemoCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     List<Integer> supervisors = group.supervisors().stream().map(ServerProcess::port).toList();
     try (DemoTimeline timeline = new DemoTimeline(supervisors);
-        DemoWriter writer = new DemoWriter(supervisors)) {
-      writer.awaitWrites(200);
+        SentinelWriter writer = new SentinelWriter(supervisors, "demo", WRITE_PAUSE_NANOS)) {
+      Await.until("the master takes writes", WRITE_TIMEOUT_MILLIS, () -> writer.count() >= 200);
       out.println("\nwriting; now the master is killed with SIGKILL\n");
       out.flush();
       int old = group.primary().port;
       long killed = System.nanoTime();
       group.primary().killNow();
-      DemoWriter.Write first = writer.awaitFirstElsewhere(old, killed);
+      Await.until(
+          "a new master takes writes",
+          WRITE_TIMEOUT_MILLIS,
+          () -> writer.firstElsewhere(old, killed).isPresent());
+      SentinelWriter.Acknowledged first = writer.firstElsewhere(old, killed).orElseThrow();
       group.awaitSwitch(AGREEMENT_MILLIS);
       List<ReceivedEvent> moments = timeline.after(killed);
       print(out, "SIGKILL of the master on port " + old, 0);
@@ -177,10 +186,13 @@ public final class DemoCommand implements Callable<Integer> {
       printFirstEvent(out, moments, killed, "+promoted-slave", "promoted: a replica is the master");
       printFirstEvent(out, moments, killed, "+switch-master", "clients are notified");
       print(out, "first write acknowledged by port " + first.port(), first.nanos() - killed);
-      long lost = writer.missingOn(first.port());
+      long lost = writer.missingOn(first.port()).size();
+      LongStream times =
+          writer.acknowledged().stream().mapToLong(SentinelWriter.Acknowledged::nanos);
+      long lastBefore = times.filter(nanos -> nanos < killed).max().orElse(killed);
       out.printf(
           "%n%d writes were acknowledged, %d of them are lost; %.0f ms without a master%n",
-          writer.count(), lost, (first.nanos() - writer.lastBefore(killed)) / 1e6);
+          writer.count(), lost, (first.nanos() - lastBefore) / 1e6);
       return lost == 0 && timeline.isComplete(killed);
     }
   }
