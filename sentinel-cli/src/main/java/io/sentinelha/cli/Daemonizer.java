@@ -69,7 +69,6 @@ final class Daemonizer {
       return ended ? child.exitValue() : 0;
     } catch (IOException e) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           "cannot run in the background ("
               + e.getMessage()
               + "); set 'daemonize no' and use a service manager");
@@ -81,7 +80,6 @@ final class Daemonizer {
     String file = arguments.isEmpty() ? "" : arguments.get(0);
     if (file.equals("/dev/stdin") || (new File(file).exists() && !new File(file).isFile())) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           file
               + " cannot be read twice, as 'daemonize yes' requires; use a regular file, or - for"
               + " standard input");

@@ -11,7 +11,7 @@ import java.util.TimerTask;
  * Keeps the data server's heap close to its live size by adjusting ZGC's {@code SoftMaxHeapSize}.
  * Otherwise ZGC lets garbage grow up to the maximum heap size.
  */
-final class HeapSoftLimit {
+final class HeapSoftLimit extends TimerTask {
   /** System property that the launcher sets when it selects ZGC. */
   private static final String ENABLED_PROPERTY = "sentinel.heap-goal";
 
@@ -24,20 +24,12 @@ final class HeapSoftLimit {
 
   static void start() {
     if (Boolean.getBoolean(ENABLED_PROPERTY)) {
-      new Timer("heap-goal", true)
-          .schedule(
-              new TimerTask() {
-                @Override
-                public void run() {
-                  adjust();
-                }
-              },
-              0,
-              PERIOD_MILLIS);
+      new Timer("heap-goal", true).schedule(new HeapSoftLimit(), 0, PERIOD_MILLIS);
     }
   }
 
-  private static void adjust() {
+  @Override
+  public void run() {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals("ZGC Old Generation")) {
         long live = pool.getCollectionUsage().getUsed();

@@ -47,16 +47,19 @@ final class LoggingSetup {
     if (logging.syslog()) {
       Optional<SyslogAppender> appender = SyslogAppender.of(syslog, logging);
       appender.ifPresent(found -> add(root, context, found));
-      if (appender.isEmpty() || !Files.exists(Path.of(syslog))) {
-        context
-            .getLogger("sentinel")
-            .warn(
-                "syslog-enabled: {}; alternatively, let a service manager forward standard output",
-                appender.isEmpty()
-                    ? "has no effect without a native transport for this machine"
-                    : "nothing listens at " + syslog + ", messages are lost until something does");
+      if (appender.isEmpty()) {
+        warnOfSyslog("has no effect without a native transport for this machine");
+      } else if (!Files.exists(Path.of(syslog))) {
+        warnOfSyslog("nothing listens at " + syslog + ", messages are lost until something does");
       }
     }
+  }
+
+  private static void warnOfSyslog(String problem) {
+    LoggerFactory.getLogger("sentinel")
+        .warn(
+            "syslog-enabled: {}; alternatively, let a service manager forward standard output",
+            problem);
   }
 
   private static void add(Logger root, LoggerContext context, Appender<ILoggingEvent> appender) {

@@ -26,6 +26,7 @@ import java.io.PrintWriter;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -169,17 +170,18 @@ final class Main implements Runnable {
                 new CommandLine(type)
                     .setCommandName("sentinel " + name)
                     .setStopAtPositional(isDaemon(arguments))
-                    // A password may begin with @.
-                    .setExpandAtFiles(
-                        (!isDaemon(arguments)
-                                && !name.equals("set")
-                                && !name.equals("monitor")
-                                && !arguments.contains("-a")
-                                && !arguments.contains("--pass")
-                                && !arguments.contains("--password"))
-                            || (arguments.size() > 1 && arguments.get(1).startsWith("@")))
+                    .setExpandAtFiles(expandsAtFiles(arguments))
                     .setUnmatchedOptionsArePositionalParams(
                         name.equals(SERVER) || name.equals(PROXY)));
+  }
+
+  /** A password may begin with @, so where one can appear, only a leading @FILE counts. */
+  private static boolean expandsAtFiles(List<String> arguments) {
+    boolean mayHavePassword =
+        isDaemon(arguments)
+            || List.of("set", "monitor").contains(arguments.get(0))
+            || !Collections.disjoint(arguments, List.of("-a", "--pass", "--password"));
+    return !mayHavePassword || (arguments.size() > 1 && arguments.get(1).startsWith("@"));
   }
 
   /**

@@ -35,13 +35,12 @@ record PidFile(Optional<Path> path) implements AutoCloseable {
 
   @Override
   public void close() {
-    path.ifPresent(
-        file -> {
-          try {
-            Files.deleteIfExists(file);
-          } catch (IOException e) {
-            log.warn("Cannot delete the pid file {}: {}", file, e.toString());
-          }
-        });
+    try {
+      if (path.isPresent()) {
+        Files.deleteIfExists(path.get());
+      }
+    } catch (IOException e) {
+      log.warn("Cannot delete the pid file {}: {}", path.get(), e.toString());
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.sentinelha.cli;
 
+import static io.sentinelha.cli.base.ResultPrinter.TIME;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +12,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -51,10 +51,6 @@ import picocli.CommandLine.Spec;
     })
 final class ReplayCommand implements Callable<Integer> {
 
-  /** Always prints milliseconds, so that columns line up. */
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
-
   @Spec private CommandSpec spec;
 
   @Parameters(paramLabel = "DIR", description = "The directory that was passed to --record.")
@@ -89,8 +85,7 @@ final class ReplayCommand implements Callable<Integer> {
       printer.printSummary(report);
       return report.isFaithful() ? 0 : CommandFailedException.FAILED;
     } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, String.valueOf(e.getMessage()));
+      throw new CommandFailedException(String.valueOf(e.getMessage()));
     }
   }
 

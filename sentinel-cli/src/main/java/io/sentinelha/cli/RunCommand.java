@@ -4,7 +4,6 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
-import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.recorder.Recorder;
@@ -121,10 +120,15 @@ final class RunCommand implements Callable<Integer> {
       return Daemonizer.start("run", arguments, ownOptions(), input);
     }
     LoggingSetup.configure(config.server());
-    logStartup(config);
+    log.info("Sentinel HA {} starting, pid {}", Version.text(), ProcessHandle.current().pid());
+    config.warnings().forEach(warning -> log.warn("{}", warning));
     CountDownLatch end = new CountDownLatch(1);
     GracefulShutdown.PROCESS.register(end::countDown, SHUTDOWN_TIMEOUT_MILLIS);
-    runUntilShutdown(file, recording, end);
+    try (SupervisorDaemon running = SupervisorDaemon.start(file, recording, end::countDown)) {
+      running.notifyReady();
+      end.await();
+      running.notifyStopping();
+    }
     log.info("Sentinel is now ready to exit, bye bye...");
     return 0;
   }
@@ -181,28 +185,11 @@ final class RunCommand implements Callable<Integer> {
     return new CommandLine.ParameterException(spec.commandLine(), text);
   }
 
-  private static void runUntilShutdown(
-      ConfigFile file, Optional<Recorder.Settings> recording, CountDownLatch end)
-      throws InterruptedException {
-    try (SupervisorDaemon daemon = SupervisorDaemon.start(file, recording, end::countDown)) {
-      daemon.notifyReady();
-      end.await();
-      daemon.notifyStopping();
-    }
-  }
-
   private static ConfigFile open(ConfigSource source) {
     try {
       return ConfigFile.open(source, Supervisor::newId);
     } catch (ConfigException e) {
       throw CommandFailedException.invalidConfig(e.getMessage());
-    }
-  }
-
-  private static void logStartup(SentinelConfig config) {
-    log.info("Sentinel HA {} starting, pid {}", Version.text(), ProcessHandle.current().pid());
-    for (Problem warning : config.warnings()) {
-      log.warn("{}", warning);
     }
   }
 }

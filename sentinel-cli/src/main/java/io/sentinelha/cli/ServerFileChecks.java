@@ -30,6 +30,7 @@ final class ServerFileChecks {
               + file
               + ": tls-replication needs tls-port, or no replica can connect once this node is the master");
     }
+    List<String> errors = new ArrayList<>();
     try {
       Set<String> ignored = DataServer.check(config, !elsewhere);
       if (!ignored.isEmpty()) {
@@ -38,7 +39,6 @@ final class ServerFileChecks {
                 + String.join(", ", ignored));
       }
     } catch (ServerConfigException e) {
-      List<String> errors = new ArrayList<>();
       for (String problem : e.problems()) {
         if (elsewhere && problem.matches(HOST_DEPENDENT)) {
           notes.add("warning: " + problem);
@@ -46,9 +46,8 @@ final class ServerFileChecks {
           errors.add(problem);
         }
       }
-      return new ConfigReport(errors, notes, "configures a data server");
     }
-    return new ConfigReport(List.of(), notes, "configures a data server");
+    return new ConfigReport(errors, notes, "configures a data server");
   }
 
   /** The two daemons have different commands, and only a supervisor has SENTINEL. */
@@ -81,13 +80,8 @@ final class ServerFileChecks {
       return ConfigReport.failed(
           errors.replace(". " + file + ":", "\n" + file + ":").lines().toList());
     }
-    return new ConfigReport(
-        List.of(),
-        warnings,
-        "defines "
-            + users
-            + (users == 1 ? " user" : " users")
-            + " for a "
-            + (isForSupervisor ? "supervisor" : "data server"));
+    String daemon = isForSupervisor ? "supervisor" : "data server";
+    String summary = "defines " + users + (users == 1 ? " user" : " users") + " for a " + daemon;
+    return new ConfigReport(List.of(), warnings, summary);
   }
 }

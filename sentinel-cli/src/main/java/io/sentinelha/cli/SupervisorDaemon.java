@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import io.netty.handler.ssl.SslContext;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.SentinelConfig;
@@ -16,35 +17,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running supervisor with its HTTP endpoint, metrics, pid file and systemd notifications. */
-final class SupervisorDaemon implements AutoCloseable {
+record SupervisorDaemon(
+    Supervisor supervisor,
+    Optional<SupervisorMetrics> metrics,
+    Optional<HttpEndpoint> http,
+    PidFile pidFile,
+    SystemdNotifier systemd)
+    implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
   /** Shorter than the shutdown hook's timeout, so that the exit status stays 0. */
   private static final int STOP_TIMEOUT_SECONDS = 5;
-
-  private final Supervisor supervisor;
-  private final Optional<SupervisorMetrics> metrics;
-  private final Optional<HttpEndpoint> http;
-  private final PidFile pidFile;
-  private final SystemdNotifier systemd;
-
-  private SupervisorDaemon(
-      Supervisor supervisor,
-      Optional<SupervisorMetrics> metrics,
-      Optional<HttpEndpoint> http,
-      PidFile pidFile,
-      SystemdNotifier systemd) {
-    this.supervisor = supervisor;
-    this.metrics = metrics;
-    this.http = http;
-    this.pidFile = pidFile;
-    this.systemd = systemd;
-  }
 
   /** Starts the supervisor; {@code end} runs when a client sends SHUTDOWN. */
   static SupervisorDaemon start(
@@ -77,14 +66,11 @@ final class SupervisorDaemon implements AutoCloseable {
     metrics.watchHealth(supervisor::health);
     try {
       HttpAuthorizer access = HttpAuthorizer.of(settings.tokenFile(), supervisor::isOpenToAll);
-      return HttpEndpoint.open(
-          new HttpEndpoint.Address(
-              settings.bind(),
-              settings.port(),
-              settings.tls() ? Optional.of(supervisor::tlsContext) : Optional.empty()),
-          metrics,
-          () -> health(supervisor),
-          new HttpApi(supervisor.overview(), supervisor.controls(), access));
+      Optional<Supplier<SslContext>> tls =
+          settings.tls() ? Optional.of(supervisor::tlsContext) : Optional.empty();
+      var address = new HttpEndpoint.Address(settings.bind(), settings.port(), tls);
+      HttpApi api = new HttpApi(supervisor.overview(), supervisor.controls(), access);
+      return HttpEndpoint.open(address, metrics, () -> health(supervisor), api);
     } catch (IOException e) {
       stop(supervisor);
       throw e;

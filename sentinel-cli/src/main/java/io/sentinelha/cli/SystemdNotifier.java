@@ -10,16 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends sd_notify messages to systemd. Does nothing unless NOTIFY_SOCKET is set. */
-final class SystemdNotifier {
+record SystemdNotifier(Optional<String> socket) {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
   private static final String VARIABLE = "NOTIFY_SOCKET";
-
-  private final Optional<String> socket;
-
-  private SystemdNotifier(Optional<String> socket) {
-    this.socket = socket;
-  }
 
   static SystemdNotifier of(Supervision supervised) {
     return of(supervised, System.getenv(VARIABLE));
@@ -42,15 +36,11 @@ final class SystemdNotifier {
   }
 
   void ready(String status) {
-    notifySystemd("READY=1\nSTATUS=" + status);
+    socket.ifPresent(to -> send(to, "READY=1\nSTATUS=" + status));
   }
 
   void stopping() {
-    notifySystemd("STOPPING=1");
-  }
-
-  private void notifySystemd(String message) {
-    socket.ifPresent(to -> send(to, message));
+    socket.ifPresent(to -> send(to, "STOPPING=1"));
   }
 
   private static void send(String to, String message) {

@@ -17,17 +17,26 @@ public final class CommandFailedException extends RuntimeException {
 
   private final int status;
 
+  /** With the status {@link #FAILED}. */
+  public CommandFailedException(String text) {
+    this(FAILED, text);
+  }
+
   public CommandFailedException(int status, String text) {
     super(text, null, false, false);
     this.status = status;
   }
 
   public static CommandFailedException invalidConfig(@Nullable String why) {
-    return new CommandFailedException(FAILED, "*** The configuration cannot be used ***\n" + why);
+    return new CommandFailedException("*** The configuration cannot be used ***\n" + why);
   }
 
   public static CommandFailedException cannotStart(@Nullable String why) {
-    return new CommandFailedException(FAILED, "*** Cannot start *** " + why);
+    return new CommandFailedException("*** Cannot start *** " + why);
+  }
+
+  public static CommandFailedException noSuchMaster() {
+    return new CommandFailedException(NO_SUCH_MASTER, "no such master: see 'sentinel masters'");
   }
 
   public int status() {

@@ -2,6 +2,7 @@ package io.sentinelha.cli.base;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.client.RespClient;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -96,7 +98,7 @@ public final class ConnectionOptions {
 
   /** Returns separate options for each supervisor that the operator named. */
   public List<ConnectionOptions> named() {
-    return addresses().stream().map(address -> at(address.host(), address.port())).toList();
+    return addresses().stream().map(this::at).toList();
   }
 
   /** For commands that must not fall back to another supervisor. */
@@ -113,9 +115,9 @@ public final class ConnectionOptions {
   }
 
   /** Returns the same login and TLS options for a discovered peer. */
-  public ConnectionOptions at(String otherHost, int otherPort) {
+  public ConnectionOptions at(Endpoint address) {
     ConnectionOptions other = new ConnectionOptions();
-    other.addresses.add(new Endpoint(otherHost, otherPort));
+    other.addresses.add(address);
     other.isExplicit = false;
     other.user = user;
     other.password = password;
@@ -123,13 +125,36 @@ public final class ConnectionOptions {
     return other;
   }
 
+  private ConnectionOptions at(Map<String, String> peer) {
+    int peerPort = Integer.parseInt(peer.getOrDefault("port", "0"));
+    return at(new Endpoint(peer.getOrDefault("ip", ""), peerPort));
+  }
+
   /** Returns the other supervisors of a master. */
   public List<ConnectionOptions> peers(String master) {
-    return request("SENTINELS", master).maps().stream()
-        .map(
-            peer ->
-                at(peer.getOrDefault("ip", ""), Integer.parseInt(peer.getOrDefault("port", "0"))))
-        .toList();
+    return request("SENTINELS", master).maps().stream().map(this::at).toList();
+  }
+
+  /** Returns those of the other supervisors that this one is connected to. */
+  public List<ConnectionOptions> runningPeers(String master) {
+    return running("SENTINELS", master).map(this::at).toList();
+  }
+
+  /** Counts only replicas whose link is up, because only those appear in the master's INFO. */
+  public long runningReplicas(String master) {
+    return running("REPLICAS", master)
+        .filter(replica -> "ok".equals(replica.get("master-link-status")))
+        .count();
+  }
+
+  private Stream<Map<String, String>> running(String list, String master) {
+    return request(list, master).maps().stream()
+        .filter(node -> !node.getOrDefault("flags", "").matches(".*(s_down|disconnected).*"));
+  }
+
+  /** Returns the master's entry in SENTINEL STATUS. */
+  public JsonNode status(String master) {
+    return JsonReplies.tree(request("STATUS", master).text(), address()).at("/masters/0");
   }
 
   /** Returns the names of all monitored masters. */

@@ -22,8 +22,7 @@ public final class JsonReplies {
     try (JsonParser parser = PARSERS.createParser(text)) {
       return parser.nextToken() == null ? NODES.missingNode() : value(parser);
     } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, sender + " replied with invalid JSON");
+      throw new CommandFailedException(sender + " replied with invalid JSON");
     }
   }
 

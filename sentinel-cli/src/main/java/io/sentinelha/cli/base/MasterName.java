@@ -57,7 +57,7 @@ public abstract class MasterName {
   }
 
   /** For a command whose only argument is the name. */
-  public static final class Required extends MasterName {
+  public static class Required extends MasterName {
 
     @Parameters(
         index = "0",
@@ -65,7 +65,7 @@ public abstract class MasterName {
         paramLabel = "NAME",
         hideParamSyntax = true,
         description = "The master's name.")
-    private Optional<String> argument = Optional.empty();
+    Optional<String> argument = Optional.empty();
 
     public String get() {
       return require(oneOf(argument));
@@ -73,16 +73,8 @@ public abstract class MasterName {
   }
 
   /** For a command with further arguments, which it declares from index 1 on. */
-  public static final class Leading extends MasterName {
-
-    @Parameters(
-        index = "0",
-        arity = "0..1",
-        paramLabel = "NAME",
-        hideParamSyntax = true,
-        description = "The master's name.")
-    private Optional<String> argument = Optional.empty();
-
+  public static final class Leading extends Required {
+    @Override
     public String get() {
       return require(option().or(() -> argument));
     }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -15,6 +17,10 @@ import java.util.TreeMap;
 
 /** Prints command results as text tables or as JSON. */
 public final class ResultPrinter {
+
+  /** Always prints milliseconds, so that columns line up. */
+  public static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
   private ResultPrinter() {}
 
@@ -30,11 +36,17 @@ public final class ResultPrinter {
 
   /** Prints a versioned document of the given kind, with its fields sorted by name. */
   public static void json(PrintWriter out, String kind, Map<String, ?> fields) {
+    Map<String, Object> document = document(kind);
+    document.putAll(new TreeMap<>(fields));
+    json(out, document);
+  }
+
+  /** Starts a versioned document, which keeps further fields in the order of their insertion. */
+  public static Map<String, Object> document(String kind) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("apiVersion", "v1");
     document.put("kind", kind);
-    document.putAll(new TreeMap<>(fields));
-    json(out, document);
+    return document;
   }
 
   public static void json(PrintWriter out, Object document) {
@@ -52,12 +64,10 @@ public final class ResultPrinter {
   public static void table(PrintWriter out, List<String> columns, List<Map<String, String>> items) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(columns.stream().map(c -> c.toUpperCase(Locale.ROOT)).toList());
-    items.forEach(
-        item ->
-            rows.add(
-                columns.stream()
-                    .map(c -> TextValidator.printable(item.getOrDefault(c, "-")))
-                    .toList()));
+    for (Map<String, String> item : items) {
+      rows.add(
+          columns.stream().map(c -> TextValidator.printable(item.getOrDefault(c, "-"))).toList());
+    }
     int[] widths = new int[columns.size()];
     for (List<String> row : rows) {
       Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length()));

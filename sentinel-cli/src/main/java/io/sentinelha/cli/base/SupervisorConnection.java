@@ -95,12 +95,10 @@ public final class SupervisorConnection implements AutoCloseable {
   private CommandFailedException toFailure(RespValue.ErrorReply error) {
     String text = TextValidator.visible(error.message());
     if (text.startsWith("ERR No such master")) {
-      return new CommandFailedException(
-          CommandFailedException.NO_SUCH_MASTER, "no such master: see 'sentinel masters'");
+      return CommandFailedException.noSuchMaster();
     }
     if (text.startsWith("ERR unknown subcommand") || text.startsWith("ERR Unknown sentinel")) {
       return new CommandFailedException(
-          CommandFailedException.FAILED,
           target.address()
               + " does not support this command: it is a Redis Sentinel or an older version");
     }
@@ -109,7 +107,6 @@ public final class SupervisorConnection implements AutoCloseable {
     }
     if (text.startsWith("ERR unknown command")) {
       return new CommandFailedException(
-          CommandFailedException.FAILED,
           target.address() + " is a data node, not a supervisor: check --port");
     }
     return switch (error.code()) {
@@ -121,7 +118,7 @@ public final class SupervisorConnection implements AutoCloseable {
                   + text
                   + " (set REDISCLI_AUTH, and --user if needed)");
       case "DENIED" -> target.unreachable(new IOException(text));
-      default -> new CommandFailedException(CommandFailedException.FAILED, text);
+      default -> new CommandFailedException(text);
     };
   }
 

@@ -18,6 +18,10 @@ public record SupervisorReply(RespValue value) {
     return RespClient.elements(value).stream().map(RespClient::text).toList();
   }
 
+  public Map<String, String> map() {
+    return RespClient.toMap(value);
+  }
+
   public List<Map<String, String>> maps() {
     return RespClient.elements(value).stream().map(RespClient::toMap).toList();
   }

@@ -78,7 +78,6 @@ final class TlsOptions {
       return ((JdkSslContext) builder.build()).context().getSocketFactory();
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           String.valueOf(e.getMessage())
               .replace("set its passphrase", "set " + PASSPHRASE_VARIABLE)
               .replace("tls-ca-cert-file", "--cacert")

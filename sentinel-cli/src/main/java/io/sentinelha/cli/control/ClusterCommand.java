@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The {@code cluster} command: parent of the supervisor membership subcommands. */
 @Command(
@@ -36,17 +34,10 @@ import picocli.CommandLine.Spec;
       MembershipCommands.Forget.class,
       CommandLine.HelpCommand.class
     })
-public final class ClusterCommand implements Runnable {
+public final class ClusterCommand {
 
   /** Longer than the supervisor's own timeout for a membership change. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
-  }
 
   /** Sends a SENTINEL CLUSTER subcommand and prints the result. */
   static int send(ConnectionOptions target, PrintWriter out, String done, String... arguments) {

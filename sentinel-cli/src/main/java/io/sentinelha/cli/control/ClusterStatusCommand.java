@@ -6,7 +6,6 @@ import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorReply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,9 +29,7 @@ final class ClusterStatusCommand extends ClientCommand {
     Map<String, Object> status = SupervisorReply.pairs(target.request("CLUSTER", "STATUS").items());
     PrintWriter out = out();
     if (target.wantsJson()) {
-      Map<String, Object> document = new LinkedHashMap<>();
-      document.put("apiVersion", "v1");
-      document.put("kind", "ClusterStatus");
+      Map<String, Object> document = ResultPrinter.document("ClusterStatus");
       document.putAll(status);
       document.computeIfPresent(
           "stopped_for", (field, unused) -> SupervisorReply.pairs(list(status, field)));
@@ -69,14 +66,9 @@ final class ClusterStatusCommand extends ClientCommand {
   }
 
   private static List<String> stopped(Map<String, Object> status) {
-    List<String> all = new ArrayList<>();
-    SupervisorReply.pairs(list(status, "stopped_for"))
-        .forEach(
-            (name, millis) ->
-                all.add(
-                    String.format(
-                        Locale.ROOT, "%s (%.0f s)", name, ((Number) millis).doubleValue() / 1e3)));
-    return all;
+    return SupervisorReply.pairs(list(status, "stopped_for")).entrySet().stream()
+        .map(e -> String.format(Locale.ROOT, "%s (%.0f s)", e.getKey(), (Long) e.getValue() / 1e3))
+        .toList();
   }
 
   private static List<Object> list(Map<String, Object> status, String field) {

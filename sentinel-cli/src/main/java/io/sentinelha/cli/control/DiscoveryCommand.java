@@ -3,8 +3,6 @@ package io.sentinelha.cli.control;
 import io.sentinelha.cli.base.ClientCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The {@code discovery} command: turns a supervisor's automatic cluster discovery on or off. */
 @Command(
@@ -17,14 +15,7 @@ import picocli.CommandLine.Spec;
       DiscoveryCommand.Disable.class,
       CommandLine.HelpCommand.class
     })
-public final class DiscoveryCommand implements Runnable {
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
-  }
+public final class DiscoveryCommand {
 
   @Command(name = "enable", description = "Lets the supervisor discover and join a cluster.")
   static final class Enable extends ClientCommand {

@@ -3,7 +3,6 @@ package io.sentinelha.cli.control;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.MasterName;
-import io.sentinelha.resp.client.RespClient;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -62,13 +61,14 @@ public final class FailoverCommand extends ClientCommand {
     } while (!change.hasMoved() && (System.nanoTime() - begunBy < 0 || isInProgress(name)));
     if (!change.hasMoved()) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           "the failover was aborted; run 'sentinel explain' to see why");
     }
   }
 
   private boolean isInProgress(String name) {
-    return RespClient.toMap(target.request("MASTER", name).value())
+    return target
+        .request("MASTER", name)
+        .map()
         .getOrDefault("flags", "")
         .contains("failover_in_progress");
   }

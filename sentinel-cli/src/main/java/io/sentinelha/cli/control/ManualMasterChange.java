@@ -34,7 +34,7 @@ final class ManualMasterChange {
     this.name = name;
     this.out = out;
     this.before = currentAddress();
-    this.former = RespClient.toMap(target.request("MASTER", name).value());
+    this.former = target.request("MASTER", name).map();
   }
 
   private String currentAddress() {
@@ -65,10 +65,7 @@ final class ManualMasterChange {
                 + " is running but refuses the supervisors, so it cannot be made a replica");
       }
     }
-    // Without a terminal there is no operator to ask, so scripts proceed.
-    if (!isConfirmed && !Prompt.confirm("").orElse(true)) {
-      throw new CommandFailedException(CommandFailedException.FAILED, "nothing was done");
-    }
+    Prompt.requireConsent("", isConfirmed);
   }
 
   /** The link status comes from the last INFO, which is outdated for an unreachable replica. */
@@ -95,8 +92,9 @@ final class ManualMasterChange {
 
   private String forecast() {
     try {
-      return RespClient.toMap(
-              target.request(ConnectionOptions.FORECAST_TIMEOUT, List.of("WHATIF", name)).value())
+      return target
+          .request(ConnectionOptions.FORECAST_TIMEOUT, List.of("WHATIF", name))
+          .map()
           .getOrDefault("headline", "");
     } catch (CommandFailedException e) {
       return e.text(); // The command itself may still succeed.
@@ -156,13 +154,9 @@ final class ManualMasterChange {
     while (true) {
       SupervisorConnection.Event event = events.nextEvent();
       if (event.concerns(name)) {
+        double seconds = (System.nanoTime() - begin) / 1e9;
         print(
-            String.format(
-                Locale.ROOT,
-                "  %6.3f s  %s %s",
-                (System.nanoTime() - begin) / 1e9,
-                event.name(),
-                event.details()));
+            String.format(Locale.ROOT, "  %6.3f s  %s %s", seconds, event.name(), event.details()));
       }
     }
   }

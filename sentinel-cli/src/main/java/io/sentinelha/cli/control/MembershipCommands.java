@@ -2,9 +2,8 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
-import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,14 +14,9 @@ final class MembershipCommands {
   private MembershipCommands() {}
 
   private static String[] arguments(String command, String name, boolean force) {
-    List<String> arguments = new ArrayList<>(List.of(command));
-    if (!name.isEmpty()) {
-      arguments.add(name);
-    }
-    if (force) {
-      arguments.add("FORCE");
-    }
-    return arguments.toArray(String[]::new);
+    return Stream.of(command, name, force ? "FORCE" : "")
+        .filter(word -> !word.isEmpty())
+        .toArray(String[]::new);
   }
 
   @Command(
@@ -55,15 +49,13 @@ final class MembershipCommands {
 
     @Override
     public Integer call() {
-      PrintWriter out = out();
       List<String> masters = target.masters();
       String question = "The supervisor will forget its masters " + masters + ". ";
       if (!yes && !masters.isEmpty() && !Prompt.confirm(question).orElse(false)) {
         throw new CommandFailedException(
-            CommandFailedException.FAILED,
             "nothing was done: " + masters + " would be forgotten; add --yes to confirm");
       }
-      return ClusterCommand.send(target, out, "Joined.", arguments("JOIN", node, force));
+      return ClusterCommand.send(target, out(), "Joined.", arguments("JOIN", node, force));
     }
   }
 

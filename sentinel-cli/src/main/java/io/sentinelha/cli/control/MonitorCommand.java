@@ -8,7 +8,6 @@ import io.sentinelha.cli.base.SupervisorAddresses;
 import io.sentinelha.cli.base.SupervisorReply;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.resp.client.RespClient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,7 +68,7 @@ public final class MonitorCommand extends ClientCommand {
     SettingArguments settings = SettingArguments.parse(given, this::usageError);
     List<ConnectionOptions> others = new ArrayList<>(target.named());
     target.masters().forEach(other -> others.addAll(target.peers(other)));
-    QuorumWarning.confirm(settings.quorum().orElse(quorum), countRunning(others), yes, err());
+    Prompt.confirmQuorum(settings.quorum().orElse(quorum), countRunning(others), yes, err());
     List<String> request =
         List.of(
             "MONITOR",
@@ -146,13 +145,11 @@ public final class MonitorCommand extends ClientCommand {
 
   /** A cluster member may have learned of the master already, or the command is being repeated. */
   private static void requireSameMaster(ConnectionOptions supervisor, List<String> request) {
-    Map<String, String> known =
-        RespClient.toMap(supervisor.request("MASTER", request.get(1)).value());
+    Map<String, String> known = supervisor.request("MASTER", request.get(1)).map();
     List<String> present =
         Stream.of("ip", "port", "quorum").map(field -> known.getOrDefault(field, "")).toList();
     if (!present.equals(request.subList(2, 5))) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           TextValidator.visible(
               "'%s' is already monitored at %s:%s with quorum %s; use 'sentinel set', 'sentinel remove' or another name"
                   .formatted(request.get(1), present.get(0), present.get(1), present.get(2))));

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The {@code prestop} command: switches over every master on a data node that is about to stop. */
 @Command(
@@ -73,8 +72,7 @@ public final class PrestopCommand extends ClientCommand {
   private Predicate<Map<String, String>> isTheNode() {
     int colon = node.lastIndexOf(':');
     if (colon < 1 || !node.substring(colon + 1).matches("[1-9][0-9]{0,4}")) {
-      throw new ParameterException(
-          spec.commandLine(), "--node must be HOST:PORT: got '" + node + "'");
+      throw usageError("--node must be HOST:PORT: got '" + node + "'");
     }
     String host = node.substring(0, colon).replace("[", "").replace("]", "");
     return master ->
@@ -88,7 +86,6 @@ public final class PrestopCommand extends ClientCommand {
           || !Collections.disjoint(List.of(InetAddress.getAllByName(named)), addresses(host));
     } catch (UnknownHostException e) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           "cannot resolve " + named + "; use the address that 'sentinel masters' shows");
     }
   }

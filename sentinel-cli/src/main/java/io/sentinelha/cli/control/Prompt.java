@@ -1,5 +1,7 @@
 package io.sentinelha.cli.control;
 
+import io.sentinelha.cli.base.CommandFailedException;
+import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -7,6 +9,27 @@ import java.util.Optional;
 final class Prompt {
 
   private Prompt() {}
+
+  /** Fails the command if the operator declines. Without a terminal, a script proceeds. */
+  static void requireConsent(String warning, boolean isConfirmed) {
+    if (!isConfirmed && !confirm(warning).orElse(true)) {
+      throw new CommandFailedException("nothing was done");
+    }
+  }
+
+  /** Warns about a quorum that cannot be reached. A script may start more supervisors next. */
+  static void confirmQuorum(long quorum, long reachable, boolean isConfirmed, PrintWriter err) {
+    if (quorum > reachable) {
+      String running =
+          reachable + (reachable == 1 ? " running supervisor" : " running supervisors");
+      err.printf(
+          "warning: quorum %s cannot be reached with %s, so the master would not be failed over."
+              + " Lower the quorum or add supervisors.%n",
+          quorum, running);
+      err.flush();
+      requireConsent("", isConfirmed);
+    }
+  }
 
   /** Returns the answer, or empty if there is no terminal. */
   @SuppressWarnings("SystemConsoleNull") // Before Java 22 it is null without a terminal.

@@ -51,9 +51,7 @@ public final class RemoveCommands {
     public Integer call() {
       String name = master.get();
       List<ConnectionOptions> peers = target.peers(name);
-      if (!yes && !Prompt.confirm("Clients will no longer find this master. ").orElse(true)) {
-        throw new CommandFailedException(CommandFailedException.FAILED, "nothing was done");
-      }
+      Prompt.requireConsent("Clients will no longer find this master. ", yes);
       SupervisorResults.apply(
               target, all ? peers : List.of(), supervisor -> remove(supervisor, name))
           .report(target, out(), "RemoveList", "repeat it with -h for each of those");

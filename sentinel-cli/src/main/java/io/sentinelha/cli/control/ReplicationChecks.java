@@ -3,7 +3,6 @@ package io.sentinelha.cli.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
-import io.sentinelha.cli.base.JsonReplies;
 import io.sentinelha.cli.base.PrecheckItem;
 import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.SupervisorConnection;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Checks before a switchover that all nodes can replicate from the new master, and then that they
@@ -50,7 +50,7 @@ final class ReplicationChecks {
     this.target = target;
     this.name = name;
     this.waiver = waiver;
-    this.before = status();
+    this.before = target.status(name);
     this.oldMaster = before.path("address").asText();
     try (SupervisorConnection session = target.open()) {
       this.items = PrecheckItem.fetch(session, name);
@@ -77,8 +77,7 @@ final class ReplicationChecks {
             .toList();
     List<PrecheckItem> blocking = relevant.stream().filter(this::blocks).toList();
     if (!blocking.isEmpty()) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, rejectionText(blocking, replicas));
+      throw new CommandFailedException(rejectionText(blocking, replicas));
     }
     relevant.forEach(item -> warnings.println(TextValidator.visible("warning: " + item.text())));
     warnings.flush();
@@ -92,7 +91,7 @@ final class ReplicationChecks {
             .filter(i -> i.code().equals("permission") && i.node().equals(oldMaster) && blocks(i))
             .toList();
     if (!missing.isEmpty()) {
-      throw new CommandFailedException(CommandFailedException.FAILED, refusal(missing).toString());
+      throw new CommandFailedException(refusal(missing).toString());
     }
   }
 
@@ -117,9 +116,7 @@ final class ReplicationChecks {
   }
 
   private Optional<String> knownAddress(String address) {
-    return before
-        .path("nodes")
-        .valueStream()
+    return nodes(before)
         .map(node -> node.path("address").asText())
         .filter(address::equalsIgnoreCase)
         .findFirst();
@@ -135,19 +132,14 @@ final class ReplicationChecks {
   }
 
   private String rejectionText(List<PrecheckItem> blocking, List<String> replicas) {
-    String command = "sentinel switchover " + RemedyCommands.quote(name) + " " + reach();
+    String command = "sentinel switchover " + RemedyCommands.quote(name) + " " + reach() + " --to ";
     StringBuilder text = refusal(blocking);
     replicas.stream()
         .filter(replica -> items.stream().noneMatch(i -> i.blocks() && i.master().equals(replica)))
         .filter(this::isPromotable)
         .findFirst()
-        .ifPresent(
-            replica ->
-                text.append(
-                    "\nAnother replica passes: "
-                        + command
-                        + " --to "
-                        + RemedyCommands.quote(replica)));
+        .map(RemedyCommands::quote)
+        .ifPresent(replica -> text.append("\nAnother replica passes: " + command + replica));
     if (blocking.stream().allMatch(this::isOldMastersFormat)) {
       text.append("\nIf you upgrade " + oldMaster + " next, add --upgrade.");
     }
@@ -163,9 +155,7 @@ final class ReplicationChecks {
   }
 
   private boolean isPromotable(String replica) {
-    return before
-        .path("nodes")
-        .valueStream()
+    return nodes(before)
         .anyMatch(
             n -> n.path("address").asText().equals(replica) && n.path("priority").asInt() != 0);
   }
@@ -180,7 +170,7 @@ final class ReplicationChecks {
     long begin = System.nanoTime();
     long progress = begin;
     while (true) {
-      JsonNode now = status();
+      JsonNode now = target.status(name);
       List<String> linked = linked(now);
       String master = now.path("address").asText();
       List<String> missing =
@@ -215,17 +205,13 @@ final class ReplicationChecks {
     return all.contains("master_sync_in_progress:1") || all.contains("state=wait_bgsave");
   }
 
-  private JsonNode status() {
-    return JsonReplies.tree(target.request("STATUS", name).text(), target.address())
-        .path("masters")
-        .path(0);
+  private static Stream<JsonNode> nodes(JsonNode group) {
+    return group.path("nodes").valueStream();
   }
 
   /** The master, and the replicas that replicate from it. */
   private static List<String> linked(JsonNode group) {
-    return group
-        .path("nodes")
-        .valueStream()
+    return nodes(group)
         .filter(node -> node.path("state").asText().equals("ok"))
         .map(node -> node.path("address").asText())
         .toList();

@@ -7,7 +7,6 @@ import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.client.RespClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +49,7 @@ public final class ResetCommand extends ClientCommand {
   private record GroupSize(String master, long peers, long replicas) {
 
     boolean isKnownTo(ConnectionOptions supervisor) {
-      Map<String, String> now = RespClient.toMap(supervisor.request("MASTER", master).value());
+      Map<String, String> now = supervisor.request("MASTER", master).map();
       return Long.parseLong(now.getOrDefault("num-other-sentinels", "0")) >= peers
           && Long.parseLong(now.getOrDefault("num-slaves", "0")) >= replicas;
     }
@@ -70,7 +69,7 @@ public final class ResetCommand extends ClientCommand {
     String pattern = filter.get().orElse("*");
     List<ConnectionOptions> peers =
         matchingMasters(target, pattern).stream()
-            .flatMap(name -> RunningInstances.peers(target, name).stream())
+            .flatMap(name -> target.runningPeers(name).stream())
             .toList();
     SupervisorResults.apply(target, peers, supervisor -> resetAndWait(supervisor, pattern))
         .report(target, out(), "ResetList", "see 'sentinel status', and then repeat it");
@@ -88,15 +87,13 @@ public final class ResetCommand extends ClientCommand {
       }
       if (!force && master.getOrDefault("flags", "").contains("s_down")) {
         throw new CommandFailedException(
-            CommandFailedException.FAILED,
             TextValidator.visible(name)
                 + " is down, so its replicas would not be rediscovered; add --force to reset anyway");
       }
       names.add(name);
     }
     if (names.isEmpty()) {
-      throw new CommandFailedException(
-          CommandFailedException.NO_SUCH_MASTER, "no such master: see 'sentinel masters'");
+      throw CommandFailedException.noSuchMaster();
     }
     return names;
   }
@@ -108,11 +105,8 @@ public final class ResetCommand extends ClientCommand {
     }
     List<GroupSize> missing = new ArrayList<>();
     for (String name : matchingMasters(supervisor, pattern)) {
-      missing.add(
-          new GroupSize(
-              name,
-              RunningInstances.peers(supervisor, name).size(),
-              RunningInstances.replicas(supervisor, name)));
+      int peers = supervisor.runningPeers(name).size();
+      missing.add(new GroupSize(name, peers, supervisor.runningReplicas(name)));
     }
     isRediscovering = true;
     supervisor.request("RESET", pattern);

@@ -49,12 +49,9 @@ public final class SetCommand extends ClientCommand {
     if (change.values().isEmpty()) {
       throw usageError("Missing SETTING and VALUE");
     }
-    change
-        .quorum()
-        .ifPresent(
-            quorum ->
-                QuorumWarning.confirm(
-                    quorum, 1 + RunningInstances.peers(target, name).size(), yes, err()));
+    if (change.quorum().isPresent()) {
+      Prompt.confirmQuorum(change.quorum().get(), 1 + target.runningPeers(name).size(), yes, err());
+    }
     SupervisorResults.apply(
             target,
             all ? target.peers(name) : List.of(),

@@ -37,18 +37,12 @@ record SettingArguments(List<String> values, Optional<Long> quorum) {
       Optional<Long> unit = Directives.master(name).map(Directive::arguments).map(UNITS::get);
       if (unit.isPresent()) {
         String expected = unit.get() == Durations.SECOND ? "whole seconds" : "milliseconds";
-        long number =
-            Durations.parse(value, unit.get())
-                .orElseThrow(
-                    () ->
-                        usageError.apply(
-                            name
-                                + " must be "
-                                + expected
-                                + " or a duration such as 5s: got '"
-                                + value
-                                + "'"));
-        values.set(last, Long.toString(number));
+        Optional<Long> number = Durations.parse(value, unit.get());
+        if (number.isEmpty()) {
+          throw usageError.apply(
+              "%s must be %s or a duration such as 5s: got '%s'".formatted(name, expected, value));
+        }
+        values.set(last, number.get().toString());
       } else if (name.equals("quorum")) {
         quorum = Optional.of(quorum(value, usageError));
       }

@@ -52,8 +52,7 @@ final class SupervisorResults {
             .toList(),
         List.of("supervisor", "answer"));
     if (!answers.values().stream().allMatch(OK::equals)) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, "not every supervisor applied the change; " + advice);
+      throw new CommandFailedException("not every supervisor applied the change; " + advice);
     }
   }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The {@code switchover} command: a planned change of master that loses no write. */
 @Command(
@@ -92,18 +91,14 @@ public final class SwitchoverCommand extends ClientCommand {
   public Integer call() {
     String name = master.get();
     if (to.isPresent() && zone.isPresent()) {
-      throw new ParameterException(spec.commandLine(), "give either --to or --zone, not both");
+      throw usageError("give either --to or --zone, not both");
     }
     Optional<Endpoint> wanted =
         to.map(this::address).or(() -> zone.map(z -> ZoneTarget.find(target, name, z)));
     ManualMasterChange change = new ManualMasterChange(target, name, out());
-    ReplicationChecks checks =
-        new ReplicationChecks(
-            target,
-            RemedyConnection.of(spec),
-            name,
-            force ? Waiver.ALL : upgrade ? Waiver.UPGRADE : Waiver.NONE);
-    Optional<Endpoint> replica = checks.approve(wanted, spec.commandLine().getErr());
+    Waiver waiver = force ? Waiver.ALL : upgrade ? Waiver.UPGRADE : Waiver.NONE;
+    var checks = new ReplicationChecks(target, RemedyConnection.of(spec), name, waiver);
+    Optional<Endpoint> replica = checks.approve(wanted, err());
     List<String> request = new ArrayList<>(List.of("SWITCHOVER", name));
     replica.ifPresent(r -> request.addAll(List.of("TO", r.host(), Integer.toString(r.port()))));
     change.confirmPlan(
@@ -116,10 +111,7 @@ public final class SwitchoverCommand extends ClientCommand {
 
   private Endpoint address(String text) {
     return Endpoint.parse(text)
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(), "--to must be HOST:PORT: got '" + text + "'"));
+        .orElseThrow(() -> usageError("--to must be HOST:PORT: got '" + text + "'"));
   }
 
   /** Sends the switchover request and waits for its reply. */

@@ -3,7 +3,6 @@ package io.sentinelha.cli.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
-import io.sentinelha.cli.base.JsonReplies;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
 import java.util.Comparator;
@@ -18,9 +17,9 @@ final class ZoneTarget {
 
   /** Returns the zone's replica with the best priority, and then the least lag. */
   static Endpoint find(ConnectionOptions target, String name, String zone) {
-    JsonNode status = JsonReplies.tree(target.request("STATUS", name).text(), target.address());
-    return status
-        .at("/masters/0/nodes")
+    return target
+        .status(name)
+        .path("nodes")
         .valueStream()
         .filter(node -> node.path("zone").isTextual() && node.path("zone").asText().equals(zone))
         .filter(node -> node.path("role").asText().equals("replica"))
@@ -29,14 +28,13 @@ final class ZoneTarget {
             Comparator.comparingInt(ZoneTarget::priority)
                 .thenComparingLong(node -> node.path("lagBytes").asLong(Long.MAX_VALUE)))
         .flatMap(node -> Endpoint.parse(node.path("address").asText()))
-        .orElseThrow(
-            () ->
-                new CommandFailedException(
-                    CommandFailedException.FAILED,
-                    "zone '"
-                        + TextValidator.printable(zone)
-                        + "' has no replica that replicates and may be promoted; to see the zones, run: sentinel status "
-                        + name));
+        .orElseThrow(() -> noReplica(name, zone));
+  }
+
+  private static CommandFailedException noReplica(String name, String zone) {
+    return new CommandFailedException(
+        "zone '%s' has no replica that replicates and may be promoted; to see the zones, run: sentinel status %s"
+            .formatted(TextValidator.printable(zone), name));
   }
 
   private static int priority(JsonNode node) {

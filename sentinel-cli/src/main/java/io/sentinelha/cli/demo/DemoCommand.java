@@ -128,8 +128,7 @@ public final class DemoCommand implements Callable<Integer> {
       out.flush();
       return worked ? 0 : CommandFailedException.FAILED;
     } catch (IllegalStateException | IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.FAILED, String.valueOf(e.getMessage()));
+      throw new CommandFailedException(String.valueOf(e.getMessage()));
     }
   }
 

@@ -32,7 +32,6 @@ record DemoServer(String name, List<String> command) {
                 .anyMatch(dir -> Files.isExecutable(Path.of(dir, program)));
     if (!found) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           "this demo needs "
               + program
               + ", which is not installed (Debian: apt-get install redis-server);"

@@ -108,16 +108,10 @@ final class Diagnosis {
           isConfigured
               ? "name the same master in 'sentinel monitor' on every supervisor, and restart those that change"
               : "if this lasts, check the network between the supervisors";
+      int rank = isConfigured ? 0 : 1;
       found.add(
           new DiagnosticFinding(
-              DiagnosticFinding.CRITICAL,
-              "disagreement",
-              name,
-              text,
-              null,
-              remedy,
-              null,
-              isConfigured ? 0 : 1));
+              DiagnosticFinding.CRITICAL, "disagreement", name, text, null, remedy, null, rank));
     }
     for (Map.Entry<String, JsonNode> setting :
         views.get(0).master().path("settings").properties()) {

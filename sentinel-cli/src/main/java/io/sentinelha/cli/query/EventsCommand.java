@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorConnection;
 import io.sentinelha.core.engine.TextValidator;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -30,8 +28,6 @@ import picocli.CommandLine.Option;
 public final class EventsCommand extends ClientCommand {
 
   private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
   @Option(
       names = {"-f", "--follow"},
@@ -44,13 +40,12 @@ public final class EventsCommand extends ClientCommand {
   public Integer call() {
     Optional<String> master = filter.get();
     master.ifPresent(target::addressOf);
-    PrintWriter err = spec.commandLine().getErr();
     boolean wasConnected = false;
     boolean isDisconnectReported = false;
     while (true) {
       try (SupervisorConnection session = target.open()) {
         session.subscribe();
-        err.println("waiting for events from " + target.address());
+        err().println("waiting for events from " + target.address());
         wasConnected = true;
         isDisconnectReported = false;
         relay(session);
@@ -60,7 +55,7 @@ public final class EventsCommand extends ClientCommand {
           throw e;
         }
         if (!isDisconnectReported) {
-          err.println("lost " + target.address() + "; events are missed until it is back");
+          err().println("lost " + target.address() + "; events are missed until it is back");
         }
         isDisconnectReported = true;
         LockSupport.parkNanos(RETRY.toNanos());
@@ -81,7 +76,7 @@ public final class EventsCommand extends ClientCommand {
   }
 
   private String line(SupervisorConnection.Event event) {
-    String time = TIME.format(Instant.now());
+    String time = ResultPrinter.TIME.format(Instant.now());
     return target.wantsJson()
         ? JsonNodeFactory.instance
             .objectNode()

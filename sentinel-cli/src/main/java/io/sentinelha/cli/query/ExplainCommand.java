@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,9 +80,7 @@ public final class ExplainCommand extends ClientCommand {
     }
     MergedFailoverRecords explanation = explain(name);
     if (target.wantsJson()) {
-      Map<String, Object> document = new LinkedHashMap<>();
-      document.put("apiVersion", "v1");
-      document.put("kind", "FailoverExplanation");
+      Map<String, Object> document = ResultPrinter.document("FailoverExplanation");
       document.put("id", explanation.id());
       document.put(
           "accounts", explanation.records().stream().map(SupervisorRecord::account).toList());
@@ -95,23 +94,22 @@ public final class ExplainCommand extends ClientCommand {
   }
 
   private static String onlyOne(List<String> names) {
-    if (names.size() != 1) {
+    if (names.isEmpty()) {
+      throw new CommandFailedException("the supervisor monitors no master");
+    }
+    if (names.size() > 1) {
       throw new CommandFailedException(
-          names.isEmpty() ? CommandFailedException.FAILED : CommandFailedException.USAGE_ERROR,
-          names.isEmpty()
-              ? "the supervisor monitors no master"
-              : "several masters are monitored; name one: " + String.join(", ", names));
+          CommandFailedException.USAGE_ERROR,
+          "several masters are monitored; name one: " + String.join(", ", names));
     }
     return names.get(0);
   }
 
   private void fetchRecord(ConnectionOptions supervisor, String name, Optional<String> id) {
     String address = supervisor.address();
-    String account =
-        (id.isPresent()
-                ? supervisor.request("EXPLAIN", name, id.get())
-                : supervisor.request("EXPLAIN", name))
-            .text();
+    String[] request =
+        Stream.concat(Stream.of("EXPLAIN", name), id.stream()).toArray(String[]::new);
+    String account = supervisor.request(request).text();
     if (account.isEmpty()) {
       silent.put(address, "it does not know this failover");
       return;
@@ -130,7 +128,6 @@ public final class ExplainCommand extends ClientCommand {
   private MergedFailoverRecords explain(String name) {
     if (records.isEmpty()) {
       throw new CommandFailedException(
-          CommandFailedException.FAILED,
           "no failover of "
               + name
               + failover.map(id -> " with the id " + id).orElse("")

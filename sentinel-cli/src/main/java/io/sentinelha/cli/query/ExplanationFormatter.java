@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a failover explanation for the terminal, with the outcome first. */
 final class ExplanationFormatter {
@@ -79,19 +81,17 @@ final class ExplanationFormatter {
     String reason = end.text("reason");
     switch (end.text("outcome")) {
       case "switched" ->
-          ResultPrinter.line(
-              out,
-              "%s was failed over from %s to %s%s",
-              name,
-              end.text("from"),
-              end.text("to"),
-              took());
+          out.println(
+              name
+                  + " was failed over from "
+                  + end.text("from")
+                  + " to "
+                  + end.text("to")
+                  + took());
       case "aborted" -> {
         String result =
             all.promotedDespiteAbort()
-                .map(
-                    replica ->
-                        ": " + replica + " was promoted, but the failover was not finished: ")
+                .map(": %s was promoted, but the failover was not finished: "::formatted)
                 .orElse(" was NOT failed over: ");
         out.println(name + result + named(reason));
       }
@@ -185,15 +185,11 @@ final class ExplanationFormatter {
                 ? "the last valid reply that " + main.address() + " received"
                 : "the first event that " + main.address() + " recorded"));
     boolean several = !lines.stream().allMatch(this::isMain);
-    int width = all.records().stream().mapToInt(w -> w.address().length()).max().orElse(0);
+    int width = all.records().stream().mapToInt(w -> w.address().length()).max().orElse(1);
     for (TimelineLine line : lines) {
       String mark = isMain(line) ? " " : "~";
-      out.printf(
-          Locale.ROOT,
-          "  %s%+10.3f s  %s  ",
-          mark,
-          relative(line.at()) / 1000.0,
-          pad(line.source().address(), width));
+      String format = "  %s%+10.3f s  %-" + width + "s  ";
+      out.printf(Locale.ROOT, format, mark, relative(line.at()) / 1000.0, line.source().address());
       out.println(TimelineEntryFormatter.of(line.moment(), names));
     }
     if (several) {
@@ -227,16 +223,10 @@ final class ExplanationFormatter {
   private String vote(String voter, JsonNode vote) {
     String candidate = text(vote.path("candidate"));
     String whom = candidate.equals(voter) ? "itself" : named(candidate);
-    String asked =
-        MergedFailoverRecords.time(vote.path("askedAt"))
-            .map(t -> "asked at " + moment(t))
-            .orElse("");
-    String answered =
-        MergedFailoverRecords.time(vote.path("answeredAt"))
-            .map(t -> "known at " + moment(t))
-            .orElse("");
     String times =
-        asked.isEmpty() || answered.isEmpty() ? asked + answered : asked + ", " + answered;
+        Stream.concat(
+                moment("asked", vote.path("askedAt")), moment("known", vote.path("answeredAt")))
+            .collect(Collectors.joining(", "));
     String suffix = times.isEmpty() ? "" : " (" + times + ")";
     Optional<String> unsaved = all.whyUnsaved(voter);
     if (unsaved.isPresent()) {
@@ -265,12 +255,8 @@ final class ExplanationFormatter {
             case "passed-over" -> "passed over ";
             default -> "EXCLUDED    ";
           };
-      ResultPrinter.line(
-          out,
-          "  %s  %s %s",
-          text(candidate.path("replica")),
-          judgement,
-          text(candidate.path("reason")));
+      String replica = text(candidate.path("replica"));
+      out.println("  " + replica + "  " + judgement + " " + text(candidate.path("reason")));
     }
   }
 
@@ -325,11 +311,8 @@ final class ExplanationFormatter {
     return Duration.between(start, at).toMillis();
   }
 
-  private String moment(Instant at) {
-    return String.format(Locale.ROOT, "%+.3f s", relative(at) / 1000.0);
-  }
-
-  private static String pad(String text, int width) {
-    return text + " ".repeat(Math.max(0, width - text.length()));
+  private Stream<String> moment(String what, JsonNode time) {
+    return MergedFailoverRecords.time(time).stream()
+        .map(at -> String.format(Locale.ROOT, "%s at %+.3f s", what, relative(at) / 1000.0));
   }
 }

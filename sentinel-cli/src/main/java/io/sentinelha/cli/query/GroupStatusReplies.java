@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.core.engine.Endpoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -61,12 +62,9 @@ record GroupStatusReplies(
       String address,
       Optional<String> master,
       Map<String, CommandFailedException> silent) {
-    int colon = address.lastIndexOf(':');
-    String host = address.substring(0, colon).replace("[", "").replace("]", "");
+    ConnectionOptions peer = first.at(Endpoint.parse(address).orElse(Endpoint.NOWHERE));
     try {
-      return Optional.of(
-          SupervisorStatusReply.ofPeer(
-              first.at(host, Integer.parseInt(address.substring(colon + 1))), master));
+      return Optional.of(SupervisorStatusReply.ofPeer(peer, master));
     } catch (CommandFailedException e) {
       silent.put(address, e);
       return Optional.empty();

@@ -36,17 +36,8 @@ public final class HistoryCommand extends ClientCommand {
 
   private static final List<String> COLUMNS =
       List.of(
-          "id",
-          "began",
-          "outcome",
-          "cause",
-          "old-address",
-          "new-address",
-          "outage-ms",
-          "loss",
-          "lost-bytes-at-least",
-          "standing",
-          "reason");
+          "id began outcome cause old-address new-address outage-ms loss lost-bytes-at-least standing reason"
+              .split(" "));
 
   @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
@@ -65,12 +56,10 @@ public final class HistoryCommand extends ClientCommand {
     List<String> names = master.map(List::of).orElseGet(target::masters);
     List<List<Map<String, String>>> told = new ArrayList<>();
     try (SupervisorConnection session = target.open()) {
-      names.forEach(
-          name ->
-              told.add(
-                  session
-                      .request(List.of("HISTORY", name, "COUNT", Integer.toString(count)))
-                      .maps()));
+      for (String name : names) {
+        told.add(
+            session.request(List.of("HISTORY", name, "COUNT", Integer.toString(count))).maps());
+      }
     }
     List<Map<String, String>> all = newestFirst(told);
     PrintWriter out = out();

@@ -101,13 +101,10 @@ public final class WhatIfCommand extends ClientCommand {
   }
 
   private static List<Map<String, Object>> items(List<?> list) {
-    List<Map<String, Object>> all = new ArrayList<>();
-    for (Object item : list) {
-      if (item instanceof List<?> words) {
-        all.add(fields(words));
-      }
-    }
-    return all;
+    return list.stream()
+        .filter(List.class::isInstance)
+        .map(item -> fields((List<?>) item))
+        .toList();
   }
 
   private static void print(PrintWriter out, Map<String, Object> f) {
