@@ -29,21 +29,21 @@ public final class Glob {
   private final boolean ignoreCase;
   private final int minLength;
 
-  private Glob(GlobCompiler compiled, boolean ignoreCase) {
-    this.steps = compiled.steps();
-    this.classes = compiled.classes();
-    this.ignoreCase = ignoreCase;
+  private Glob(GlobCompiler compiled) {
+    this.steps = Arrays.copyOf(compiled.steps, compiled.count);
+    this.classes = compiled.classes.toArray(BitSet[]::new);
+    this.ignoreCase = compiled.ignoreCase;
     this.minLength = (int) Arrays.stream(steps).filter(step -> step != ANY_RUN).count();
   }
 
   /** Compiles a case-sensitive pattern. */
   public static Glob of(Bytes pattern) {
-    return new Glob(new GlobCompiler(pattern, false), false);
+    return new Glob(new GlobCompiler(pattern, false));
   }
 
   /** Compiles a pattern that ignores ASCII case. */
   public static Glob ignoringCase(Bytes pattern) {
-    return new Glob(new GlobCompiler(pattern, true), true);
+    return new Glob(new GlobCompiler(pattern, true));
   }
 
   /** Whether the whole text matches. */
@@ -100,14 +100,6 @@ public final class Glob {
       while (at < this.pattern.length) {
         compileStep();
       }
-    }
-
-    int[] steps() {
-      return Arrays.copyOf(steps, count);
-    }
-
-    BitSet[] classes() {
-      return classes.toArray(BitSet[]::new);
     }
 
     private void compileStep() {

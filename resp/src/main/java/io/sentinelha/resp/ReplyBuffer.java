@@ -18,6 +18,7 @@ public final class ReplyBuffer {
 
   private static final byte[] EMPTY = new byte[0];
   private static final int SMALL = 1 << 10;
+  private static final byte[] CRLF = ascii("\r\n");
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] NULL2 = ascii("$-1\r\n");
   private static final byte[] NULL_ARRAY2 = ascii("*-1\r\n");
@@ -313,21 +314,21 @@ public final class ReplyBuffer {
 
   /** As {@link #verbatim(String, String)}, for the first bytes of an array. */
   public ReplyBuffer verbatim(String format, byte[] text, int length) {
-    if (!resp3) {
-      return bulk(text, 0, length);
-    }
-    byte[] prefix = ascii(format + ":");
-    header('=', (long) prefix.length + length);
-    return raw(prefix).raw(text, 0, length).raw(new byte[] {'\r', '\n'});
+    return resp3
+        ? verbatimHeader(format, length).raw(text, 0, length).raw(CRLF)
+        : bulk(text, 0, length);
   }
 
   /** As {@link #verbatim(String, String)}, for a text in parts. */
   public ReplyBuffer verbatim(String format, List<byte[]> parts) {
-    byte[] prefix = resp3 ? ascii(format + ":") : EMPTY;
-    header(resp3 ? '=' : '$', prefix.length + parts.stream().mapToLong(part -> part.length).sum());
-    raw(prefix);
+    verbatimHeader(format, parts.stream().mapToLong(part -> part.length).sum());
     parts.forEach(this::raw);
-    return raw(new byte[] {'\r', '\n'});
+    return raw(CRLF);
+  }
+
+  private ReplyBuffer verbatimHeader(String format, long length) {
+    byte[] prefix = resp3 ? ascii(format + ":") : EMPTY;
+    return header(resp3 ? '=' : '$', prefix.length + length).raw(prefix);
   }
 
   /** Bytes that are encoded already. */

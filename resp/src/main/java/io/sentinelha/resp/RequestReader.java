@@ -210,11 +210,10 @@ public final class RequestReader {
     if (to - from == 1 && bytes[from] >= '0' && bytes[from] <= '9') {
       return (long) bytes[from] - '0';
     }
-    try {
-      return Numbers.parse(bytes, from, to - from, CommandError.NOT_AN_INTEGER);
-    } catch (CommandError e) {
+    if (!DecimalLongs.isNumber(bytes, from, to - from)) {
       throw error(invalid);
     }
+    return DecimalLongs.parse(bytes, from, to - from);
   }
 
   private int readInline(byte[] bytes, int from, int to) throws ProtocolException {

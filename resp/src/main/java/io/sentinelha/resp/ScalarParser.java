@@ -26,9 +26,10 @@ final class ScalarParser {
       case '-' -> new RespValue.ErrorReply(line);
       case ':' -> integer(line);
       case '_' -> line.isEmpty() ? new RespValue.Null() : null;
-      case '#' -> bool(line);
+      case '#' -> line.matches("[tf]") ? new RespValue.Bool(line.equals("t")) : null;
       case ',' -> dbl(line);
-      case '(' -> BIG.matcher(line).matches() ? new RespValue.BigNumber(big(line)) : null;
+      case '(' ->
+          BIG.matcher(line).matches() ? new RespValue.BigNumber(new BigInteger(line)) : null;
       default -> null;
     };
   }
@@ -37,20 +38,8 @@ final class ScalarParser {
     if (!INTEGER.matcher(line).matches()) {
       return null;
     }
-    BigInteger value = big(line);
+    BigInteger value = new BigInteger(line);
     return value.bitLength() > 63 ? null : new RespValue.Int(value.longValue());
-  }
-
-  private static BigInteger big(String line) {
-    return new BigInteger(line.startsWith("+") ? line.substring(1) : line);
-  }
-
-  private static @Nullable RespValue bool(String line) {
-    return switch (line) {
-      case "t" -> new RespValue.Bool(true);
-      case "f" -> new RespValue.Bool(false);
-      default -> null;
-    };
   }
 
   private static @Nullable RespValue dbl(String line) {

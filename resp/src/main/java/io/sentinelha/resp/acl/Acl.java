@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.server.AccessControl;
 import io.sentinelha.resp.server.Command;
@@ -76,11 +77,7 @@ public final class Acl implements AccessControl {
   }
 
   private ServerUser freshDefault() {
-    ServerUser user = rules.newUser(DEFAULT);
-    for (String rule : List.of("+@all", "~*", "&*", "on", "nopass")) {
-      rules.apply(user, rule);
-    }
-    return user;
+    return rules.user(DEFAULT, List.of("+@all", "~*", "&*", "on", "nopass"));
   }
 
   /** Extends the default user's permissions to the commands registered since construction. */
@@ -228,8 +225,9 @@ public final class Acl implements AccessControl {
 
   private void log(
       ServerClient client, AclDenial.Kind kind, String object, String user, String context) {
-    AclLog.Entry entry = new AclLog.Entry(kind, context, object, user, describe.apply(client));
-    log.add(entry, server.now(), settings.logLength());
+    log.add(
+        new AclLog.Entry(kind, context, object, user, describe.apply(client), server.now(), 1),
+        settings.logLength());
   }
 
   /**
@@ -275,10 +273,14 @@ public final class Acl implements AccessControl {
     return "user " + AclValidator.latin(user.name()) + " " + user.rules(rules.selectors());
   }
 
-  /** The reply data for ACL GETUSER, or null if there is no such user. */
-  public @Nullable UserDescription describe(String name) {
+  /** Writes the reply to ACL GETUSER. */
+  public void describe(String name, ReplyBuffer reply) {
     ServerUser user = users.get(name);
-    return user == null ? null : UserDescription.of(user, rules.selectors());
+    if (user == null) {
+      reply.nil();
+    } else {
+      user.describe(rules.selectors(), reply);
+    }
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.sentinelha.resp.acl;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,66 +21,36 @@ public final class AclLog {
   /** An estimate of the objects' overhead. */
   private static final long ENTRY_BYTES = 200;
 
-  /** A denial and the number of times it occurred. */
-  public static final class Entry {
-    private final AclDenial.Kind kind;
-    private final String context;
-    private final String object;
-    private final String user;
-    private final String client;
-    private long millis;
-    private long count = 1;
+  /**
+   * A denial and the number of times it occurred.
+   *
+   * @param context {@code toplevel}, {@code multi} or {@code lua}
+   * @param object the denied command, key or channel, one character per byte
+   * @param client formatted as in CLIENT LIST
+   */
+  record Entry(
+      AclDenial.Kind kind,
+      String context,
+      String object,
+      String user,
+      String client,
+      long millis,
+      long count) {
 
-    Entry(AclDenial.Kind kind, String context, String object, String user, String client) {
-      this.kind = kind;
-      this.context = context;
-      this.object = object;
-      this.user = user;
-      this.client = client;
+    private boolean isRepeatedBy(Entry later) {
+      return kind == later.kind
+          && context.equals(later.context)
+          && later.millis - millis <= GROUPING_MILLIS
+          && object.equals(later.object)
+          && user.equals(later.user);
     }
 
-    private boolean isRepeatOf(Entry other) {
-      return kind == other.kind
-          && context.equals(other.context)
-          && other.millis - millis <= GROUPING_MILLIS
-          && object.equals(other.object)
-          && user.equals(other.user);
+    private Entry after(Entry earlier) {
+      return new Entry(kind, context, object, user, client, millis, count + earlier.count);
     }
 
     private long bytes() {
       return ENTRY_BYTES + object.length() + user.length() + client.length();
-    }
-
-    public long count() {
-      return count;
-    }
-
-    /** {@code command}, {@code key}, {@code channel}, {@code auth} or {@code tls-cert}. */
-    public String reason() {
-      return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** {@code toplevel}, {@code multi} or {@code lua}. */
-    public String context() {
-      return context;
-    }
-
-    /** The denied command, key or channel, one character per byte. */
-    public String object() {
-      return object;
-    }
-
-    public String user() {
-      return user;
-    }
-
-    public double ageSeconds(long nowMillis) {
-      return (nowMillis - millis) / 1000.0;
-    }
-
-    /** The client, formatted as in CLIENT LIST. */
-    public String client() {
-      return client;
     }
   }
 
@@ -87,14 +60,14 @@ public final class AclLog {
 
   AclLog() {}
 
-  void add(Entry entry, long nowMillis, long maxEntries) {
-    entry.millis = nowMillis;
+  void add(Entry denial, long maxEntries) {
+    Entry entry = denial;
     for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
       Entry before = all.next();
-      if (before.isRepeatOf(entry)) {
+      if (before.isRepeatedBy(denial)) {
         all.remove();
         bytes -= before.bytes();
-        entry.count += before.count;
+        entry = denial.after(before);
         break;
       }
     }
@@ -110,7 +83,19 @@ public final class AclLog {
     bytes = 0;
   }
 
-  public List<Entry> newest(long count) {
-    return entries.stream().limit(count).toList();
+  /** Writes the reply to ACL LOG. */
+  public void write(ReplyBuffer reply, long count, long nowMillis) {
+    List<Entry> newest = entries.stream().limit(count).toList();
+    reply.array(newest.size());
+    for (Entry entry : newest) {
+      reply.map(7);
+      reply.bulk("count").integer(entry.count);
+      reply.bulk("reason").bulk(entry.kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      reply.bulk("context").bulk(entry.context);
+      reply.bulk("object").bulk(entry.object.getBytes(ISO_8859_1));
+      reply.bulk("username").bulk(entry.user);
+      reply.bulk("age-seconds").dbl((nowMillis - entry.millis) / 1000.0);
+      reply.bulk("client-info").bulk(entry.client);
+    }
   }
 }

@@ -66,17 +66,13 @@ public final class AclSettings {
       load(acl);
       return;
     }
-    users
-        .defined()
-        .forEach(
-            words -> {
-              try {
-                acl.define(words.get(0), words.stream().skip(1).map(AclValidator::latin).toList());
-              } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                    "user " + words.get(0) + ": " + e.getMessage(), e);
-              }
-            });
+    for (List<String> words : users.defined()) {
+      try {
+        acl.define(words.get(0), words.stream().skip(1).map(AclValidator::latin).toList());
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException("user " + words.get(0) + ": " + e.getMessage(), e);
+      }
+    }
   }
 
   /**

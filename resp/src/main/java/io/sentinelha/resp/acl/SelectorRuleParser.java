@@ -10,7 +10,6 @@ import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.spec.AclCategory;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses ACL rules for commands, keys and channels, such as {@code +get}, {@code -@write}, {@code
@@ -143,7 +142,7 @@ final class SelectorRuleParser {
   }
 
   private static String requireNoWhitespace(String text) {
-    if (text.chars().anyMatch(c -> c == ' ' || c == 0 || (c >= '\t' && c <= '\r'))) {
+    if (Acl.hasSpaces(text)) {
       throw new IllegalArgumentException(SYNTAX);
     }
     return text;
@@ -186,14 +185,5 @@ final class SelectorRuleParser {
 
   List<Command> in(AclCategory category) {
     return table.in(category);
-  }
-
-  /** The rules inside a selector such as {@code (+get ~key*)}, or null without the parentheses. */
-  static @Nullable List<String> inner(String rule) {
-    if (rule.length() < 2 || !rule.startsWith("(") || !rule.endsWith(")")) {
-      return null;
-    }
-    String text = rule.substring(1, rule.length() - 1).trim();
-    return text.isEmpty() ? List.of() : List.of(text.split(" +"));
   }
 }

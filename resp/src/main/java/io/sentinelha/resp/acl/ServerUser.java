@@ -1,35 +1,27 @@
 package io.sentinelha.resp.acl;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An ACL user: its passwords, and its selectors, at least one of which must allow a request. */
 final class ServerUser implements UserTable.Entry {
 
-  /** The sanitize-payload flag. It is only reported, because RESTORE always validates payloads. */
-  enum Sanitize {
-    UNSET(""),
-    SKIP("skip-sanitize-payload"),
-    YES("sanitize-payload");
-
-    private final String word;
-
-    Sanitize(String word) {
-      this.word = word;
-    }
-  }
-
   private final String name;
   boolean enabled;
   boolean noPassword;
-  Sanitize sanitize = Sanitize.UNSET;
+
+  /** The sanitize-payload flag, if set. It is only reported: RESTORE always validates payloads. */
+  String sanitize = "";
+
   final Set<String> hashes = new LinkedHashSet<>(2);
 
   /** The first is the root selector, to which rules outside parentheses apply. */
@@ -88,15 +80,31 @@ final class ServerUser implements UserTable.Entry {
     return selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, pattern));
   }
 
-  /** The flags that ACL GETUSER reports. */
-  List<String> flags() {
+  /** Writes the reply to ACL GETUSER. */
+  void describe(SelectorRuleParser reader, ReplyBuffer reply) {
+    reply.map(6).bulk("flags").set(flags().size());
+    flags().forEach(reply::bulk);
+    reply.bulk("passwords").array(hashes.size());
+    hashes.forEach(reply::bulk);
+    describe(root(), reader, reply);
+    reply.bulk("selectors").array(selectors.size() - 1L);
+    selectors.stream().skip(1).forEach(selector -> describe(selector, reader, reply.map(3)));
+  }
+
+  private static void describe(AclSelector selector, SelectorRuleParser reader, ReplyBuffer reply) {
+    reply.bulk("commands").bulk(CommandRuleFormatter.of(reader, selector).getBytes(ISO_8859_1));
+    reply.bulk("keys").bulk(selector.keyRules().getBytes(ISO_8859_1));
+    reply.bulk("channels").bulk(selector.channelRules().getBytes(ISO_8859_1));
+  }
+
+  private List<String> flags() {
     List<String> flags = new ArrayList<>();
     flags.add(enabled ? "on" : "off");
     if (noPassword) {
       flags.add("nopass");
     }
-    if (sanitize != Sanitize.UNSET) {
-      flags.add(sanitize.word);
+    if (!sanitize.isEmpty()) {
+      flags.add(sanitize);
     }
     return flags;
   }
@@ -109,6 +117,6 @@ final class ServerUser implements UserTable.Entry {
     for (AclSelector selector : selectors.subList(1, selectors.size())) {
       parts.add("(" + selector.rules(CommandRuleFormatter.of(reader, selector)) + ")");
     }
-    return parts.stream().collect(Collectors.joining(" "));
+    return String.join(" ", parts);
   }
 }

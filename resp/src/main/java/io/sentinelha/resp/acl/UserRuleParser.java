@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Parses the rules of ACL SETUSER and applies them to a user. An invalid rule throws {@link
@@ -56,33 +57,17 @@ final class UserRuleParser {
    */
   static List<String> merge(List<String> words) {
     List<String> merged = new ArrayList<>();
-    StringBuilder open = new StringBuilder();
-    for (String word : words) {
-      if (open.length() > 0) {
-        open.append(' ').append(word);
-      } else if (word.startsWith("(") && !word.endsWith(")")) {
-        open.append(word);
-        continue;
-      } else {
-        merged.add(word);
-        continue;
+    for (int first = 0, last = 0; first < words.size(); first = ++last) {
+      while (words.get(first).startsWith("(") && !words.get(last).endsWith(")")) {
+        if (++last == words.size()) {
+          String start = words.get(first).split(" ", 2)[0];
+          throw new IllegalArgumentException(
+              "Unmatched parenthesis in acl selector starting at '" + start + "'.");
+        }
       }
-      if (word.endsWith(")")) {
-        merged.add(open.toString());
-        open.setLength(0);
-      }
-    }
-    if (open.length() > 0) {
-      String start = open.toString();
-      throw new IllegalArgumentException(
-          "Unmatched parenthesis in acl selector starting at '" + firstWord(start) + "'.");
+      merged.add(String.join(" ", words.subList(first, last + 1)));
     }
     return merged;
-  }
-
-  private static String firstWord(String text) {
-    int blank = text.indexOf(' ');
-    return blank < 0 ? text : text.substring(0, blank);
   }
 
   ServerUser user(String name, List<String> words) {
@@ -104,8 +89,8 @@ final class UserRuleParser {
         user.noPassword = false;
         user.hashes.clear();
       }
-      case "skip-sanitize-payload" -> user.sanitize = ServerUser.Sanitize.SKIP;
-      case "sanitize-payload" -> user.sanitize = ServerUser.Sanitize.YES;
+      case "skip-sanitize-payload", "sanitize-payload" ->
+          user.sanitize = rule.toLowerCase(Locale.ROOT);
       case "clearselectors" -> user.selectors.subList(1, user.selectors.size()).clear();
       case "reset" -> reset(user);
       default -> other(user, rule);
@@ -113,22 +98,13 @@ final class UserRuleParser {
   }
 
   private void reset(ServerUser user) {
-    for (String rule :
-        List.of(
-            "resetpass",
-            "resetkeys",
-            allChannels.getAsBoolean() ? "allchannels" : "resetchannels",
-            "off",
-            "sanitize-payload",
-            "clearselectors",
-            "-@all")) {
-      apply(user, rule);
-    }
+    Stream.of("resetpass", "resetkeys", "off", "sanitize-payload", "clearselectors", "-@all")
+        .forEach(rule -> apply(user, rule));
+    apply(user, allChannels.getAsBoolean() ? "allchannels" : "resetchannels");
   }
 
   private void other(ServerUser user, String rule) {
-    char first = rule.isEmpty() ? ' ' : rule.charAt(0);
-    switch (first) {
+    switch (rule.charAt(0)) {
       case '(' -> addSelector(user, rule);
       case '>' -> addHash(user, hash(rule.substring(1).getBytes(ISO_8859_1)));
       case '#' -> addHash(user, checked(rule.substring(1)));
@@ -139,12 +115,14 @@ final class UserRuleParser {
   }
 
   private void addSelector(ServerUser user, String rule) {
-    List<String> words = SelectorRuleParser.inner(rule);
-    if (words == null) {
+    if (!rule.endsWith(")")) {
       throw new IllegalArgumentException("Syntax error");
     }
     AclSelector selector = new AclSelector(allChannels.getAsBoolean());
-    words.forEach(word -> selectors.apply(selector, word));
+    String inner = rule.substring(1, rule.length() - 1).trim();
+    if (!inner.isEmpty()) {
+      Stream.of(inner.split(" +")).forEach(word -> selectors.apply(selector, word));
+    }
     user.selectors.add(selector);
   }
 

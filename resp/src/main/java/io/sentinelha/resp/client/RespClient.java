@@ -2,6 +2,7 @@ package io.sentinelha.resp.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.ReplyLimits;
 import io.sentinelha.resp.RespReader;
@@ -13,8 +14,6 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,13 +89,8 @@ public final class RespClient implements AutoCloseable {
   }
 
   public void send(String... words) throws IOException {
-    StringBuilder request = new StringBuilder();
-    request.append('*').append(words.length).append("\r\n");
-    for (String word : words) {
-      request.append('$').append(word.getBytes(StandardCharsets.UTF_8).length).append("\r\n");
-      request.append(word).append("\r\n");
-    }
-    socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
+    Args request = Args.of(words);
+    socket.getOutputStream().write(request.buffer(), 0, request.rawEnd());
   }
 
   /**
@@ -139,8 +133,7 @@ public final class RespClient implements AutoCloseable {
 
   /** Converts a flat array of alternating keys and values to a map. */
   public static Map<String, String> toMap(RespValue value) {
-    List<String> words = new ArrayList<>();
-    elements(value).forEach(v -> words.add(text(v)));
+    List<String> words = elements(value).stream().map(RespClient::text).toList();
     Map<String, String> map = new LinkedHashMap<>();
     for (int i = 0; i + 1 < words.size(); i += 2) {
       map.put(words.get(i), words.get(i + 1));

@@ -8,16 +8,16 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.acl.AclLog;
 import io.sentinelha.resp.acl.AclSettings;
-import io.sentinelha.resp.acl.UserDescription;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.DeferredReply;
 import io.sentinelha.resp.server.spec.AclCategory;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Implements the ACL subcommands. */
 public final class AclCommands {
@@ -39,7 +39,7 @@ public final class AclCommands {
         .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
         .on("acl|users", call -> texts(call, acl.names()))
         .on("acl|list", call -> latin(call.reply(), acl.lines()))
-        .on("acl|getuser", call -> getUser(call, acl))
+        .on("acl|getuser", call -> acl.describe(call.args().text(2), call.reply()))
         .on("acl|setuser", call -> setUser(call, acl))
         .on("acl|deluser", call -> deleteUsers(call, acl))
         .on("acl|cat", AclCommands::categories)
@@ -77,40 +77,9 @@ public final class AclCommands {
     all.forEach(text -> reply.bulk(text.getBytes(ISO_8859_1)));
   }
 
-  private static void getUser(CommandCall call, Acl acl) {
-    UserDescription user = acl.describe(call.args().text(2));
-    ReplyBuffer reply = call.reply();
-    if (user == null) {
-      reply.nil();
-      return;
-    }
-    reply.map(6);
-    reply.bulk("flags").set(user.flags().size());
-    user.flags().forEach(reply::bulk);
-    latin(reply.bulk("passwords"), user.passwords());
-    part(reply, user.selectors().get(0));
-    List<UserDescription.SelectorDescription> others =
-        user.selectors().subList(1, user.selectors().size());
-    reply.bulk("selectors").array(others.size());
-    others.forEach(
-        other -> {
-          reply.map(3);
-          part(reply, other);
-        });
-  }
-
-  private static void part(ReplyBuffer reply, UserDescription.SelectorDescription part) {
-    reply.bulk("commands").bulk(part.commands().getBytes(ISO_8859_1));
-    reply.bulk("keys").bulk(part.keys().getBytes(ISO_8859_1));
-    reply.bulk("channels").bulk(part.channels().getBytes(ISO_8859_1));
-  }
-
   private static void setUser(CommandCall call, Acl acl) {
     Args args = call.args();
-    List<String> rules = new ArrayList<>();
-    for (int i = 3; i < args.count(); i++) {
-      rules.add(args.latin(i));
-    }
+    List<String> rules = IntStream.range(3, args.count()).mapToObj(args::latin).toList();
     Acl.UserStore store = acl.store();
     for (int i = 2; store != null && i < args.count(); i++) {
       if (args.length(i) > store.maxTokenBytes()) {
@@ -127,10 +96,8 @@ public final class AclCommands {
   }
 
   private static void deleteUsers(CommandCall call, Acl acl) {
-    List<String> names = new ArrayList<>();
-    for (int i = 2; i < call.args().count(); i++) {
-      names.add(call.args().text(i));
-    }
+    Args args = call.args();
+    List<String> names = IntStream.range(2, args.count()).mapToObj(args::text).toList();
     if (names.contains("default")) {
       throw CommandError.of("ERR The 'default' user cannot be removed");
     }
@@ -140,34 +107,22 @@ public final class AclCommands {
 
   private static void categories(CommandCall call) {
     Args args = call.args();
-    if (args.count() > 3) {
-      throw SubcommandHelp.wrongSubcommand(args, "ACL");
-    }
-    List<String> names = new ArrayList<>();
+    SubcommandHelp.requireAtMost(call, 3);
     if (args.count() == 2) {
-      for (AclCategory category : AclCategory.values()) {
-        names.add(category.word());
-      }
-    } else {
-      AclCategory category =
-          AclCategory.named(args.text(2))
-              .orElseThrow(
-                  () ->
-                      CommandError.latin("ERR Unknown category '" + args.forErrorMessage(2) + "'"));
-      for (Command command : call.server().commands().withSubcommands()) {
-        if (command.categories().contains(category)) {
-          names.add(command.fullName());
-        }
-      }
+      texts(call, Stream.of(AclCategory.values()).map(AclCategory::word).toList());
+      return;
     }
-    texts(call, names);
+    AclCategory category =
+        AclCategory.named(args.text(2))
+            .orElseThrow(
+                () -> CommandError.latin("ERR Unknown category '" + args.forErrorMessage(2) + "'"));
+    Stream<Command> all = call.server().commands().withSubcommands().stream();
+    texts(call, all.filter(c -> c.categories().contains(category)).map(Command::fullName).toList());
   }
 
   private static void password(CommandCall call) {
     Args args = call.args();
-    if (args.count() > 3) {
-      throw SubcommandHelp.wrongSubcommand(args, "ACL");
-    }
+    SubcommandHelp.requireAtMost(call, 3);
     long bits = args.count() == 3 ? args.number(2) : DEFAULT_GENPASS_BITS;
     if (bits < 1 || bits > MAX_GENPASS_BITS) {
       throw CommandError.of(
@@ -175,11 +130,7 @@ public final class AclCommands {
               + " number up to "
               + MAX_GENPASS_BITS);
     }
-    StringBuilder digits = new StringBuilder();
-    while (digits.length() < (bits + 3) / 4) {
-      digits.append(Character.forDigit(call.server().random().nextInt(16), 16));
-    }
-    call.reply().bulk(digits.toString());
+    call.reply().bulk(call.server().randomHex((int) (bits + 3) / 4));
   }
 
   private static void dryRun(CommandCall call, Acl acl) {
@@ -206,28 +157,13 @@ public final class AclCommands {
 
   private static void log(CommandCall call, AclLog log) {
     Args args = call.args();
-    long count = DEFAULT_LOG_COUNT;
-    if (args.count() == 3) {
-      if (args.is(2, "RESET")) {
-        log.clear();
-        call.reply().ok();
-        return;
-      }
-      count = Math.max(0, args.number(2));
-    } else if (args.count() > 3) {
-      throw SubcommandHelp.wrongSubcommand(args, "ACL");
-    }
-    List<AclLog.Entry> entries = log.newest(count);
-    ReplyBuffer reply = call.reply().array(entries.size());
-    for (AclLog.Entry entry : entries) {
-      reply.map(7);
-      reply.bulk("count").integer(entry.count());
-      reply.bulk("reason").bulk(entry.reason());
-      reply.bulk("context").bulk(entry.context());
-      reply.bulk("object").bulk(entry.object().getBytes(ISO_8859_1));
-      reply.bulk("username").bulk(entry.user());
-      reply.bulk("age-seconds").dbl(entry.ageSeconds(call.now()));
-      reply.bulk("client-info").bulk(entry.client());
+    SubcommandHelp.requireAtMost(call, 3);
+    if (args.count() == 3 && args.is(2, "RESET")) {
+      log.clear();
+      call.reply().ok();
+    } else {
+      long count = args.count() == 3 ? Math.max(0, args.number(2)) : DEFAULT_LOG_COUNT;
+      log.write(call.reply(), count, call.now());
     }
   }
 

@@ -12,7 +12,6 @@ import io.sentinelha.resp.server.loop.HeapHeadroom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -92,11 +91,13 @@ final class ClientCommands {
 
   /** Returns a client name, or throws if it would break the format of CLIENT LIST. */
   static String checkedName(Args args, int index) {
-    for (byte b : args.bytes(index)) {
-      if (b < '!' || b > '~') {
-        throw CommandError.of(
-            "ERR Client names cannot contain spaces, newlines or special characters.");
-      }
+    return withoutSpaces(args, index, "Client names");
+  }
+
+  private static String withoutSpaces(Args args, int index, String subject) {
+    if (args.latin(index).chars().anyMatch(c -> c < '!' || c > '~')) {
+      throw CommandError.of(
+          "ERR " + subject + " cannot contain spaces, newlines or special characters.");
     }
     return args.text(index);
   }
@@ -108,19 +109,10 @@ final class ClientCommands {
     if (!name && !args.is(2, "LIB-VER")) {
       throw CommandError.of("ERR Unrecognized option '" + option + "'");
     }
-    for (byte b : args.bytes(3)) {
-      if (b < '!' || b > '~') {
-        throw CommandError.of(
-            "ERR " + option + " cannot contain spaces, newlines or special characters.");
-      }
-    }
-    ClientLibrary before = ClientLibrary.of(call.client());
-    call.client()
-        .attach(
-            ClientLibrary.class,
-            name
-                ? new ClientLibrary(args.text(3), before.version())
-                : new ClientLibrary(before.name(), args.text(3)));
+    String value = withoutSpaces(args, 3, option);
+    ClientLibrary old = ClientLibrary.of(call.client());
+    var library = new ClientLibrary(name ? value : old.name(), name ? old.version() : value);
+    call.client().attach(ClientLibrary.class, library);
     call.reply().ok();
   }
 
@@ -143,14 +135,10 @@ final class ClientCommands {
 
   private static void pause(CommandCall call) {
     Args args = call.args();
-    boolean everything = true;
-    if (args.count() == 4) {
-      everything = args.is(3, "ALL");
-      if (!everything && !args.is(3, "WRITE")) {
-        throw CommandError.of("ERR CLIENT PAUSE mode must be WRITE or ALL");
-      }
-    } else if (args.count() > 4) {
-      throw SubcommandHelp.wrongSubcommand(args, "CLIENT");
+    SubcommandHelp.requireAtMost(call, 4);
+    boolean everything = args.count() < 4 || args.is(3, "ALL");
+    if (!everything && !args.is(3, "WRITE")) {
+      throw CommandError.of("ERR CLIENT PAUSE mode must be WRITE or ALL");
     }
     long millis = args.number(2, CommandError.of("ERR timeout is not an integer or out of range"));
     if (millis < 0) {
@@ -171,26 +159,26 @@ final class ClientCommands {
 
   private static void unblock(CommandCall call) {
     Args args = call.args();
-    boolean error = false;
-    if (args.count() == 4) {
-      error = args.is(3, "ERROR");
-      if (!error && !args.is(3, "TIMEOUT")) {
-        throw CommandError.of("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
-      }
-    } else if (args.count() > 4) {
-      throw SubcommandHelp.wrongSubcommand(args, "CLIENT");
+    SubcommandHelp.requireAtMost(call, 4);
+    boolean error = args.count() == 4 && !args.is(3, "TIMEOUT");
+    if (error && !args.is(3, "ERROR")) {
+      throw CommandError.of("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     }
     ServerClient target = call.server().clients().find(args.number(2));
     boolean done = target != null && call.server().unblock(target, error ? UNBLOCKED : null);
     call.reply().integer(done ? 1 : 0);
   }
 
-  private static void toggle(CommandCall call, Consumer<Boolean> flag) {
-    String word = call.args().text(2).toLowerCase(Locale.ROOT);
-    if (!word.equals("on") && !word.equals("off")) {
+  /** Whether an argument is the first of the two words that it may be. */
+  static boolean choice(Args args, int index, String yes, String no) {
+    if (!args.is(index, yes) && !args.is(index, no)) {
       throw CommandError.SYNTAX;
     }
-    flag.accept(word.equals("on"));
+    return args.is(index, yes);
+  }
+
+  private static void toggle(CommandCall call, Consumer<Boolean> flag) {
+    flag.accept(choice(call.args(), 2, "on", "off"));
     call.reply().ok();
   }
 }

@@ -32,7 +32,7 @@ final class ClientKill {
         throw CommandError.SYNTAX;
       }
       if (args.is(i, "SKIPME")) {
-        skipMe = yes(args, i + 1);
+        skipMe = ClientCommands.choice(args, i + 1, "yes", "no");
       } else {
         filter = filter.and(filter(call, i));
       }
@@ -40,13 +40,6 @@ final class ClientKill {
     List<ServerClient> found = find(call, filter, skipMe);
     disconnect(call, found);
     call.reply().integer(found.size());
-  }
-
-  private static boolean yes(Args args, int index) {
-    if (!args.is(index, "yes") && !args.is(index, "no")) {
-      throw CommandError.SYNTAX;
-    }
-    return args.is(index, "yes");
   }
 
   private static Predicate<ServerClient> filter(CommandCall call, int at) {

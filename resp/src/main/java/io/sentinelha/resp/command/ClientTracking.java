@@ -73,17 +73,8 @@ public final class ClientTracking {
           "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
               + " OPTOUT mode enabled");
     }
-    if (call.args().is(2, "YES")) {
-      setCaching(call, Caching.YES, Choice.OPTIN);
-    } else if (call.args().is(2, "NO")) {
-      setCaching(call, Caching.NO, Choice.OPTOUT);
-    } else {
-      throw CommandError.SYNTAX;
-    }
-  }
-
-  private static void setCaching(CommandCall call, Caching caching, Choice needed) {
-    TrackingOptions tracking = TrackingOptions.of(call.client());
+    Caching caching = ClientCommands.choice(call.args(), 2, "YES", "NO") ? Caching.YES : Caching.NO;
+    Choice needed = caching == Caching.YES ? Choice.OPTIN : Choice.OPTOUT;
     if (tracking.choice() != needed) {
       throw CommandError.of(
           "ERR CLIENT CACHING %s is only valid when tracking is enabled in %s mode."
@@ -141,9 +132,7 @@ public final class ClientTracking {
   private void track() {
     readOptions();
     ServerClient client = call.client();
-    if (request.is(2, "OFF")) {
-      client.detach(TrackingOptions.class);
-    } else if (request.is(2, "ON")) {
+    if (ClientCommands.choice(request, 2, "ON", "OFF")) {
       checkConflicts();
       Choice choice = optIn ? Choice.OPTIN : optOut ? Choice.OPTOUT : Choice.ALL;
       client.attach(
@@ -151,7 +140,7 @@ public final class ClientTracking {
           new TrackingOptions(
               true, choice, broadcast, noLoop, redirect, allPrefixes(), Caching.UNSET));
     } else {
-      throw CommandError.SYNTAX;
+      client.detach(TrackingOptions.class);
     }
     call.reply().ok();
   }
@@ -212,27 +201,19 @@ public final class ClientTracking {
   private void checkOverlap(List<String> existing) {
     for (int i = 0; i < prefixes.size(); i++) {
       String prefix = prefixes.get(i);
-      for (String other : existing) {
-        if (overlaps(prefix, other)) {
-          throw overlap("an existing", prefix, other);
-        }
-      }
-      for (String other : prefixes.subList(i + 1, prefixes.size())) {
-        if (overlaps(prefix, other)) {
-          throw overlap("another provided", prefix, other);
-        }
-      }
+      checkOverlap(prefix, existing, "an existing");
+      checkOverlap(prefix, prefixes.subList(i + 1, prefixes.size()), "another provided");
     }
   }
 
-  private static CommandError overlap(String which, String prefix, String other) {
-    return CommandError.of(
-        "ERR Prefix '%s' overlaps with %s prefix '%s'.".formatted(prefix, which, other)
-            + NO_OVERLAP);
-  }
-
-  private static boolean overlaps(String one, String other) {
-    return one.startsWith(other) || other.startsWith(one);
+  private static void checkOverlap(String prefix, List<String> others, String which) {
+    for (String other : others) {
+      if (prefix.startsWith(other) || other.startsWith(prefix)) {
+        throw CommandError.of(
+            "ERR Prefix '%s' overlaps with %s prefix '%s'.".formatted(prefix, which, other)
+                + NO_OVERLAP);
+      }
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.CommandRegistry;
@@ -12,6 +13,7 @@ import io.sentinelha.resp.server.spec.AclCategory;
 import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +122,7 @@ public final class CommandCommands {
       throw CommandError.of("ERR Invalid number of arguments specified for command");
     }
     ReplyBuffer reply = call.reply();
-    List<Runnable> lines = new ArrayList<>();
+    List<Map.Entry<Slice, List<String>>> keys = new ArrayList<>();
     for (KeySpec spec : command.keys()) {
       if (!spec.isKey() || spec.isPatterns()) {
         continue;
@@ -130,19 +132,17 @@ public final class CommandCommands {
         throw CommandError.of("ERR Invalid arguments specified for command");
       }
       for (int at : positions) {
-        lines.add(
-            () -> {
-              if (withFlags) {
-                reply.array(2).bulk(inner.slice(at));
-                CommandDescription.flags(spec.flags(command.name(), inner), reply);
-              } else {
-                reply.bulk(inner.slice(at));
-              }
-            });
+        keys.add(Map.entry(inner.slice(at), spec.flags(command.name(), inner)));
       }
     }
-    reply.array(lines.size());
-    lines.forEach(Runnable::run);
+    reply.array(keys.size());
+    for (Map.Entry<Slice, List<String>> key : keys) {
+      if (withFlags) {
+        CommandDescription.flags(key.getValue(), reply.array(2).bulk(key.getKey()));
+      } else {
+        reply.bulk(key.getKey());
+      }
+    }
   }
 
   private static @Nullable Command find(CommandCall call, Args inner) {

@@ -102,7 +102,6 @@ final class CommandDescription {
       reply.bulk("replaced_by").bulk(docs.replacedBy());
     }
     if (!docs.arguments().isEmpty()) {
-      reply.bulk("arguments");
       arguments(docs.arguments(), reply);
     }
     if (!subcommands.isEmpty()) {
@@ -116,7 +115,7 @@ final class CommandDescription {
   }
 
   private static void arguments(List<ArgumentDocs> arguments, ReplyBuffer reply) {
-    reply.array(arguments.size());
+    reply.bulk("arguments").array(arguments.size());
     arguments.forEach(argument -> write(argument, reply));
   }
 
@@ -150,7 +149,6 @@ final class CommandDescription {
       flags(marks, reply);
     }
     if (!argument.parts().isEmpty()) {
-      reply.bulk("arguments");
       arguments(argument.parts(), reply);
     }
   }

@@ -40,12 +40,7 @@ public final class ConnectionCommands {
     }
     ServerClient client = call.client();
     if (client.protocol() == 2 && client.subscriptions() > 0) {
-      call.reply().array(2).bulk("pong");
-      if (args.count() == 2) {
-        call.reply().bulk(args.slice(1));
-      } else {
-        call.reply().bulk("");
-      }
+      call.reply().array(2).bulk("pong").bulk(args.count() == 2 ? args.bytes(1) : new byte[0]);
     } else if (args.count() == 2) {
       call.reply().bulk(args.slice(1));
     } else {
@@ -62,19 +57,21 @@ public final class ConnectionCommands {
       throw NO_PASSWORD;
     }
     String user = args.count() == 3 ? args.text(1) : "default";
-    CommandError error =
-        call.server().access().authenticate(call, user, args.bytes(args.count() - 1));
+    logIn(call, user, args.bytes(args.count() - 1));
+    call.reply().ok();
+  }
+
+  private static void logIn(CommandCall call, String user, byte[] password) {
+    CommandError error = call.server().access().authenticate(call, user, password);
     if (error != null) {
       throw error;
     }
-    call.reply().ok();
   }
 
   private static void hello(CommandCall call) {
     Args args = call.args();
     ServerClient client = call.client();
     int version = client.protocol();
-    int next = 1;
     if (args.count() > 1) {
       long wanted =
           args.number(1, CommandError.of("ERR Protocol version is not an integer or out of range"));
@@ -82,11 +79,10 @@ public final class ConnectionCommands {
         throw NO_PROTOCOL;
       }
       version = (int) wanted;
-      next = 2;
     }
     int user = 0;
     int name = 0;
-    for (int i = next; i < args.count(); i++) {
+    for (int i = 2; i < args.count(); i++) {
       int left = args.count() - i - 1;
       if (args.is(i, "AUTH") && left >= 2) {
         user = i + 1;
@@ -108,13 +104,7 @@ public final class ConnectionCommands {
 
   private static void requireAuthentication(CommandCall call, int user) {
     if (user > 0) {
-      CommandError error =
-          call.server()
-              .access()
-              .authenticate(call, call.args().text(user), call.args().bytes(user + 1));
-      if (error != null) {
-        throw error;
-      }
+      logIn(call, call.args().text(user), call.args().bytes(user + 1));
     }
     if (!call.client().isAuthenticated()) {
       throw CommandError.of(

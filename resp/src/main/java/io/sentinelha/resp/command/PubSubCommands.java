@@ -49,9 +49,7 @@ public final class PubSubCommands {
   }
 
   private static void channels(CommandCall call, Set<Bytes> all) {
-    if (call.args().count() > 3) {
-      throw SubcommandHelp.wrongSubcommand(call.args(), "PUBSUB");
-    }
+    SubcommandHelp.requireAtMost(call, 3);
     List<Bytes> matching = List.copyOf(all);
     if (call.args().count() == 3) {
       Glob glob = Glob.of(call.args().value(2));

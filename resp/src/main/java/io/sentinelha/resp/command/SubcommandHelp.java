@@ -34,6 +34,14 @@ public final class SubcommandHelp {
     lines.forEach(line -> call.reply().simple(line));
   }
 
+  /** Rejects a subcommand with more arguments than this, including both names. */
+  static void requireAtMost(CommandCall call, int count) {
+    if (call.args().count() > count) {
+      String container = call.command().fullName().split("\\|", 2)[0];
+      throw wrongSubcommand(call.args(), container.toUpperCase(Locale.ROOT));
+    }
+  }
+
   /** The error for a subcommand with too many arguments. */
   public static CommandError wrongSubcommand(Args args, String container) {
     return CommandError.latin(

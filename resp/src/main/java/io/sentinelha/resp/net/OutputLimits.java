@@ -86,9 +86,9 @@ final class OutputLimits extends Setting {
     for (int i = 0; i < words.length; i += 4) {
       Kind kind = kind(words[i]);
       try {
-        changed.put(
-            kind,
-            new Limit(bytes(words[i + 1]), bytes(words[i + 2]), Long.parseLong(words[i + 3])));
+        long hard = LongSetting.bytes(words[i + 1]);
+        long soft = LongSetting.bytes(words[i + 2]);
+        changed.put(kind, new Limit(hard, soft, Long.parseLong(words[i + 3])));
       } catch (NumberFormatException e) {
         throw new IllegalArgumentException(
             "Error in hard, soft or soft_seconds setting in buffer limit configuration.", e);
@@ -106,9 +106,5 @@ final class OutputLimits extends Setting {
           throw new IllegalArgumentException(
               "Invalid client class specified in buffer limit configuration.");
     };
-  }
-
-  private static long bytes(String text) {
-    return LongSetting.bytes(text);
   }
 }

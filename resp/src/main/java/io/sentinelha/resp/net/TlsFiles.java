@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds TLS contexts from a snapshot of the {@code tls-*} directives. Unusable settings or files
@@ -54,10 +53,6 @@ public final class TlsFiles {
 
   private String value(String name) {
     return values.getOrDefault(name, "");
-  }
-
-  private static @Nullable String password(String text) {
-    return text.isEmpty() ? null : text;
   }
 
   /** Builds the context for incoming connections. */
@@ -128,10 +123,10 @@ public final class TlsFiles {
    */
   private CertificateAndKey own(String kind, List<X509Certificate> authorities)
       throws IOException, GeneralSecurityException {
-    return CertificateAndKey.read(
-            new File(value(kind + "cert-file")),
-            new File(value(kind + "key-file")),
-            password(value(kind + "key-file-pass")))
+    File certificate = new File(value(kind + "cert-file"));
+    File key = new File(value(kind + "key-file"));
+    String password = value(kind + "key-file-pass");
+    return CertificateAndKey.read(certificate, key, password.isEmpty() ? null : password)
         .withIntermediates(authorities);
   }
 
@@ -263,16 +258,14 @@ public final class TlsFiles {
   }
 
   private void requireReadable() {
-    files()
-        .forEach(
-            (name, file) -> {
-              try {
-                Files.readAllBytes(file);
-              } catch (IOException e) {
-                throw new IllegalArgumentException(
-                    name + " " + file + " cannot be read (" + IoReason.of(e) + ")", e);
-              }
-            });
+    for (Map.Entry<String, Path> file : files().entrySet()) {
+      try {
+        Files.readAllBytes(file.getValue());
+      } catch (IOException e) {
+        throw new IllegalArgumentException(
+            file.getKey() + " " + file.getValue() + " cannot be read (" + IoReason.of(e) + ")", e);
+      }
+    }
   }
 
   /** The modification times and sizes of the files, as a cheap way to detect changes. */
@@ -294,13 +287,10 @@ public final class TlsFiles {
   /** Warnings about certificates that have expired, expire soon or are not yet valid. */
   public List<String> warnings(Instant now) {
     List<String> all = new ArrayList<>();
-    files()
-        .forEach(
-            (name, file) -> {
-              if (name.endsWith("cert-file")) {
-                certificates(file).forEach(c -> warn(name + " " + file, c, now, all));
-              }
-            });
+    Map<String, Path> files = files();
+    files.keySet().removeIf(name -> !name.endsWith("cert-file"));
+    files.forEach(
+        (name, file) -> certificates(file).forEach(c -> warn(name + " " + file, c, now, all)));
     return all;
   }
 

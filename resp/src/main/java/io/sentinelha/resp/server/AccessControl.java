@@ -8,37 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates clients and authorizes their commands. */
 public interface AccessControl {
 
-  /** Allows everything. */
-  AccessControl OPEN =
-      new AccessControl() {
-        @Override
-        public boolean isOpen() {
-          return true;
-        }
-
-        @Override
-        public boolean exists(String user) {
-          return user.equals("default");
-        }
-
-        @Override
-        public boolean needsPassword() {
-          return false;
-        }
-
-        @Override
-        public @Nullable CommandError authenticate(CommandCall call, String user, byte[] password) {
-          call.client().authenticate(true, user);
-          return null;
-        }
-
-        @Override
-        public @Nullable CommandError check(
-            ServerClient client, Command command, Args args, boolean inExec) {
-          return null;
-        }
-      };
-
   /** Whether new clients are authenticated without AUTH. */
   boolean isOpen();
 
@@ -59,7 +28,7 @@ public interface AccessControl {
    * Authenticates the client as the first enabled user that its verified certificate names. Without
    * such a user, the client stays as it is.
    */
-  default void authenticateByCertificate(ServerClient client, List<String> users) {}
+  void authenticateByCertificate(ServerClient client, List<String> users);
 
   /**
    * Checks whether the client's user may run a request.
@@ -74,8 +43,6 @@ public interface AccessControl {
    *
    * @param isAttempt false if the script only queries the permission, which is not logged
    */
-  default @Nullable CommandError checkForScript(
-      ServerClient client, Command command, Args args, boolean isAttempt) {
-    return check(client, command, args, false);
-  }
+  @Nullable CommandError checkForScript(
+      ServerClient client, Command command, Args args, boolean isAttempt);
 }

@@ -9,6 +9,7 @@ import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.resp.server.stats.CommandServerStats;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public abstract class CommandServer {
   final List<Runnable> cronHooks = new ArrayList<>();
   final List<Runnable> endOfIterationHooks = new ArrayList<>();
 
-  private AccessControl access = AccessControl.OPEN;
+  private @Nullable AccessControl access;
   private ConfigStore configFile = ConfigStore.NONE;
   private int port;
   private long now;
@@ -195,7 +196,7 @@ public abstract class CommandServer {
   }
 
   public final AccessControl access() {
-    return access;
+    return Objects.requireNonNull(access, "no module has registered an ACL");
   }
 
   public final void access(AccessControl other) {
@@ -222,11 +223,15 @@ public abstract class CommandServer {
 
   /** Generates a run ID or replication ID of 40 hex digits. */
   public final String newId() {
-    StringBuilder id = new StringBuilder(HEX_ID);
-    for (int i = 0; i < HEX_ID; i++) {
-      id.append(Character.forDigit(random.nextInt(16), 16));
+    return randomHex(HEX_ID);
+  }
+
+  public final String randomHex(int digits) {
+    StringBuilder hex = new StringBuilder(digits);
+    for (int i = 0; i < digits; i++) {
+      hex.append(Character.forDigit(random.nextInt(16), 16));
     }
-    return id.toString();
+    return hex.toString();
   }
 
   // --- Time ---

@@ -64,11 +64,9 @@ public final class StandIn implements AutoCloseable {
     }
   }
 
-  private final Server server;
   private final NetServer net;
 
-  private StandIn(Server server, NetServer net) {
-    this.server = server;
+  private StandIn(NetServer net) {
     this.net = net;
   }
 
@@ -98,7 +96,7 @@ public final class StandIn implements AutoCloseable {
     NetServer net = new NetServer(group, server, sockets, RequestPrefetcher.NONE);
     net.listen();
     net.listen(port);
-    return new StandIn(server, net);
+    return new StandIn(net);
   }
 
   private static void set(CommandServer server, String name, String value) {
@@ -111,11 +109,6 @@ public final class StandIn implements AutoCloseable {
 
   public int port() {
     return net.port();
-  }
-
-  /** For those who are on its thread. */
-  public CommandServer server() {
-    return server;
   }
 
   @Override

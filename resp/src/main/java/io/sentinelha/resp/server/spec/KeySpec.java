@@ -1,7 +1,6 @@
 package io.sentinelha.resp.server.spec;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -139,7 +138,7 @@ public record KeySpec(
 
   private @Nullable List<Integer> counted(Args args, int first) {
     int at = first + numbers.get(0);
-    if (at >= args.count() || !Numbers.isNumber(args.buffer(), args.start(at), args.length(at))) {
+    if (at >= args.count() || args.integer(at).isEmpty()) {
       return null;
     }
     long count = args.number(at);
