@@ -19,14 +19,11 @@ import io.sentinelha.resp.net.IncomingTls;
 import io.sentinelha.resp.net.TcpListeners;
 import io.sentinelha.resp.net.UnixListener;
 import io.sentinelha.resp.server.ListenException;
-import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
-import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,22 +61,14 @@ final class Listeners {
     }
     if (!master.unixSocket.value().isEmpty()) {
       Path file = Path.of(master.unixSocket.value()).toAbsolutePath();
-      if (isInUse(file)) {
+      // If the proxy replaced a live socket, its owner would delete the new one when it exits.
+      if (UnixListener.isListening(file)) {
         throw new ListenException(file, "another process listens on it: stop that one first", null);
       }
       int mode = Integer.parseInt(master.unixMode.value(), 8);
       sockets.add(
           UnixListener.open(resources.io, bootstrap(service, false, false), file, mode, ""));
       log.info("unixsocket of {}: {}", master.name, file);
-    }
-  }
-
-  /** If the proxy replaced a live socket, its owner would delete the new one when it exits. */
-  private static boolean isInUse(Path socket) {
-    try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-      return probe.isConnected();
-    } catch (IOException e) {
-      return false;
     }
   }
 

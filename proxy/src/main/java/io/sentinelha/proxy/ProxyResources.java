@@ -9,11 +9,11 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.proxy.session.BufferBudget;
 import io.sentinelha.resp.net.EventLoops;
+import io.sentinelha.resp.net.KeepAlive;
 import java.net.InetSocketAddress;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -87,19 +87,8 @@ final class ProxyResources implements AutoCloseable {
         .connect(address);
   }
 
-  interface SocketOptions {
-    <T> void set(ChannelOption<T> option, T value);
-  }
-
-  /** As in Redis: the first probe after tcp-keepalive, then three within the same time again. */
-  void keepAlive(SocketOptions socket) {
-    int seconds = (int) Math.min(config.tcpKeepAlive.value(), Short.MAX_VALUE);
-    socket.set(ChannelOption.SO_KEEPALIVE, seconds > 0);
-    if (seconds > 0 && EventLoops.usesEpoll(io)) {
-      socket.set(EpollChannelOption.TCP_KEEPIDLE, seconds);
-      socket.set(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, seconds / 3));
-      socket.set(EpollChannelOption.TCP_KEEPCNT, 3);
-    }
+  void keepAlive(KeepAlive.SocketOptions socket) {
+    KeepAlive.apply(io, config.tcpKeepAlive.value(), socket);
   }
 
   private static ChannelHandler behindTls(

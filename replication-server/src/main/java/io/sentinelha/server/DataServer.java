@@ -113,7 +113,7 @@ public final class DataServer implements AutoCloseable {
           status -> {
             if (status == 0) {
               // The client of SHUTDOWN takes its disconnection to mean that the port is free.
-              net.stopListening();
+              net.listeners().closePorts();
             }
             end.accept(status);
           });
@@ -207,7 +207,7 @@ public final class DataServer implements AutoCloseable {
 
   /** Also listens on an ephemeral port, and returns that port. */
   public int listen() throws ListenException {
-    net.listen(0);
+    net.listeners().open(0);
     return net.port();
   }
 

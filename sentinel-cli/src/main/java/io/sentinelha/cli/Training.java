@@ -5,12 +5,11 @@ import io.sentinelha.group.JvmGroup;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.resp.net.UnixListener;
 import io.sentinelha.server.warmup.ServerWarmUp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,19 +66,13 @@ final class Training {
     Path socket = directory.resolve("socket");
     try (ServerProcess trainee =
         start(Main.class, "server", "s.conf", "--unixsocket", socket.toString(), "--save", "")) {
+      // The socket file appears shortly before the server listens.
       Await.until(
-          "the server listens", TIMEOUT_MILLIS, () -> !trainee.isAlive() || isListening(socket));
+          "the server listens",
+          TIMEOUT_MILLIS,
+          () -> !trainee.isAlive() || UnixListener.isListening(socket));
       ServerWarmUp.main(new String[] {socket.toString()});
       requireSuccess(trainee, trainee.terminate(TIMEOUT_SECONDS));
-    }
-  }
-
-  /** The socket file appears shortly before the server listens. */
-  private static boolean isListening(Path socket) {
-    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-      return channel.isConnected();
-    } catch (IOException e) {
-      return false;
     }
   }
 

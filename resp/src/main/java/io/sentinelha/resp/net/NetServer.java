@@ -1,13 +1,8 @@
 package io.sentinelha.resp.net;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.sentinelha.resp.ReplyBuffer;
@@ -18,10 +13,7 @@ import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.TaskScheduler;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +45,7 @@ public final class NetServer {
   private final EventLoop loop;
   private final CommandServer server;
   private final NetworkSettings settings;
-  private final List<Channel> listeners = new ArrayList<>();
-  private final List<Channel> tlsListeners = new ArrayList<>();
-  private final List<UnixListener> unixListeners = new ArrayList<>();
+  private final ClientListeners listeners;
   private final Map<ServerClient, ClientConnection> connections = new LinkedHashMap<>();
   private final ArrayDeque<ConnectionOutput> toFlush = new ArrayDeque<>();
   private final ArrayDeque<ClientConnection> resumed = new ArrayDeque<>();
@@ -92,6 +82,8 @@ public final class NetServer {
     this.loop = group.next();
     this.server = server;
     this.settings = settings;
+    this.listeners =
+        new ClientListeners(group, settings, channel -> new ClientConnection(this, channel));
   }
 
   /** Runs tasks on the loop of a group of one thread. */
@@ -106,103 +98,21 @@ public final class NetServer {
   @SuppressWarnings("FutureReturnValueIgnored") // The timer ends with the loop.
   public void listen() throws ListenException {
     loop.scheduleAtFixedRate(this::cron, CRON_MILLIS, CRON_MILLIS, TimeUnit.MILLISECONDS);
-    String file = settings.unixSocket.value();
-    if (!file.isEmpty()) {
-      int mode = Integer.parseInt(settings.unixMode.value(), 8);
-      unixListeners.add(
-          UnixListener.open(
-              group,
-              bootstrap(false),
-              Path.of(file).toAbsolutePath(),
-              mode,
-              settings.unixGroup.value()));
-    }
-    if (settings.port.value() != 0) {
-      listen((int) settings.port.value());
-    }
-    if (settings.tls.port.value() != 0) {
-      tlsListeners.addAll(listen((int) settings.tls.port.value(), true));
-    }
+    listeners.open();
   }
 
-  /** Listens on the given port instead of the configured one; 0 picks an ephemeral port. */
-  public void listen(int port) throws ListenException {
-    listeners.addAll(listen(port, false));
-  }
-
-  private List<Channel> listen(int port, boolean tls) throws ListenException {
-    if (settings.bind.value().isBlank()) {
-      if (unixListeners.isEmpty()) {
-        throw new ListenException(
-            "nothing", port, "bind is empty, and there is no unixsocket", null);
-      }
-      return List.of();
-    }
-    List<String> bind = List.of(settings.bind.value().trim().split(" +"));
-    ServerBootstrap bootstrap =
-        bootstrap(tls)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true);
-    return TcpListeners.open(group, bootstrap, bind, port);
+  public ClientListeners listeners() {
+    return listeners;
   }
 
   /** The plain TCP port, or 0 if there is none. */
   public int port() {
-    return listeners.isEmpty()
-        ? 0
-        : ((InetSocketAddress) listeners.get(0).localAddress()).getPort();
+    return listeners.port();
   }
 
-  /** The listening addresses, formatted for display. */
-  public List<String> addresses() {
-    List<String> all = new ArrayList<>();
-    for (Channel channel : listeners) {
-      all.add(SocketAddresses.of(channel.localAddress(), channel.localAddress()));
-    }
-    for (Channel channel : tlsListeners) {
-      all.add(SocketAddresses.of(channel.localAddress(), channel.localAddress()) + " (TLS)");
-    }
-    if (!settings.unixSocket.value().isEmpty()) {
-      all.add(settings.unixSocket.value());
-    }
-    return all;
-  }
-
-  private ServerBootstrap bootstrap(boolean tls) {
-    return new ServerBootstrap()
-        .group(group)
-        .option(ChannelOption.SO_BACKLOG, (int) settings.backlog.value())
-        .option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatch())
-        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childOption(
-            ChannelOption.WRITE_BUFFER_WATER_MARK,
-            new WriteBufferWaterMark(settings.maxUnreadBytes() / 16, settings.maxUnreadBytes() / 4))
-        .childHandler(
-            new ChannelInitializer<>() {
-              @Override
-              protected void initChannel(Channel channel) {
-                keepAlive(channel);
-                if (tls) {
-                  channel.pipeline().addLast(IncomingTls.handler(settings.tls.context(), channel));
-                }
-                channel.pipeline().addLast(new ClientConnection(NetServer.this, channel));
-              }
-            });
-  }
-
-  /** Applies {@code tcp-keepalive}, so that dead peers are detected. */
+  /** Applies {@code tcp-keepalive} to an outgoing connection. */
   public void keepAlive(Channel channel) {
-    int seconds = (int) Math.min(settings.keepAlive.value(), Short.MAX_VALUE);
-    if (seconds == 0 || SocketAddresses.isUnix(channel.localAddress())) {
-      return;
-    }
-    channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    if (EventLoops.usesEpoll(group)) {
-      // As in Redis: the first probe after this time, then three within the same time again.
-      channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, seconds);
-      channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, seconds / 3));
-      channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, 3);
-    }
+    KeepAlive.apply(group, settings.keepAlive.value(), channel.config()::setOption);
   }
 
   // --- For connections ---
@@ -399,19 +309,10 @@ public final class NetServer {
     }
   }
 
-  /** Closes the TCP listeners. On the event loop, this takes effect at once. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Only close() waits for completion.
-  public void stopListening() {
-    listeners.forEach(Channel::close);
-    tlsListeners.forEach(Channel::close);
-  }
-
   /** Closes the listeners, flushes pending replies and closes all connections. */
   public void close() {
     isClosing = true;
-    listeners.forEach(channel -> channel.close().awaitUninterruptibly());
-    tlsListeners.forEach(channel -> channel.close().awaitUninterruptibly());
-    unixListeners.forEach(listener -> listener.close(1000));
+    listeners.close();
     loop.submit(
             () -> {
               endIteration();

@@ -11,6 +11,7 @@ import io.sentinelha.resp.server.ListenException;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -79,6 +80,15 @@ public final class UnixListener {
       String reason =
           e instanceof UserPrincipalNotFoundException ? "no such group" : e.getMessage();
       throw new ListenException(file, "cannot apply " + directive + ": " + reason, e);
+    }
+  }
+
+  /** Whether a process accepts connections at this socket. */
+  public static boolean isListening(Path file) {
+    try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(file))) {
+      return probe.isConnected();
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -95,7 +95,7 @@ public final class StandIn implements AutoCloseable {
     server.open();
     NetServer net = new NetServer(group, server, sockets, RequestPrefetcher.NONE);
     net.listen();
-    net.listen(port);
+    net.listeners().open(port);
     return new StandIn(net);
   }
 

@@ -218,7 +218,7 @@ final class ClientListener implements AutoCloseable {
     }
     net.listen();
     server.port(net.port());
-    for (String address : net.addresses()) {
+    for (String address : net.listeners().addresses()) {
       log.atInfo().addKeyValue("address", address).log("listening");
     }
   }
