@@ -11,6 +11,8 @@ record EndpointResponse(int status, String type, String text, Map<String, String
   /** Marks the endless event stream; the connection is then handed to the {@link EventFeed}. */
   static final EndpointResponse EVENTS = new EndpointResponse(200, "text/event-stream", "");
 
+  static final EndpointResponse ONLY_READS = methodNotAllowed("GET", "HEAD");
+
   EndpointResponse(int status, String type, String text) {
     this(status, type, text, Map.of());
   }

@@ -3,14 +3,13 @@ package io.sentinelha.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Outcome;
 import io.sentinelha.core.engine.Account.Phase;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -98,29 +97,30 @@ final class FailoverMeters {
   }
 
   /** Returns the time of the last switch for each master that is still monitored. */
-  GaugeSnapshot lastSwitches(Set<String> watched) {
+  MetricSnapshots lastSwitches(Set<String> watched) {
     switches.keySet().retainAll(watched);
-    GaugeSnapshot.Builder gauge =
-        Gauges.named(
+    Gauges gauges = new Gauges(List.of());
+    Gauges.Family gauge =
+        gauges.named(
             "sentinelha_last_switch_timestamp_seconds",
             "Time at which this supervisor last saw the master change");
     switches.forEach(
         (name, last) ->
-            Gauges.add(gauge, last.timeMillis / 1e3, "master_name", name, "trigger", last.trigger));
-    return gauge.build();
+            gauge.add(last.timeMillis / 1e3, Gauges.MASTER, name, "trigger", last.trigger));
+    return gauges.build();
   }
 
   private Counter failovers(String trigger, Outcome outcome) {
     return Counter.builder("sentinelha.failovers")
         .description("Failovers that this supervisor led")
-        .tags("trigger", trigger, "outcome", labelValue(outcome))
+        .tags("trigger", trigger, "outcome", Gauges.label(outcome))
         .register(registry);
   }
 
   private Timer phase(Phase phase, Outcome outcome) {
     return Timer.builder("sentinelha.failover.phase.duration")
         .description("Length of each phase of the failovers that this supervisor led")
-        .tags("phase", labelValue(phase), "outcome", labelValue(outcome))
+        .tags("phase", Gauges.label(phase), "outcome", Gauges.label(outcome))
         .serviceLevelObjectives(BUCKETS)
         .register(registry);
   }
@@ -137,11 +137,7 @@ final class FailoverMeters {
   private Counter votes(Account.Vote.State state) {
     return Counter.builder("sentinelha.failover.votes")
         .description("Voter replies in the elections that this supervisor won")
-        .tag("state", labelValue(state))
+        .tag("state", Gauges.label(state))
         .register(registry);
-  }
-
-  private static String labelValue(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

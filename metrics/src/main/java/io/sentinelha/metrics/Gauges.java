@@ -4,21 +4,54 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
-/** Builds Prometheus gauges for the given masters, and appends them to a scrape's result. */
-record Gauges(List<PrimaryView> masters, List<MetricSnapshot> result) {
+/** The Prometheus gauges of one scrape. */
+final class Gauges {
 
-  static GaugeSnapshot.Builder named(String name, String help) {
-    return GaugeSnapshot.builder().name(name).help(help);
+  static final String MASTER = "master_name";
+
+  /** One gauge. */
+  record Family(GaugeSnapshot.Builder builder) {
+
+    /** Adds a series. The labels alternate between names and values. */
+    void add(double value, String... labels) {
+      add(value, Labels.of(labels));
+    }
+
+    void add(double value, Labels labels) {
+      builder.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build());
+    }
   }
 
-  /** Adds a series. The labels alternate between names and values. */
-  static void add(GaugeSnapshot.Builder gauge, double value, String... labels) {
-    gauge.dataPoint(
-        GaugeDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
+  private final Collection<PrimaryView> masters;
+  private final List<Family> families = new ArrayList<>();
+
+  Gauges(Collection<PrimaryView> masters) {
+    this.masters = masters;
+  }
+
+  Family named(String name, String help) {
+    Family family = new Family(GaugeSnapshot.builder().name(name).help(help));
+    families.add(family);
+    return family;
+  }
+
+  MetricSnapshots build(MetricSnapshot... others) {
+    return new MetricSnapshots(
+        Stream.concat(families.stream().map(f -> f.builder.build()), Stream.of(others)).toList());
+  }
+
+  /** The form of an enum constant in a label. */
+  static String label(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** As in INFO, an IPv6 host has no brackets; dashboards join on this value. */
@@ -26,25 +59,16 @@ record Gauges(List<PrimaryView> masters, List<MetricSnapshot> result) {
     return master.node().address().host() + ":" + master.node().address().port();
   }
 
-  void single(String name, String help, double value) {
-    GaugeSnapshot.Builder gauge = named(name, help);
-    add(gauge, value);
-    result.add(gauge.build());
-  }
-
   /** Adds one series per master, labelled with its name and address. */
   void byAddress(String name, String help, ToDoubleFunction<PrimaryView> value) {
-    GaugeSnapshot.Builder gauge = named(name, help);
-    for (PrimaryView m : masters) {
-      add(gauge, value.applyAsDouble(m), "master_name", m.name(), "master_address", address(m));
-    }
-    result.add(gauge.build());
+    Family gauge = named(name, help);
+    masters.forEach(
+        m -> gauge.add(value.applyAsDouble(m), MASTER, m.name(), "master_address", address(m)));
   }
 
   /** Adds one series per master, labelled only with its name, so it survives a failover. */
   void byName(String name, String help, ToDoubleFunction<PrimaryView> value) {
-    GaugeSnapshot.Builder gauge = named(name, help);
-    masters.forEach(m -> add(gauge, value.applyAsDouble(m), "master_name", m.name()));
-    result.add(gauge.build());
+    Family gauge = named(name, help);
+    masters.forEach(m -> gauge.add(value.applyAsDouble(m), MASTER, m.name()));
   }
 }

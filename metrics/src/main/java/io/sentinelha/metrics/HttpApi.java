@@ -76,7 +76,7 @@ public final class HttpApi {
 
   CompletableFuture<EndpointResponse> history(EndpointRequest request) {
     request.allowOnly(List.of("count"));
-    int count = (int) request.number("count", 1, MAX_HISTORY).orElse(HISTORY);
+    int count = count(request);
     return access.authorizeRead(
         request, () -> list("FailoverList", overview.history(count)).completed());
   }
@@ -89,9 +89,7 @@ public final class HttpApi {
   CompletableFuture<EndpointResponse> master(EndpointRequest request, String name, String what) {
     boolean isAction = ACTIONS.contains(what);
     if (isAction ? !request.method().equals("POST") : !request.isRead()) {
-      return (isAction
-              ? EndpointResponse.methodNotAllowed("POST")
-              : EndpointResponse.methodNotAllowed("GET", "HEAD"))
+      return (isAction ? EndpointResponse.methodNotAllowed("POST") : EndpointResponse.ONLY_READS)
           .completed();
     }
     PrimaryView master = overview.view().primaries().get(name);
@@ -126,12 +124,7 @@ public final class HttpApi {
               .forecast(name)
               .thenApply(
                   found -> found.map(f -> list("ForecastList", List.of(f))).orElse(NO_SUCH_MASTER));
-      case "history" ->
-          list(
-                  "FailoverList",
-                  overview.history(
-                      name, (int) request.number("count", 1, MAX_HISTORY).orElse(HISTORY)))
-              .completed();
+      case "history" -> list("FailoverList", overview.history(name, count(request))).completed();
       case "explain" ->
           overview
               .account(name, request.text("failover"))
@@ -160,6 +153,10 @@ public final class HttpApi {
               name, 1_000 * request.number("seconds", 1, MAX_PAUSE_SECONDS).orElse(PAUSE_SECONDS));
       default -> controls.pause(name, 0);
     };
+  }
+
+  private static int count(EndpointRequest request) {
+    return (int) request.number("count", 1, MAX_HISTORY).orElse(HISTORY);
   }
 
   private static String node(EndpointRequest request) {

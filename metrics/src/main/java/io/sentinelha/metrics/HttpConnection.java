@@ -40,6 +40,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
           400,
           "no route reads a request body: put the parameters in the URL, as in ?to=HOST:PORT\n");
 
+  private static final EndpointResponse BAD_ESCAPE =
+      EndpointResponse.text(400, "a % in the URL must be followed by two hexadecimal digits\n");
+
   private final EndpointRoutes router;
   private final HostFilter hosts;
   private final HttpEndpoint.HttpLimits bounds;
@@ -133,11 +136,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       send(ctx, request, EndpointResponse.text(400, e.getMessage() + "\n"), false);
       return;
     } catch (IllegalArgumentException e) {
-      send(
-          ctx,
-          request,
-          EndpointResponse.text(400, "a % in the URL must be followed by two hexadecimal digits\n"),
-          false);
+      send(ctx, request, BAD_ESCAPE, false);
       return;
     }
     answering = true;
@@ -162,15 +161,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
             .toList();
     Map<String, String> query = new HashMap<>();
-    uri.parameters()
-        .forEach(
-            (name, values) -> {
-              if (values.size() > 1) {
-                throw new EndpointRequest.Malformed(
-                    EndpointRequest.describe(name) + " is given more than once");
-              }
-              query.put(name, values.get(0));
-            });
+    for (Map.Entry<String, List<String>> parameter : uri.parameters().entrySet()) {
+      String name = parameter.getKey();
+      if (parameter.getValue().size() > 1) {
+        throw new EndpointRequest.Malformed(
+            EndpointRequest.describe(name) + " is given more than once");
+      }
+      query.put(name, parameter.getValue().get(0));
+    }
     return new EndpointRequest(
         request.method().name(),
         path,

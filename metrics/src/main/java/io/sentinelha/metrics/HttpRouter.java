@@ -10,7 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Routes HTTP requests by path. */
-final class HttpRouter implements EndpointRoutes {
+record HttpRouter(SupervisorMetrics metrics, Supplier<HttpEndpoint.Health> health, HttpApi api)
+    implements EndpointRoutes {
 
   private static final Logger log = LoggerFactory.getLogger(HttpRouter.class);
   private static final EndpointResponse NOT_FOUND =
@@ -22,16 +23,6 @@ final class HttpRouter implements EndpointRoutes {
   /** Not the status page's files: browsers and proxies append parameters to those. */
   private static final Set<String> WITHOUT_PARAMETERS =
       Set.of("metrics", "healthz", "readyz", "status", "events");
-
-  private final SupervisorMetrics metrics;
-  private final Supplier<HttpEndpoint.Health> health;
-  private final HttpApi api;
-
-  HttpRouter(SupervisorMetrics metrics, Supplier<HttpEndpoint.Health> health, HttpApi api) {
-    this.metrics = metrics;
-    this.health = health;
-    this.api = api;
-  }
 
   @Override
   public Optional<EventFeed> events() {
@@ -51,7 +42,7 @@ final class HttpRouter implements EndpointRoutes {
       return api.master(request, path.get(1), path.get(2));
     }
     if (!request.isRead()) {
-      return EndpointResponse.methodNotAllowed("GET", "HEAD").completed();
+      return EndpointResponse.ONLY_READS.completed();
     }
     if (path.size() != 1) {
       return NOT_FOUND.completed();
@@ -60,12 +51,9 @@ final class HttpRouter implements EndpointRoutes {
       request.allowOnly(List.of());
     }
     return switch (path.get(0)) {
-      case "metrics" -> {
-        String type = SupervisorMetrics.negotiate(request.accept());
-        yield new EndpointResponse(200, type, metrics.scrape(type)).completed();
-      }
-      case "healthz" -> health().completed();
-      case "readyz" -> (health.get().ok() ? api.readiness() : health()).completed();
+      case "metrics" -> metrics.scrape(request).completed();
+      case "healthz" -> liveness().completed();
+      case "readyz" -> (health.get().ok() ? api.readiness() : liveness()).completed();
       case "status" -> api.status(request);
       case "history" -> api.history(request);
       case "events" -> api.events(request);
@@ -73,7 +61,7 @@ final class HttpRouter implements EndpointRoutes {
     };
   }
 
-  private EndpointResponse health() {
+  private EndpointResponse liveness() {
     HttpEndpoint.Health now = health.get();
     return EndpointResponse.text(now.ok() ? 200 : 503, now.text());
   }

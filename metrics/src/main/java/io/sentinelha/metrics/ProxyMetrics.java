@@ -113,8 +113,7 @@ final class ProxyMetrics implements EndpointRoutes {
               .completed()
           : access.authorizeRead(request, this::listClients);
     }
-    return (request.isRead() ? read(request) : EndpointResponse.methodNotAllowed("GET", "HEAD"))
-        .completed();
+    return (request.isRead() ? read(request) : EndpointResponse.ONLY_READS).completed();
   }
 
   private CompletableFuture<EndpointResponse> listClients() {
@@ -126,10 +125,7 @@ final class ProxyMetrics implements EndpointRoutes {
 
   private EndpointResponse read(EndpointRequest request) {
     return switch (String.join("/", request.path())) {
-      case "metrics" -> {
-        String type = SupervisorMetrics.negotiate(request.accept());
-        yield new EndpointResponse(200, type, registry.scrape(type));
-      }
+      case "metrics" -> SupervisorMetrics.scrape(registry, request);
       case "healthz" -> check(proxy.isAlive(), "the proxy's control thread is not responding");
       case "readyz" ->
           check(proxy.isReady(), "stopping, or no supervisor has named the master yet");

@@ -1,19 +1,18 @@
 package io.sentinelha.metrics;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.sentinelha.core.engine.Account.Loss;
+import io.sentinelha.core.engine.Account.Loss.Certainty;
 import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.RoleChecks;
-import java.util.ArrayList;
-import java.util.List;
+import io.sentinelha.metrics.Gauges.Family;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -22,35 +21,21 @@ import java.util.function.Supplier;
  * removed master disappears at once. The {@code redis_} metrics have the names and labels of
  * redis_exporter, so its dashboards work unchanged.
  */
-final class SupervisorGaugeCollector implements MultiCollector {
+record SupervisorGaugeCollector(Supplier<SupervisorView> source, LongSupplier clock, String version)
+    implements MultiCollector {
 
   private static final double MILLIS_PER_SECOND = 1_000;
-  private static final String NAME = "master_name";
-  private static final String ADDRESS = "master_address";
-
-  private final Supplier<SupervisorView> source;
-  private final LongSupplier clock;
-  private final String version;
-
-  SupervisorGaugeCollector(Supplier<SupervisorView> source, LongSupplier clock, String version) {
-    this.source = source;
-    this.clock = clock;
-    this.version = version;
-  }
 
   @Override
   public MetricSnapshots collect() {
     SupervisorView view = source.get();
-    List<PrimaryView> masters = List.copyOf(view.primaries().values());
-    List<MetricSnapshot> all = new ArrayList<>();
-    all.add(buildInfo());
-    Gauges gauges = new Gauges(masters, all);
+    Gauges gauges = new Gauges(view.primaries().values());
     global(view, gauges);
     asInRedisExporter(gauges, clock.getAsLong());
     own(gauges);
-    labelled(view, masters, all);
-    LossGauges.add(masters, all);
-    return new MetricSnapshots(all);
+    labelled(view, gauges);
+    losses(view, gauges);
+    return gauges.build(buildInfo());
   }
 
   private InfoSnapshot buildInfo() {
@@ -63,24 +48,26 @@ final class SupervisorGaugeCollector implements MultiCollector {
   }
 
   private static void global(SupervisorView view, Gauges gauges) {
-    gauges.single("redis_up", "1 if this supervisor is up", 1);
-    gauges.single("redis_sentinel_masters", "Number of monitored masters", view.primaries().size());
-    gauges.single("redis_sentinel_tilt", "1 while in tilt mode", view.tiltSince() >= 0 ? 1 : 0);
-    gauges.single(
-        "redis_sentinel_simulate_failure_flags",
-        "Flags set with SENTINEL SIMULATE-FAILURE",
-        view.simulatedFailures());
-    gauges.single(
-        "sentinelha_current_epoch", "Highest known epoch", (double) view.currentEpoch().value());
-    gauges.single(
-        "sentinelha_state_unsaved",
-        "1 while the state cannot be saved",
-        view.savingFails() ? 1 : 0);
-    gauges.single("sentinelha_cluster_members", "Cluster members; 0 if none", view.members());
-    gauges.single(
-        "sentinelha_cluster_electorate",
-        "Version of the member list in which the voters last changed",
-        (double) view.electorateVersion());
+    gauges.named("redis_up", "1 if this supervisor is up").add(1);
+    gauges
+        .named("redis_sentinel_masters", "Number of monitored masters")
+        .add(view.primaries().size());
+    gauges.named("redis_sentinel_tilt", "1 while in tilt mode").add(view.tiltSince() >= 0 ? 1 : 0);
+    gauges
+        .named("redis_sentinel_simulate_failure_flags", "Flags set with SENTINEL SIMULATE-FAILURE")
+        .add(view.simulatedFailures());
+    gauges
+        .named("sentinelha_current_epoch", "Highest known epoch")
+        .add((double) view.currentEpoch().value());
+    gauges
+        .named("sentinelha_state_unsaved", "1 while the state cannot be saved")
+        .add(view.savingFails() ? 1 : 0);
+    gauges.named("sentinelha_cluster_members", "Cluster members; 0 if none").add(view.members());
+    gauges
+        .named(
+            "sentinelha_cluster_electorate",
+            "Version of the member list in which the voters last changed")
+        .add((double) view.electorateVersion());
   }
 
   private static void asInRedisExporter(Gauges gauges, long now) {
@@ -148,29 +135,53 @@ final class SupervisorGaugeCollector implements MultiCollector {
   }
 
   /** Adds the gauges that have labels of their own. */
-  private static void labelled(
-      SupervisorView view, List<PrimaryView> masters, List<MetricSnapshot> all) {
-    GaugeSnapshot.Builder status =
-        Gauges.named(
+  private static void labelled(SupervisorView view, Gauges gauges) {
+    Family status =
+        gauges.named(
             "redis_sentinel_master_status",
             "1 while the master is ok; the label is ok, sdown or odown");
-    GaugeSnapshot.Builder quorum =
-        Gauges.named(
+    Family quorum =
+        gauges.named(
             "redis_sentinel_master_ckquorum_status",
             "1 while enough supervisors are reachable for a failover");
-    GaugeSnapshot.Builder lag =
-        Gauges.named(
+    Family lag =
+        gauges.named(
             "sentinelha_replica_lag_bytes",
             "Replication lag of a connected replica at the last INFO reply");
-    for (PrimaryView p : masters) {
-      String name = p.name();
-      int isOk = p.status().equals("ok") ? 1 : 0;
-      Gauges.add(status, isOk, NAME, name, ADDRESS, Gauges.address(p), "master_status", p.status());
+    for (PrimaryView p : view.primaries().values()) {
+      Labels name = Labels.of(Gauges.MASTER, p.name());
+      Labels state = name.add("master_address", Gauges.address(p)).add("master_status", p.status());
+      status.add(p.status().equals("ok") ? 1 : 0, state);
       QuorumCheck check = view.checkQuorum(p);
-      Gauges.add(quorum, check.isPassed() ? 1 : 0, NAME, name, "message", check.text());
+      quorum.add(check.isPassed() ? 1 : 0, name.add("message", check.text()));
       RoleChecks.lags(p)
-          .forEach((at, n) -> Gauges.add(lag, (double) n, NAME, name, "replica", at.toString()));
+          .forEach((at, n) -> lag.add((double) n, name.add("replica", at.toString())));
     }
-    all.addAll(List.of(status.build(), quorum.build(), lag.build()));
+  }
+
+  /** An unknown loss has no series, so 0 always means that nothing was lost. */
+  private static void losses(SupervisorView view, Gauges gauges) {
+    Family bytes =
+        gauges.named(
+            "sentinelha_last_loss_bytes",
+            "Bytes of writes known to be lost in the last failover or restart");
+    Family unknown =
+        gauges.named(
+            "sentinelha_last_loss_unknown",
+            "1 if it is unknown whether the last failover or restart lost writes");
+    Family window =
+        gauges.named(
+            "sentinelha_last_loss_window_seconds",
+            "Length of the period in which the possibly lost writes were accepted");
+    for (PrimaryView master : view.primaries().values()) {
+      if (master.lastLoss().isPresent()) {
+        Loss loss = master.lastLoss().get();
+        Labels name = Labels.of(Gauges.MASTER, master.name());
+        String certainty = Gauges.label(loss.certainty());
+        loss.bytes().ifPresent(n -> bytes.add((double) n, name.add("certainty", certainty)));
+        unknown.add(loss.certainty() == Certainty.UNKNOWN ? 1 : 0, name);
+        loss.window().ifPresent(millis -> window.add(millis / MILLIS_PER_SECOND, name));
+      }
+    }
   }
 }

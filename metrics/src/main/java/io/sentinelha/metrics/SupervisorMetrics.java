@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
@@ -146,9 +146,8 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   /** Adds the gauges for a supervisor's state. The clock is the view's, in milliseconds. */
   public void watch(Supplier<SupervisorView> view, LongSupplier clock, String version) {
     registry.getPrometheusRegistry().register(new SupervisorGaugeCollector(view, clock, version));
-    registry
-        .getPrometheusRegistry()
-        .register((Collector) () -> failovers.lastSwitches(view.get().primaries().keySet()));
+    MultiCollector switches = () -> failovers.lastSwitches(view.get().primaries().keySet());
+    registry.getPrometheusRegistry().register(switches);
   }
 
   /** Adds the gauges for a supervisor's health verdict, which each scrape requests once. */
@@ -156,19 +155,19 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     registry.getPrometheusRegistry().register(new HealthCollector(health));
   }
 
-  /** Picks OpenMetrics if the Accept header lists it, and otherwise the classic text format. */
-  static String negotiate(String accept) {
-    return accept.contains("application/openmetrics-text") ? OPEN_METRICS : TEXT;
+  /** Answers in OpenMetrics if the Accept header lists it, and otherwise in the text format. */
+  static EndpointResponse scrape(PrometheusMeterRegistry registry, EndpointRequest request) {
+    String type = request.accept().contains("application/openmetrics-text") ? OPEN_METRICS : TEXT;
+    return new EndpointResponse(200, type, registry.scrape(type));
+  }
+
+  EndpointResponse scrape(EndpointRequest request) {
+    return scrape(registry, request);
   }
 
   /** Returns all metrics in the Prometheus text format. */
   public String scrape() {
-    return scrape(TEXT);
-  }
-
-  /** Returns all metrics in the content type that {@link #negotiate} chose. */
-  String scrape(String type) {
-    return registry.scrape(type);
+    return registry.scrape(TEXT);
   }
 
   @Override

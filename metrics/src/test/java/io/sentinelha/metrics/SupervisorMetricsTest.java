@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -200,18 +201,19 @@ final class SupervisorMetricsTest {
     String prometheus =
         "application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.6,"
             + "text/plain;version=0.0.4;q=0.4,*/*;q=0.2";
-    String type = SupervisorMetrics.negotiate(prometheus);
-    assertThat(type).startsWith("application/openmetrics-text; version=1.0.0");
-    assertThat(metrics.scrape(type)).endsWith("# EOF\n").contains("redis_sentinel_masters 1.0");
+    EndpointResponse page = scrape(prometheus);
+    assertThat(page.type()).startsWith("application/openmetrics-text; version=1.0.0");
+    assertThat(page.text()).endsWith("# EOF\n").contains("redis_sentinel_masters 1.0");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "*/*", "text/plain", "application/vnd.google.protobuf;q=0.9,*/*"})
   void theTextFormatIsTheDefault(String accept) {
-    String type = SupervisorMetrics.negotiate(accept);
-    assertThat(type).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
-    assertThat(metrics.scrape(type)).doesNotContain("# EOF");
-  }
+    EndpointResponse page = scrape(accept);
+    assertThat(page.type()).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
+    assertThat(page.text()).doesNotContain("# EOF"); }
+
+private EndpointResponse scrape(String accept) { return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), accept, "")); }
 
   private List<String> lines() {
     return metrics.scrape().lines().toList();
