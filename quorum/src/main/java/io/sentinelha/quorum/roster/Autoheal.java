@@ -33,7 +33,7 @@ final class Autoheal {
     boolean isDue =
         ctx.policy.healAfter() > 0 && ctx.now - neighbour.returnedAt() >= ctx.policy.healAfter();
     if (!wasAway || isDue) {
-      ctx.send(who.name(), new ClusterMessage.Install(ctx.roster()));
+      ctx.sendRoster(who);
       if (wasAway) {
         ctx.announce(
             "+cluster-heal", who.name() + " is brought to version " + ctx.roster().version());
@@ -52,7 +52,7 @@ final class Autoheal {
           .filter(voter -> ctx.now - voter.getValue() >= NON_MEMBER_MILLIS)
           .map(voter -> new RosterChange.AddVoter(voter.getKey()))
           .filter(count -> ctx.roster().validate(count).isEmpty())
-          .forEach(count -> proposer.submit(count, 0, Optional.empty()));
+          .forEach(count -> proposer.submit(count, 0));
     }
   }
 
@@ -63,7 +63,7 @@ final class Autoheal {
       MemberHealth other = ctx.healthOf(member.id());
       long has = other.beat().map(ClusterMessage.Heartbeat::version).orElse(mine);
       if (has < mine) {
-        ctx.send(member.name(), new ClusterMessage.Install(ctx.roster()));
+        ctx.sendRoster(member);
       } else if (has > mine) { // The member answers an outdated Prepare with its roster.
         ctx.send(member.name(), new ClusterMessage.Prepare(mine + 1, ProposalNumber.NONE));
       }
@@ -89,8 +89,7 @@ final class Autoheal {
           .ifPresent(
               who -> {
                 ctx.announce("+cluster-autoclean", who.name() + " is down for too long");
-                proposer.submit(
-                    new RosterChange.Remove(who.id(), RemovalReason.CLEANED), 0, Optional.empty());
+                proposer.submit(new RosterChange.Remove(who.id(), RemovalReason.CLEANED), 0);
               });
     }
   }

@@ -35,12 +35,12 @@ final class ClusterContext {
   /** The highest proposal number seen. */
   ProposalNumber highest = ProposalNumber.NONE;
 
-  List<PendingChange> pendingChanges = List.of();
+  final List<PendingChange> pendingChanges = new ArrayList<>();
 
   /** How many pending changes, from the first on, the current round proposes. */
   int inRound;
 
-  List<PendingConfirmation> confirming = List.of();
+  final List<PendingConfirmation> confirming = new ArrayList<>();
   long nextRoundAt;
 
   /** When this node accepted a proposal whose outcome it does not know yet. */
@@ -49,7 +49,7 @@ final class ClusterContext {
   /** By id, when each voter that is not in the roster was first seen. */
   SortedMap<String, Long> nonMemberVoters = new TreeMap<>();
 
-  SortedMap<NodeName, DiscoveredNode> discovered = new TreeMap<>();
+  final SortedMap<NodeName, DiscoveredNode> discovered = new TreeMap<>();
 
   /** How many other nodes the last discovery returned. */
   int discoveredCount;
@@ -108,6 +108,10 @@ final class ClusterContext {
 
   void send(NodeName to, ClusterMessage message) {
     outputs.add(new ClusterEffect.Send(to, new Envelope(roster().cluster(), self, message)));
+  }
+
+  void sendRoster(ClusterMember to) {
+    send(to.name(), new ClusterMessage.Install(roster()));
   }
 
   void sendOthers(ClusterMessage message) {

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Forms a cluster from discovered nodes: a node that is alone joins an existing cluster, or founds
@@ -65,7 +64,6 @@ final class ClusterFormation {
 
   void onProbeReply(ClusterMember who, String cluster, ClusterMessage.ProbeReply reply) {
     boolean isNew = !ctx.discovered.containsKey(who.name());
-    ctx.discovered = new TreeMap<>(ctx.discovered);
     ctx.discovered.put(who.name(), new DiscoveredNode(cluster, who.id(), reply, ctx.now));
     boolean isOtherCluster = reply.members() > 1 && !cluster.equals(ctx.roster().cluster());
     if (isOtherCluster && ctx.roster().members().size() > 1 && isNew) {

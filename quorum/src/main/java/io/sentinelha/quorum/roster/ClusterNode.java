@@ -19,8 +19,6 @@ public final class ClusterNode {
   /** A longer gap between ticks means that this node was paused, not that others were down. */
   private static final long GAP_MILLIS = 2_000;
 
-  private static final long TICK_MILLIS = 100;
-
   /** More epochs than the abandoned members can have used in the meantime. */
   private static final long EPOCH_JUMP = 100_000;
 
@@ -82,11 +80,6 @@ public final class ClusterNode {
     List<ClusterEffect> all = List.copyOf(ctx.outputs);
     ctx.outputs.clear();
     return all;
-  }
-
-  /** When to call {@link #tick} at the latest. */
-  public long nextWake() {
-    return ctx.tickAt + TICK_MILLIS;
   }
 
   public boolean mayVote(String candidate, long electorate, Epoch epoch) {
@@ -166,7 +159,7 @@ public final class ClusterNode {
     MemberHealth known = ctx.health.get(from.id());
     if (known == null) {
       if (beat.version() < ctx.roster().version()) { // The sender has missed its own removal.
-        ctx.send(from.name(), new ClusterMessage.Install(ctx.roster()));
+        ctx.sendRoster(from);
       } else if (beat.version() > ctx.roster().version()) {
         // The sender joined while this node was down.
 
@@ -275,9 +268,9 @@ public final class ClusterNode {
           ctx.roster().members().stream()
               .filter(m -> m.id().equals(ctx.self.id()) || !ctx.healthOf(m.id()).isDown())
               .toList();
-      RosterChange.Bootstrap onDiscovered =
+      RosterChange.Bootstrap founding =
           new RosterChange.Bootstrap(installer.newCluster(), left, ctx.roster().shared());
-      Roster next = Roster.NONE.with(onDiscovered, beyond);
+      Roster next = Roster.NONE.with(founding, beyond);
       left.stream()
           .filter(m -> !m.id().equals(ctx.self.id()))
           .forEach(m -> ctx.send(m.name(), new ClusterMessage.Install(next)));
@@ -308,7 +301,7 @@ public final class ClusterNode {
               + ": use FORCE, then send SENTINEL RESET to each of them, 30 seconds apart, and"
               + " SENTINEL CLUSTER FORGET with that id to a member");
     } else {
-      proposer.submit(new RosterChange.Remove(who.id(), why), request, Optional.empty());
+      proposer.submit(new RosterChange.Remove(who.id(), why), request);
     }
   }
 
@@ -320,7 +313,7 @@ public final class ClusterNode {
           ctx.roster().exists() ? proposer.noMajority() : "this node is not in a cluster yet";
       ctx.answer(request, ClusterError.NO_QUORUM, why);
     } else {
-      proposer.submit(new RosterChange.UpdateSettings(changes), request, Optional.empty());
+      proposer.submit(new RosterChange.UpdateSettings(changes), request);
     }
   }
 
@@ -346,7 +339,7 @@ public final class ClusterNode {
     } else if (!ctx.reachesMajority()) {
       ctx.answer(request, ClusterError.NO_QUORUM, proposer.noMajority());
     } else {
-      proposer.submit(change, request, Optional.empty());
+      proposer.submit(change, request);
     }
   }
 

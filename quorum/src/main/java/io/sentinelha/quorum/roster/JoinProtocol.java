@@ -26,22 +26,13 @@ final class JoinProtocol {
     this.ctx = ctx;
     this.proposer = proposer;
     // A pledge saved before a restart still holds, so the join resumes.
-    ctx.pledge.ifPresent(
-        pledge ->
-            pledge.members().stream()
-                .findFirst()
-                .ifPresent(
-                    first ->
-                        ctx.pendingJoin =
-                            Optional.of(
-                                new PendingJoin(
-                                    first,
-                                    0,
-                                    true,
-                                    PendingJoin.Phase.READY,
-                                    Long.MAX_VALUE,
-                                    ctx.now,
-                                    Optional.of(pledge)))));
+    if (ctx.pledge.isPresent() && !ctx.pledge.get().members().isEmpty()) {
+      NodeName first = ctx.pledge.get().members().get(0);
+      var resumed =
+          new PendingJoin(
+              first, 0, true, PendingJoin.Phase.READY, Long.MAX_VALUE, ctx.now, ctx.pledge);
+      ctx.pendingJoin = Optional.of(resumed);
+    }
   }
 
   void join(long request, NodeName target, boolean force) {
@@ -118,18 +109,20 @@ final class JoinProtocol {
     ctx.pendingJoin = Optional.empty();
   }
 
+  /** The join, if it waits for an offer from this node. */
+  private Optional<PendingJoin> asking(NodeName node) {
+    return ctx.pendingJoin.filter(
+        e -> e.phase() == PendingJoin.Phase.ASKING && e.target().equals(node));
+  }
+
   void unreachable(NodeName node, String why) {
-    ctx.pendingJoin
-        .filter(e -> e.phase() == PendingJoin.Phase.ASKING && e.target().equals(node))
-        .ifPresent(e -> fail(e, ClusterError.NODE_DOWN, why));
+    asking(node).ifPresent(e -> fail(e, ClusterError.NODE_DOWN, why));
   }
 
   // The joining side.
 
   void onOffer(ClusterMember by, ClusterMessage.JoinOffer welcome) {
-    Optional<PendingJoin> asking =
-        ctx.pendingJoin.filter(
-            e -> e.phase() == PendingJoin.Phase.ASKING && e.target().equals(by.name()));
+    Optional<PendingJoin> asking = asking(by.name());
     if (asking.isEmpty()) {
       return;
     }
@@ -147,8 +140,7 @@ final class JoinProtocol {
     if (ctx.roster().members().size() > 1 && !entry.force()) {
       ctx.pendingJoin = Optional.of(entry.at(PendingJoin.Phase.LEAVING, ctx.now + TIMEOUT_MILLIS));
       ctx.seek = welcome.members(); // Lets the join resume if this node crashes after leaving.
-      proposer.submit(
-          new RosterChange.Remove(ctx.self.id(), RemovalReason.LEFT), 0, Optional.empty());
+      proposer.submit(new RosterChange.Remove(ctx.self.id(), RemovalReason.LEFT), 0);
     } else {
       ready(entry);
     }
@@ -161,23 +153,18 @@ final class JoinProtocol {
   }
 
   void refused(ClusterMember by, ClusterMessage.JoinRefused sorry) {
-    ctx.pendingJoin
-        .filter(e -> e.phase() == PendingJoin.Phase.ASKING && e.target().equals(by.name()))
-        .ifPresent(e -> fail(e, sorry.refusal(), by.name() + ": " + sorry.why()));
+    asking(by.name()).ifPresent(e -> fail(e, sorry.refusal(), by.name() + ": " + sorry.why()));
   }
 
   // The member's side.
 
   void onRequest(ClusterMember who) {
-    if (!ctx.roster().exists() || !ctx.reachesMajority()) {
+    if (!ctx.reachesMajority()) {
       String why = ctx.roster().exists() ? proposer.noMajority() : "it is not in a cluster yet";
       ctx.send(who.name(), new ClusterMessage.JoinRefused(ClusterError.NO_QUORUM, why));
       return;
     }
-    boolean crossing =
-        ctx.pendingJoin
-            .filter(e -> e.phase() == PendingJoin.Phase.ASKING && e.target().equals(who.name()))
-            .isPresent();
+    boolean crossing = asking(who.name()).isPresent();
     if (crossing && ctx.self.id().compareTo(who.id()) < 0) { // Each wants to join the other.
       PendingJoin given = ctx.pendingJoin.orElseThrow();
       ctx.pendingJoin = Optional.empty();
@@ -203,9 +190,9 @@ final class JoinProtocol {
       return;
     }
     if (ctx.roster().has(who.id())) {
-      ctx.send(who.name(), new ClusterMessage.Install(ctx.roster()));
+      ctx.sendRoster(who);
     } else if (ctx.reachesMajority()) {
-      proposer.submit(new RosterChange.Add(who), 0, Optional.of(who));
+      proposer.submit(new RosterChange.Add(who), 0);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.sentinelha.quorum.roster;
 
 import io.sentinelha.quorum.Epoch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,14 +38,13 @@ final class PaxosProposer {
   }
 
   /** Queues a change; {@code request} is 0 if no command waits for it. */
-  void submit(RosterChange change, long request, Optional<ClusterMember> joiner) {
+  void submit(RosterChange change, long request) {
     boolean known = ctx.pendingChanges.stream().anyMatch(w -> w.change().equals(change));
     if (known && request == 0) {
       return;
     }
-    List<PendingChange> more = new ArrayList<>(ctx.pendingChanges);
-    more.add(new PendingChange(change, request, ctx.now + COMMAND_TIMEOUT_MILLIS, joiner, false));
-    ctx.pendingChanges = List.copyOf(more);
+    ctx.pendingChanges.add(
+        new PendingChange(change, request, ctx.now + COMMAND_TIMEOUT_MILLIS, false));
     tick();
   }
 
@@ -56,9 +54,9 @@ final class PaxosProposer {
       RosterChange change =
           new RosterChange.Bootstrap(installer.newCluster(), List.of(), new TreeMap<>());
       begin(change, needed, 0);
-      ClusterMessage question = ctx.round.orElseThrow().prepare();
+      ClusterMessage.Prepare question = ctx.round.orElseThrow().prepare();
       others.forEach(name -> ctx.send(name, question));
-      vote(question);
+      receive(ctx.self, question);
     }
   }
 
@@ -108,11 +106,7 @@ final class PaxosProposer {
   /** Sends to all acceptors; the local one answers at once. */
   private void broadcast(ClusterMessage.Paxos message) {
     ctx.sendOthers(message);
-    vote(message);
-  }
-
-  private void vote(ClusterMessage message) {
-    receive(ctx.self, (ClusterMessage.Paxos) message);
+    receive(ctx.self, message);
   }
 
   private void abandonRound() {
@@ -123,14 +117,9 @@ final class PaxosProposer {
 
   /** Completes pending changes that took effect or no longer can, except those being proposed. */
   private void completePending() {
-    List<PendingChange> rest = new ArrayList<>();
-    for (int i = 0; i < ctx.pendingChanges.size(); i++) {
-      PendingChange wanted = ctx.pendingChanges.get(i);
-      if (i < ctx.inRound || !completePending(wanted)) {
-        rest.add(wanted);
-      }
-    }
-    ctx.pendingChanges = List.copyOf(rest);
+    ctx.pendingChanges
+        .subList(ctx.inRound, ctx.pendingChanges.size())
+        .removeIf(this::completePending);
   }
 
   private boolean completePending(PendingChange wanted) {
@@ -151,13 +140,13 @@ final class PaxosProposer {
           wanted,
           ClusterError.UNDECIDED,
           "timed out waiting for a majority; the change may still take effect");
-    } else {
+    } else if (ctx.reachesMajority()) {
       failed(
           wanted,
-          ctx.reachesMajority() ? ClusterError.BUSY : ClusterError.NO_QUORUM,
-          ctx.reachesMajority()
-              ? "timed out because of concurrent membership changes: try again"
-              : noMajority());
+          ClusterError.BUSY,
+          "timed out because of concurrent membership changes: try again");
+    } else {
+      failed(wanted, ClusterError.NO_QUORUM, noMajority());
     }
     return true;
   }
@@ -169,9 +158,7 @@ final class PaxosProposer {
 
   private void succeeded(PendingChange wanted) {
     ctx.answer(wanted.request());
-    wanted
-        .joiner()
-        .ifPresent(who -> ctx.send(who.name(), new ClusterMessage.Install(ctx.roster())));
+    wanted.joiner().ifPresent(ctx::sendRoster);
   }
 
   private void failed(PendingChange wanted, ClusterError refusal, String why) {
@@ -226,7 +213,7 @@ final class PaxosProposer {
     if (from.id().equals(ctx.self.id())) {
       receive(from, entry.answer());
     } else if (question.version() < ctx.acceptor.next()) {
-      ctx.send(from.name(), new ClusterMessage.Install(ctx.roster()));
+      ctx.sendRoster(from);
     } else {
       ctx.send(from.name(), entry.answer());
     }
@@ -250,11 +237,7 @@ final class PaxosProposer {
     ClusterMessage.Accept proposal = round.proposal().orElseThrow();
     ctx.roundUntil = ctx.now + ROUND_MILLIS;
     if (proposal.change().equals(round.wanted())) {
-      List<PendingChange> marked = new ArrayList<>(ctx.pendingChanges);
-      for (int i = 0; i < ctx.inRound; i++) {
-        marked.set(i, marked.get(i).asProposed());
-      }
-      ctx.pendingChanges = List.copyOf(marked);
+      ctx.pendingChanges.subList(0, ctx.inRound).replaceAll(PendingChange::asProposed);
     }
     if (ctx.roster().exists()) {
       broadcast(proposal);
@@ -264,7 +247,7 @@ final class PaxosProposer {
           .map(ClusterMessage.Founder::member)
           .filter(member -> !member.id().equals(ctx.self.id()))
           .forEach(member -> ctx.send(member.name(), proposal));
-      vote(proposal);
+      receive(ctx.self, proposal);
     }
   }
 
@@ -273,8 +256,9 @@ final class PaxosProposer {
     Roster next = before.with(agreed.change(), agreed.floor());
     ctx.sendOthers(agreed);
     boolean isOurs = agreed.change().equals(round.wanted());
-    List<PendingChange> served = isOurs ? ctx.pendingChanges.subList(0, ctx.inRound) : List.of();
-    ctx.pendingChanges = ctx.pendingChanges.subList(served.size(), ctx.pendingChanges.size());
+    List<PendingChange> head = ctx.pendingChanges.subList(0, isOurs ? ctx.inRound : 0);
+    List<PendingChange> served = List.copyOf(head);
+    head.clear();
     ctx.nextRoundAt = ctx.now;
     if (before.exists()) {
       installer.next(next);
@@ -284,12 +268,10 @@ final class PaxosProposer {
     next.members().stream()
         .filter(member -> !before.has(member.id()) && !member.id().equals(ctx.self.id()))
         .forEach(member -> ctx.send(member.name(), new ClusterMessage.Install(next)));
-    List<PendingConfirmation> more = new ArrayList<>(ctx.confirming);
     served.stream()
         .filter(wanted -> wanted.request() != 0)
         .map(w -> new PendingConfirmation(w.request(), next.version(), ctx.now + CONFIRM_MILLIS))
-        .forEach(more::add);
-    ctx.confirming = List.copyOf(more);
+        .forEach(ctx.confirming::add);
     confirm();
     tick();
   }
@@ -299,15 +281,12 @@ final class PaxosProposer {
    * send the next command to any of them.
    */
   void confirm() {
-    List<PendingConfirmation> rest = new ArrayList<>();
-    for (PendingConfirmation one : ctx.confirming) {
+    for (PendingConfirmation one : List.copyOf(ctx.confirming)) {
       if (ctx.now >= one.until() || ctx.allHave(one.version())) {
         ctx.answer(one.request());
-      } else {
-        rest.add(one);
+        ctx.confirming.remove(one);
       }
     }
-    ctx.confirming = List.copyOf(rest);
   }
 
   private void refused(ClusterMember from, ClusterMessage.Refused refused) {
@@ -319,7 +298,7 @@ final class PaxosProposer {
       return;
     }
     if (refused.have() + 1 < refused.version()) { // The acceptor has missed a version.
-      ctx.send(from.name(), new ClusterMessage.Install(ctx.roster()));
+      ctx.sendRoster(from);
       ClusterMessage again =
           about.get().proposal().<ClusterMessage>map(p -> p).orElseGet(about.get()::prepare);
       ctx.send(from.name(), again);

@@ -7,18 +7,17 @@ import java.util.Optional;
  *
  * @param request the waiting command; 0 if there is none
  * @param until when it times out
- * @param joiner the node to notify, if the change adds it
  * @param proposed whether an acceptor may already have accepted it
  */
-record PendingChange(
-    RosterChange change,
-    long request,
-    long until,
-    Optional<ClusterMember> joiner,
-    boolean proposed) {
+record PendingChange(RosterChange change, long request, long until, boolean proposed) {
 
   PendingChange asProposed() {
-    return new PendingChange(change, request, until, joiner, true);
+    return new PendingChange(change, request, until, true);
+  }
+
+  /** The node to notify, if the change adds it. */
+  Optional<ClusterMember> joiner() {
+    return change instanceof RosterChange.Add add ? Optional.of(add.member()) : Optional.empty();
   }
 
   /** Whether the roster already reflects this change. */

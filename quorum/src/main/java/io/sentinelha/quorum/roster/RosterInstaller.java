@@ -49,7 +49,7 @@ final class RosterInstaller {
     ctx.pledge = Optional.empty();
     ctx.away = false;
     ctx.seek = List.of();
-    ctx.discovered = new TreeMap<>();
+    ctx.discovered.clear();
     ctx.silence = ctx.silence.max(ctx.supervisor.voted());
     Optional<AcceptorState> known = ctx.former(next.cluster());
     remember(ctx.acceptor);
@@ -97,7 +97,7 @@ final class RosterInstaller {
             wanted.request(), ClusterError.NOT_IN_CLUSTER, "this node was removed meanwhile");
       }
     }
-    ctx.pendingChanges = List.of();
+    ctx.pendingChanges.clear();
     remember(AcceptorState.of(last));
     boolean isLeavingForAnother =
         ctx.pendingJoin.filter(e -> e.phase() == PendingJoin.Phase.LEAVING).isPresent();
