@@ -67,7 +67,9 @@ public final class TcpListeners {
     if (failure == null) {
       return;
     }
-    if (!address.isOptional() || isInUse(failure)) {
+    // Without epoll, an IPv6 wildcard always covers IPv4, and so collides with this server's own.
+    boolean mayBeOwn = !open.isEmpty() && !EventLoops.usesEpoll(group);
+    if (!address.isOptional() || (isInUse(failure) && !mayBeOwn)) {
       throw new ListenException(address.host(), port, reason(failure), failure);
     }
     log.atInfo()

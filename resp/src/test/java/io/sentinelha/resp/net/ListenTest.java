@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.handler.logging.LoggingHandler;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.testkit.RawClient;
 import java.net.InetSocketAddress;
@@ -19,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +76,18 @@ final class ListenTest {
     try (SocketTestServer server = new SocketTestServer(Map.of("bind", "-192.0.2.77 127.0.0.1"));
         RawClient client = server.client()) {
       client.expect("+PONG\r\n", "ping");
+    }
+  }
+
+  @Test
+  void bothWildcardsCanBeBoundWithoutTheNativeTransport() throws Exception {
+    IoEventLoopGroup nio = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    try {
+      ServerBootstrap bootstrap =
+          new ServerBootstrap().group(nio).childHandler(new LoggingHandler());
+      assertThat(TcpListeners.open(nio, bootstrap, List.of("*", "-::*"), 0)).isNotEmpty();
+    } finally {
+      nio.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
     }
   }
 
