@@ -3,27 +3,20 @@ package io.sentinelha.proxy;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.unix.UnixChannelOption;
-import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.config.LongSetting;
-import io.sentinelha.resp.net.BindAddress;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.IncomingTls;
 import io.sentinelha.resp.net.TcpListeners;
 import io.sentinelha.resp.net.UnixListener;
 import io.sentinelha.resp.server.ListenException;
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,12 +46,10 @@ final class Listeners {
 
   void open(MasterService service) throws ListenException {
     MasterSection master = service.section;
-    for (BindAddress address : config.bindAddresses()) {
-      listen(service, address, master.port, false, false);
-      listen(service, address, master.tlsPort, false, true);
-      listen(service, address, master.replicaPort, true, false);
-      listen(service, address, master.tlsReplicaPort, true, true);
-    }
+    listen(service, master.port, false, false);
+    listen(service, master.tlsPort, false, true);
+    listen(service, master.replicaPort, true, false);
+    listen(service, master.tlsReplicaPort, true, true);
     if (!master.unixSocket.value().isEmpty()) {
       Path file = Path.of(master.unixSocket.value()).toAbsolutePath();
       // If the proxy replaced a live socket, its owner would delete the new one when it exits.
@@ -87,47 +78,33 @@ final class Listeners {
             });
   }
 
-  private void listen(
-      MasterService service, BindAddress address, LongSetting port, boolean toReplicas, boolean tls)
+  private void listen(MasterService service, LongSetting port, boolean toReplicas, boolean tls)
       throws ListenException {
     if (port.value() == 0) {
       return;
     }
-    Throwable failure;
-    try {
-      InetAddress host = address.resolve();
-      SocketProtocolFamily family =
-          host instanceof Inet6Address ? SocketProtocolFamily.INET6 : SocketProtocolFamily.INET;
-      ServerBootstrap bootstrap =
-          bootstrap(service, toReplicas, tls)
-              .channelFactory(EventLoops.listener(resources.io, family))
-              .option(ChannelOption.SO_REUSEADDR, true)
-              .childOption(ChannelOption.TCP_NODELAY, true);
-      if (config.reusePort.value()) {
-        bootstrap.option(
-            EventLoops.usesEpoll(resources.io)
-                ? UnixChannelOption.SO_REUSEPORT
-                : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT),
-            true);
-      }
-      ChannelFuture attempt = bootstrap.bind(host, (int) port.value()).awaitUninterruptibly();
-      if (attempt.isSuccess()) {
-        ports.add(attempt.channel());
-        log.info(
-            "{} of {}: {}",
-            port.name(),
-            service.section.name,
-            new HostPort(host.getHostAddress(), (int) port.value()));
-        return;
-      }
-      failure = attempt.cause();
-    } catch (UnknownHostException | UnsupportedOperationException e) {
-      failure = e;
+    ServerBootstrap bootstrap =
+        bootstrap(service, toReplicas, tls)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true);
+    if (config.reusePort.value()) {
+      bootstrap.option(
+          EventLoops.usesEpoll(resources.io)
+              ? UnixChannelOption.SO_REUSEPORT
+              : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT),
+          true);
     }
-    if (!address.isOptional()) {
-      throw new ListenException(
-          address.host(), (int) port.value(), TcpListeners.reason(failure), failure);
+    for (Channel open : TcpListeners.open(resources.io, bootstrap, bind(), (int) port.value())) {
+      ports.add(open);
+      log.info(
+          "{} of {}: {}", port.name(), service.section.name, ClientEntry.text(open.localAddress()));
     }
+  }
+
+  /** The IPv6 wildcard alone also serves IPv4 clients. */
+  private List<String> bind() {
+    String bind = config.bind.value();
+    return bind.matches("-?::\\*?") ? List.of(bind, "-*") : List.of(bind.split(" +"));
   }
 
   private void accept(MasterService service, Channel client, boolean toReplicas, boolean tls) {
