@@ -1,5 +1,7 @@
 package io.sentinelha.proxy;
 
+import static io.sentinelha.resp.lines.SettingLine.COMMAND_LINE;
+
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
@@ -7,36 +9,27 @@ import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigLint;
-import io.sentinelha.resp.lines.ConfigTokens;
-import io.sentinelha.resp.lines.EditDistance;
 import io.sentinelha.resp.lines.InvalidValueException;
-import io.sentinelha.resp.lines.IoReason;
+import io.sentinelha.resp.lines.SettingLine;
 import io.sentinelha.resp.lines.StatementReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Reads a proxy's file and command line. In the file, {@code master NAME} begins a section, and the
  * lines before the first section are defaults. Command-line options apply to all masters.
  */
 final class ProxyConfigReader implements StatementReader.Listener {
-  private record Line(String place, String name, List<String> values) {}
 
   private record Use(Setting setting, Path file) {}
 
-  private static final String COMMAND_LINE = "command line";
   private static final int MAX_ARGUMENT_BYTES = 1 << 20;
 
   private final ProxyConfig config = new ProxyConfig();
@@ -44,20 +37,23 @@ final class ProxyConfigReader implements StatementReader.Listener {
       new StatementReader(ConfigLines::read, MAX_ARGUMENT_BYTES, this);
   private final Map<Use, String> places = new HashMap<>();
   private final MasterSection defaults = new MasterSection("");
-  private final List<Line> defaultLines = new ArrayList<>();
+  private final List<SettingLine> defaultLines = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+  private final List<String> names = new ArrayList<>(List.of("master", "include"));
 
   /** The list for problems that another machine may not have: errors, or else warnings. */
   private final List<String> hostProblems;
 
   ProxyConfigReader(boolean elsewhere) {
     hostProblems = elsewhere ? config.warnings : problems;
+    names.addAll(config.settings.names());
+    names.addAll(defaults.settings.names());
   }
 
   ProxyConfig read(List<String> arguments) throws ProxyConfigException {
     boolean hasFile = !arguments.isEmpty() && !arguments.get(0).startsWith("--");
     if (hasFile) {
-      readFile(arguments.get(0));
+      statements.read(Path.of(arguments.get(0)), arguments.get(0), ConfigLines::read);
     }
     readOptions(arguments.subList(hasFile ? 1 : 0, arguments.size()));
     // After an invalid line or a missing include, these checks would report only the consequences.
@@ -73,33 +69,24 @@ final class ProxyConfigReader implements StatementReader.Listener {
     return config;
   }
 
-  private void readFile(String name) {
-    try {
-      statements.read(Path.of(name), name, ConfigLines.read(Path.of(name)));
-    } catch (IOException e) {
-      problems.add(name + ": cannot be read (" + IoReason.of(e) + ")");
-    }
-  }
-
   @Override
   public void onInvalidLine(String file, int number, String rule) {
-    problems.add(file + ":" + number + ": " + rule);
+    problems.add(SettingLine.place(file, number) + ": " + rule);
   }
 
   @Override
   public void onStatement(String file, int number, String name, List<String> arguments) {
-    List<String> values = arguments.stream().map(ConfigTokens::toAnyText).toList();
-    Line line = new Line(file + ":" + number, ConfigTokens.toAnyText(name), values);
+    SettingLine line = SettingLine.of(file, number, name, arguments);
     Path path = statements.currentFile().orElseThrow();
-    lint(line);
-    if (line.name.equals("include")) {
+    config.warnings.addAll(line.lint());
+    if (line.name().equals("include")) {
       include(line, path);
-    } else if (line.name.equals("master")) {
+    } else if (line.name().equals("master")) {
       addMaster(line);
     } else {
-      Settings scope = scopeOf(line.name);
+      Settings scope = scopeOf(line.name());
       apply(scope, line);
-      Setting setting = scope.find(line.name);
+      Setting setting = scope.find(line.name());
       if (setting != null) {
         warnIfRepeated(setting, line, path);
         if (setting.isSecret() && FileOps.DISK.isReadableByAll(path)) {
@@ -121,30 +108,31 @@ final class ProxyConfigReader implements StatementReader.Listener {
   }
 
   /** A proxy has no {@code dir}, so a relative name begins next to the including file. */
-  private void include(Line line, Path from) {
-    if (line.values.size() != 1) {
-      problems.add(line.place + ": include takes one file name or pattern");
+  private void include(SettingLine line, Path from) {
+    if (line.values().size() != 1) {
+      problems.add(line.place() + ": include takes one file name or pattern");
       return;
     }
     Path directory = from.resolveSibling("");
     try {
-      statements.include(directory, line.values.get(0));
+      statements.include(directory, line.values().get(0));
     } catch (InvalidValueException e) {
       String name = e.value().orElse("");
       boolean isMissing = name.indexOf('\0') < 0 && !Files.isReadable(directory.resolve(name));
-      (isMissing ? hostProblems : problems).add(line.place + ": " + name + " " + e.rule());
+      (isMissing ? hostProblems : problems).add(line.place() + ": " + name + " " + e.rule());
     }
   }
 
-  private void warnIfRepeated(Setting setting, Line line, Path file) {
-    String before = places.put(new Use(setting, file), line.place);
-    if (before != null && !before.equals(line.place)) {
-      config.warnings.add(before + ": " + line.name + " " + ConfigLint.overriddenAt(line.place));
+  private void warnIfRepeated(Setting setting, SettingLine line, Path file) {
+    String before = places.put(new Use(setting, file), line.place());
+    if (before != null && !before.equals(line.place())) {
+      config.warnings.add(
+          before + ": " + line.name() + " " + ConfigLint.overriddenAt(line.place()));
     }
   }
 
   private void readOptions(List<String> arguments) {
-    List<Line> overrides = new ArrayList<>();
+    List<SettingLine> overrides = new ArrayList<>();
     for (CommandLineOption option : CommandLineOption.parse(arguments, Set.of())) {
       if (!option.text().startsWith("--")) {
         problems.add(COMMAND_LINE + ": expected one FILE, then --directive value ...");
@@ -153,11 +141,11 @@ final class ProxyConfigReader implements StatementReader.Listener {
       String[] parts = option.text().substring(2).split("[= ]", 2);
       List<String> values = new ArrayList<>(List.of(parts).subList(1, parts.length));
       values.addAll(option.values());
-      Line line = new Line(COMMAND_LINE, parts[0].toLowerCase(Locale.ROOT), values);
-      lint(line);
-      if (line.name.equals("master")) {
+      SettingLine line = new SettingLine(COMMAND_LINE, parts[0].toLowerCase(Locale.ROOT), values);
+      config.warnings.addAll(line.lint());
+      if (line.name().equals("master")) {
         addMaster(line);
-      } else if (defaults.settings.find(line.name) == null) {
+      } else if (defaults.settings.find(line.name()) == null) {
         apply(config.settings, line);
       } else {
         overrides.add(line);
@@ -166,57 +154,20 @@ final class ProxyConfigReader implements StatementReader.Listener {
     config.masters.forEach(master -> overrides.forEach(line -> apply(master.settings, line)));
   }
 
-  private void addMaster(Line line) {
-    if (line.values.size() != 1) {
-      problems.add(line.place + ": master takes one name");
-    } else if (config.masters.stream().anyMatch(m -> m.name.equals(line.values.get(0)))) {
-      problems.add(line.place + ": master " + line.values.get(0) + " is defined twice");
+  private void addMaster(SettingLine line) {
+    if (line.values().size() != 1) {
+      problems.add(line.place() + ": master takes one name");
+    } else if (config.masters.stream().anyMatch(m -> m.name.equals(line.values().get(0)))) {
+      problems.add(line.place() + ": master " + line.values().get(0) + " is defined twice");
     } else {
-      MasterSection master = new MasterSection(line.values.get(0));
+      MasterSection master = new MasterSection(line.values().get(0));
       defaultLines.forEach(inherited -> apply(master.settings, inherited));
       config.masters.add(master);
     }
   }
 
-  private void lint(Line line) {
-    line.values.stream()
-        .flatMap(value -> ConfigLint.inValue(value).stream())
-        .findFirst()
-        .ifPresent(
-            warning ->
-                config.warnings.add(
-                    line.place + ": " + ConfigLint.visiblePart(line.name) + " " + warning));
-  }
-
-  private void apply(Settings settings, Line line) {
-    try {
-      settings.load(line.name, line.values);
-    } catch (Settings.RefusedException e) {
-      problems.add(
-          line.place + ": " + describe(line, settings.find(line.name) != null, e.reason()));
-    }
-  }
-
-  private String describe(Line line, boolean isKnown, String reason) {
-    String name = ConfigLint.visiblePart(line.name);
-    Optional<String> slip =
-        isKnown ? ConfigLint.inInvalidLine(line.values) : ConfigLint.inName(line.name);
-    if (slip.isPresent()) {
-      return name + " " + slip.get();
-    }
-    // An unknown word without a value may be a password that ended up on a line of its own.
-    boolean isShown = isKnown || !line.values.isEmpty() || line.place.equals(COMMAND_LINE);
-    return (isShown ? name + ": " : "") + reason + (isKnown ? "" : suggestion(name));
-  }
-
-  private String suggestion(String unknown) {
-    return Stream.of(
-            config.settings.names(), defaults.settings.names(), List.of("master", "include"))
-        .flatMap(Collection::stream)
-        .filter(name -> EditDistance.isNear(unknown, name))
-        .min(Comparator.comparingInt(name -> EditDistance.distance(unknown, name)))
-        .map(name -> ": did you mean '" + name + "'?")
-        .orElse("");
+  private void apply(Settings settings, SettingLine line) {
+    line.applyTo(settings, names).ifPresent(problems::add);
   }
 
   private void checkFiles(String source) {

@@ -3,47 +3,29 @@ package io.sentinelha.server.config;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.lines.CommandLineOption;
-import io.sentinelha.resp.lines.ConfigLint;
-import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.DataServerDirectives;
+import io.sentinelha.resp.lines.SettingLine;
 import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The data server's configuration, read from a file and from command-line options that override it.
  */
 public final class ServerConfig {
 
-  private static final String COMMAND_LINE = "command line";
   private static final Set<String> FLAGS = Set.of("--save");
 
-  /** Values of newer servers, mapped to their equivalents here. */
-  private static final Map<String, List<String>> EQUIVALENT_VALUES =
-      Map.of(
-          "repl-diskless-load flushdb", List.of("swapdb"),
-          "repl-diskless-load flush-before-load", List.of("swapdb"));
-
-  /** A directive with its arguments and its origin as {@code file:line}. */
-  record ServerConfigLine(String origin, String name, List<String> words) {
-    Optional<String> user() {
-      return words.stream().findFirst().filter(first -> name.equals("user"));
-    }
-  }
-
-  private final List<ServerConfigLine> statements = new ArrayList<>();
-  private final List<String> problems = new ArrayList<>();
-  private final ServerConfigReader lines = new ServerConfigReader(this::add, problems);
+  private final ServerConfigReader reader = new ServerConfigReader();
+  private final List<SettingLine> statements = reader.statements;
 
   private ConfigStore store = ConfigStore.NONE;
   private FileSystem fileSystem = FileSystems.getDefault();
@@ -63,7 +45,7 @@ public final class ServerConfig {
         && !arguments.get(0).startsWith("--")
         && !arguments.get(0).equals("-")) {
       Path file = Path.of(arguments.get(0));
-      config.lines.read(file);
+      config.reader.read(file);
       config.store = config.withIncludes(file);
       at = 1;
     }
@@ -74,42 +56,17 @@ public final class ServerConfig {
             && dash == options.size() - 1
             && !CommandLineOption.needsValue(options.get(dash - 1), FLAGS))) {
       options.remove(dash);
-      config.lines.read(standardInput);
+      config.reader.read(standardInput);
     }
-    CommandLineOption.parse(options, FLAGS).forEach(config::option);
+    CommandLineOption.parse(options, FLAGS).forEach(config.reader::read);
     return config;
-  }
-
-  private void option(CommandLineOption option) {
-    if (!option.text().startsWith("--")) {
-      problems.add(
-          COMMAND_LINE + ": '" + option.text() + "' is not an option: options begin with --");
-      return;
-    }
-    Optional<List<String>> words =
-        ConfigTokens.split(ConfigTokens.toBytes(option.text().substring(2)));
-    if (words.isEmpty()) {
-      problems.add(COMMAND_LINE + ": unbalanced quotes");
-      return;
-    }
-    List<String> all = new ArrayList<>(words.get().stream().map(ConfigTokens::toAnyText).toList());
-    if (all.isEmpty()) {
-      all.add("");
-    }
-    all.addAll(option.values());
-    lines.follow(COMMAND_LINE, all);
   }
 
   /** CONFIG REWRITE saves users and the role in the main file, so it overrides included files. */
   private ServerConfigRewriter withIncludes(Path file) {
-    Predicate<ServerConfigLine> isOwn = statement -> statement.origin().startsWith(file + ":");
-    Set<String> users =
-        statements.stream()
-            .filter(isOwn)
-            .flatMap(own -> own.user().stream())
-            .collect(Collectors.toSet());
-    statements.removeIf(
-        isOwn.negate().and(other -> other.user().filter(users::contains).isPresent()));
+    Predicate<SettingLine> isOwn = statement -> statement.place().startsWith(file + ":");
+    List<String> users = statements.stream().filter(isOwn).flatMap(ServerConfig::user).toList();
+    statements.removeIf(isOwn.negate().and(other -> user(other).anyMatch(users::contains)));
     return new ServerConfigRewriter(
         file,
         statements.stream()
@@ -117,12 +74,8 @@ public final class ServerConfig {
             .anyMatch(other -> Set.of("replicaof", "slaveof").contains(other.name())));
   }
 
-  private void add(String origin, List<String> words) {
-    String name = words.get(0).toLowerCase(Locale.ROOT);
-    List<String> values = List.copyOf(words.subList(1, words.size()));
-    String line = String.join(" ", words).toLowerCase(Locale.ROOT);
-    statements.add(
-        new ServerConfigLine(origin, name, EQUIVALENT_VALUES.getOrDefault(line, values)));
+  private static Stream<String> user(SettingLine line) {
+    return line.values().stream().limit(line.name().equals("user") ? 1 : 0);
   }
 
   /** Makes the server use its data directory through a wrapper of the default file system. */
@@ -142,28 +95,17 @@ public final class ServerConfig {
   /** The last value of a single-argument directive, without validation. */
   public Optional<String> word(String name) {
     return statements.stream()
-        .filter(s -> s.name().equals(name) && s.words().size() == 1)
-        .map(s -> s.words().get(0))
+        .filter(s -> s.name().equals(name) && s.values().size() == 1)
+        .map(s -> s.values().get(0))
         .reduce((before, after) -> after);
   }
 
   /** Applies the configuration. If this throws, the settings must not be used. */
   public void apply(Settings settings) throws ServerConfigException {
-    List<String> all = new ArrayList<>(problems);
-    for (ServerConfigLine statement : statements) {
-      if (isIgnored(statement, settings)) {
-        continue;
-      }
-      try {
-        settings.load(statement.name(), statement.words());
-      } catch (Settings.RefusedException e) {
-        String name = statement.name();
-        String reason =
-            ConfigLint.inName(name)
-                .or(() -> ConfigLint.inInvalidLine(statement.words()))
-                .orElse(e.reason());
-        String shown = ConfigLint.visiblePart(name);
-        all.add(statement.origin() + ": " + (shown.isEmpty() ? "" : shown + ": ") + reason);
+    List<String> all = new ArrayList<>(reader.problems);
+    for (SettingLine statement : statements) {
+      if (!isIgnored(statement, settings)) {
+        statement.applyTo(settings, settings.names()).ifPresent(all::add);
       }
     }
     if (!all.isEmpty()) {
@@ -172,21 +114,14 @@ public final class ServerConfig {
   }
 
   /** Whether this is a Redis or Valkey directive for a feature that this server lacks. */
-  private static boolean isIgnored(ServerConfigLine statement, Settings settings) {
+  private static boolean isIgnored(SettingLine statement, Settings settings) {
     return settings.find(statement.name()) == null
         && DataServerDirectives.isKnown(statement.name());
   }
 
   /** Warnings about values that look like copy-and-paste or template errors. */
   public List<String> warnings() {
-    List<String> all = new ArrayList<>();
-    for (ServerConfigLine statement : statements) {
-      for (String word : statement.words()) {
-        ConfigLint.inValue(word)
-            .ifPresent(rule -> all.add(statement.origin() + ": " + statement.name() + " " + rule));
-      }
-    }
-    return all;
+    return statements.stream().flatMap(statement -> statement.lint().stream()).toList();
   }
 
   /** The directives that are set but have no effect on this server. */

@@ -1,28 +1,31 @@
 package io.sentinelha.server.config;
 
+import static io.sentinelha.resp.lines.SettingLine.COMMAND_LINE;
+
+import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.IncludeGlob;
-import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.InvalidValueException;
-import io.sentinelha.resp.lines.IoReason;
-import io.sentinelha.resp.lines.UnreadableTextException;
+import io.sentinelha.resp.lines.SettingLine;
+import io.sentinelha.resp.lines.StatementReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
- * Splits the data server's configuration into statements, expanding {@code include} in place. A
- * relative include is looked up in the working directory or the last {@code dir}, and then next to
- * the including file.
+ * Collects the data server's statements, expanding {@code include} in place. A relative include is
+ * looked up in the working directory or the last {@code dir}, and then next to the including file.
  */
-final class ServerConfigReader {
+final class ServerConfigReader implements StatementReader.Listener, StatementReader.Source {
 
   private static final String STANDARD_INPUT = "/dev/stdin";
 
@@ -30,109 +33,107 @@ final class ServerConfigReader {
   private static final Set<String> WITH_PASSWORDS =
       Set.of("requirepass", "masterauth", "primaryauth", "user");
 
-  private interface Content {
-    List<String> read() throws IOException;
-  }
+  /** Values of newer servers, mapped to their equivalents here. */
+  private static final Map<String, List<String>> EQUIVALENT_VALUES =
+      Map.of(
+          "repl-diskless-load flushdb", List.of("swapdb"),
+          "repl-diskless-load flush-before-load", List.of("swapdb"));
 
-  private final BiConsumer<String, List<String>> statements;
-  private final List<String> problems;
-  private final IncludeReader reader = new IncludeReader(Long.MAX_VALUE);
+  final List<SettingLine> statements = new ArrayList<>();
+  final List<String> problems = new ArrayList<>();
+  private final StatementReader reader = new StatementReader(this, Integer.MAX_VALUE, this);
   private Path directory = Path.of("");
 
-  /** Passes each statement with its origin to {@code statements}, and adds errors to the list. */
-  ServerConfigReader(BiConsumer<String, List<String>> statements, List<String> problems) {
-    this.statements = statements;
-    this.problems = problems;
-  }
-
   void read(Path file) {
-    read(file, () -> ConfigLines.read(file));
+    reader.read(file, file.toString(), this);
   }
 
   void read(InputStream standardInput) {
-    read(Path.of(STANDARD_INPUT), () -> ConfigLines.read(standardInput));
+    reader.read(Path.of(STANDARD_INPUT), STANDARD_INPUT, any -> ConfigLines.read(standardInput));
   }
 
-  private void read(Path file, Content source) {
-    try {
-      reader.read(
-          file, load(file, file.toString(), source), (n, line) -> line(file + ":" + n, line));
-    } catch (InvalidValueException e) {
-      report(file.toString(), e);
-    }
-  }
-
-  private List<String> load(Path file, String name, Content source) throws InvalidValueException {
-    try {
-      return source.read();
-    } catch (UnreadableTextException e) {
-      problems.add(name + (e.line() == 0 ? "" : ":" + e.line()) + ": " + e.rule());
-      return List.of();
-    } catch (IOException e) {
-      throw new InvalidValueException(
-          "cannot be read (" + IoReason.of(e) + ")", file.toAbsolutePath().toString());
-    }
-  }
-
-  private void report(String origin, InvalidValueException error) {
-    problems.add(origin + ": " + error.rule() + ": " + error.value().orElse(""));
-  }
-
-  private void line(String origin, String line) {
-    List<String> words = ConfigTokens.split(line).orElse(List.of());
-    if (words.isEmpty()) {
-      problems.add(origin + ": unbalanced quotes");
-    } else if (!WITH_PASSWORDS.contains(words.get(0).toLowerCase(Locale.ROOT))
-        && words.stream().anyMatch(word -> ConfigTokens.toText(word).isEmpty())) {
-      String name = ConfigTokens.toText(words.get(0)).orElse("its name");
-      problems.add(origin + ": " + name + ": must be UTF-8 text");
-    } else {
-      follow(origin, words.stream().map(ConfigTokens::toAnyText).toList());
-    }
-  }
-
-  /** Handles a split statement from a file or from the command line. */
-  void follow(String origin, List<String> words) {
-    boolean hasOneValue = words.size() == 2 && !words.get(1).isEmpty();
-    if (words.get(0).equalsIgnoreCase("include")) {
-      if (hasOneValue) {
-        include(origin, words.get(1));
-      } else {
-        problems.add(origin + ": include: takes a file name or a pattern");
-      }
+  void read(CommandLineOption option) {
+    if (!option.text().startsWith("--")) {
+      onInvalidLine(
+          COMMAND_LINE, 0, "'" + option.text() + "' is not an option: options begin with --");
       return;
     }
-    if (words.get(0).equalsIgnoreCase("dir") && hasOneValue) {
-      directory = path(directory, words.get(1));
+    Optional<List<String>> words =
+        ConfigTokens.split(ConfigTokens.toBytes(option.text().substring(2)));
+    if (words.isEmpty()) {
+      onInvalidLine(COMMAND_LINE, 0, "has unbalanced quotes");
+      return;
     }
-    statements.accept(origin, words);
+    List<String> values =
+        new ArrayList<>(words.get().stream().map(ConfigTokens::toAnyText).toList());
+    String name = values.isEmpty() ? "" : values.remove(0).toLowerCase(Locale.ROOT);
+    values.addAll(option.values());
+    add(new SettingLine(COMMAND_LINE, name, values));
   }
 
-  private void include(String origin, String wanted) {
-    Path includingDirectory =
-        reader.current().map(file -> file.resolveSibling("")).orElse(directory);
-    for (String name : names(wanted, includingDirectory)) {
-      Path file = path(directory, name);
-      Path beside = path(includingDirectory, name);
-      Path found = Files.exists(file) || !Files.exists(beside) ? file : beside;
-      try {
-        reader.include(
-            found,
-            name,
-            () -> load(found, name, () -> ConfigLines.read(found)),
-            (n, line) -> line(name + ":" + n, line));
-      } catch (InvalidValueException e) {
-        report(origin + ": include", e);
-      }
+  @Override
+  public void onInvalidLine(String file, int line, String rule) {
+    problems.add(SettingLine.place(file, line) + ": " + rule);
+  }
+
+  @Override
+  public void onStatement(String file, int line, String name, List<String> arguments) {
+    boolean isText = ConfigTokens.toText(name + " " + String.join(" ", arguments)).isPresent();
+    if (isText || WITH_PASSWORDS.contains(name)) {
+      add(SettingLine.of(file, line, name, arguments));
+    } else {
+      onInvalidLine(
+          file, line, ConfigTokens.toText(name).orElse("its name") + ": must be UTF-8 text");
     }
   }
 
-  private List<String> names(String wanted, Path includingDirectory) {
-    if (!IncludeGlob.isPattern(wanted)) {
-      return List.of(wanted);
+  private void add(SettingLine line) {
+    String value = line.values().size() == 1 ? line.values().get(0) : "";
+    if (line.name().equals("include")) {
+      include(line.place(), value);
+      return;
     }
-    List<String> names = IncludeGlob.expand(directory, wanted);
-    return names.isEmpty() ? IncludeGlob.expand(includingDirectory, wanted) : names;
+    if (line.name().equals("dir")) {
+      directory = path(directory, value);
+    }
+    List<String> values = EQUIVALENT_VALUES.get(line.name() + " " + value.toLowerCase(Locale.ROOT));
+    statements.add(values == null ? line : new SettingLine(line.place(), line.name(), values));
+  }
+
+  private void include(String place, String wanted) {
+    if (wanted.isEmpty()) {
+      problems.add(place + ": include: takes a file name or a pattern");
+      return;
+    }
+    try {
+      reader.include(
+          reader.currentFile().map(file -> file.resolveSibling("")).orElse(directory), wanted);
+    } catch (InvalidValueException e) {
+      problems.add(place + ": include: " + e.rule() + ": " + e.value().orElse(""));
+    }
+  }
+
+  @Override
+  public List<String> lines(Path file) throws IOException {
+    return ConfigLines.read(file);
+  }
+
+  @Override
+  public Path locate(Path includingDirectory, String name) {
+    Path file = path(directory, name);
+    Path beside = path(includingDirectory, name);
+    return Files.exists(file) || !Files.exists(beside) ? file : beside;
+  }
+
+  @Override
+  public List<String> matches(Path includingDirectory, String pattern) {
+    List<String> names = IncludeGlob.expand(directory, pattern);
+    return names.isEmpty() ? IncludeGlob.expand(includingDirectory, pattern) : names;
+  }
+
+  @Override
+  public long maxIncludedBytes() {
+    return Long.MAX_VALUE;
   }
 
   private static Path path(Path base, String name) {

@@ -36,7 +36,7 @@ final class ServerConfigTest {
                     .containsExactlyInAnyOrder(
                         file + ":3: no-such-thing: unknown directive",
                         file + ":4: maxclients: argument couldn't be parsed into an integer",
-                        file + ":5: unbalanced quotes",
+                        file + ":5: has unbalanced quotes",
                         file + ":6: timeout: wrong number of arguments",
                         "command line: tcp-keepalive: argument must be between 0 and 2147483647"
                             + " inclusive",
@@ -114,7 +114,7 @@ final class ServerConfigTest {
     assertThat(problems("hz 10".getBytes(UTF_16LE)))
         .isEqualTo("redis.conf: is UTF-16: save it as UTF-8");
     assertThat(problems("hz 10\u00a0"))
-        .startsWith("redis.conf:1: hz: has an invisible character (U+00A0)");
+        .startsWith("redis.conf:1: hz has an invisible character (U+00A0)");
   }
 
   @Test
@@ -135,8 +135,18 @@ final class ServerConfigTest {
                 + " use plain ones (\")");
     assertThat(problems("requirepass\u00a0secret7"))
         .isEqualTo(
-            "redis.conf:1: requirepass: has an invisible character (U+00A0) after it"
+            "redis.conf:1: requirepass has an invisible character (U+00A0) after it"
                 + " instead of a space");
+  }
+
+  @Test
+  void aPasswordOnALineOfItsOwnIsNotShown() throws IOException {
+    assertThat(problems("hz 10\nhunter2")).isEqualTo("redis.conf:2: unknown directive");
+  }
+
+  @Test
+  void aMisspelledDirectiveGetsASuggestion() throws IOException {
+    assertThat(problems("apendonly yes")).endsWith("did you mean 'appendonly'?");
   }
 
   @Test

@@ -10,7 +10,6 @@ public final class InvalidValueException extends Exception {
   /** Shown in place of a secret. */
   public static final String HIDDEN = "(hidden)";
 
-  private final String rule;
   private final transient Optional<String> value;
   private final boolean warning;
 
@@ -25,7 +24,7 @@ public final class InvalidValueException extends Exception {
 
   private InvalidValueException(String rule, Optional<String> value, boolean warning) {
     super(rule, null, false, false);
-    this.rule = rule;
+
     this.value = value;
     this.warning = warning;
   }
@@ -37,7 +36,7 @@ public final class InvalidValueException extends Exception {
 
   /** Returns a copy with the value masked, for secrets. */
   public InvalidValueException hidden() {
-    return value.isEmpty() ? this : new InvalidValueException(rule, Optional.of(HIDDEN), warning);
+    return value.isEmpty() ? this : new InvalidValueException(rule(), Optional.of(HIDDEN), warning);
   }
 
   public boolean isWarning() {
@@ -45,7 +44,7 @@ public final class InvalidValueException extends Exception {
   }
 
   public String rule() {
-    return rule;
+    return String.valueOf(getMessage());
   }
 
   public Optional<String> value() {

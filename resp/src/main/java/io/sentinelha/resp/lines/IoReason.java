@@ -10,6 +10,11 @@ public final class IoReason {
 
   private IoReason() {}
 
+  /** The error for a file that cannot be read, worded to follow its name. */
+  public static String unreadable(IOException e) {
+    return "cannot be read (" + of(e) + ")";
+  }
+
   public static String of(IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file or directory";

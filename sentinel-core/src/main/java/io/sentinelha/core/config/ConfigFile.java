@@ -74,7 +74,7 @@ public final class ConfigFile {
     try {
       this.config = written.withState(votes.applyTo(written.state()));
     } catch (IOException e) {
-      throw ConfigException.ofFile(votes.toString(), "cannot be read (" + IoReason.of(e) + ")");
+      throw ConfigException.ofFile(votes.toString(), IoReason.unreadable(e));
     }
     this.hasRecoveredVotes = !config.state().equals(written.state());
     this.lines = loaded.lines();

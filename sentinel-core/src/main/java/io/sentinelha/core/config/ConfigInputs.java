@@ -55,7 +55,7 @@ final class ConfigInputs {
     try {
       return ConfigLines.read(source.stdin());
     } catch (IOException e) {
-      throw ConfigException.ofFile("stdin", "cannot be read (" + IoReason.of(e) + ")");
+      throw ConfigException.ofFile("stdin", IoReason.unreadable(e));
     }
   }
 

@@ -101,7 +101,7 @@ final class ConfigReader {
       throw new ConfigException(
           List.of(Problem.ofLine(new Origin(sources.name(), e.line()), e.rule())));
     } catch (IOException e) {
-      throw ConfigException.ofFile(sources.name(), "cannot be read (" + IoReason.of(e) + ")");
+      throw ConfigException.ofFile(sources.name(), IoReason.unreadable(e));
     }
   }
 
@@ -113,7 +113,7 @@ final class ConfigReader {
     } catch (NoSuchFileException e) {
       return StateFileContent.EMPTY;
     } catch (IOException e) {
-      problems.add(Problem.ofFile(stateFileName(), "cannot be read (" + IoReason.of(e) + ")"));
+      problems.add(Problem.ofFile(stateFileName(), IoReason.unreadable(e)));
     } catch (ConfigException e) {
       problems.addAll(e.problems());
     }
