@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
-import io.sentinelha.resp.file.WriterThreads;
+import io.sentinelha.resp.file.BackgroundWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +44,8 @@ public final class FailoverHistory implements AutoCloseable {
   private record PendingRecord(Account account, long offset) {}
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  /** Leaves CPU and disk to the failover, and batches mass failures. */
   private static final long WRITE_DELAY_MILLIS = 500;
 
   /** Limited because readers run on threads that also serve other clients. */
@@ -58,11 +60,9 @@ public final class FailoverHistory implements AutoCloseable {
   private final LongSupplier offset;
   private final Bounds bounds;
 
-  private final Thread thread = new Thread(this::run, "failover-history");
+  private final BackgroundWriter writer = new BackgroundWriter("failover-history", this::save);
 
   private final Map<String, PendingRecord> waiting = new LinkedHashMap<>();
-  private boolean isUnsaved;
-  private boolean closed;
 
   /**
    * Held for one record at a time, and taken before the monitor. Fair, so readers do not starve.
@@ -91,7 +91,7 @@ public final class FailoverHistory implements AutoCloseable {
     } finally {
       rendering.unlock();
     }
-    thread.start();
+    writer.start();
   }
 
   private void load(byte[] content) {
@@ -128,7 +128,7 @@ public final class FailoverHistory implements AutoCloseable {
   /** Adds a record, replacing an earlier one of the same attempt. Does not block. */
   public synchronized void submit(Account account) {
     waiting.put(account.id(), new PendingRecord(account, offset.getAsLong()));
-    markUnsaved();
+    writer.request(WRITE_DELAY_MILLIS);
   }
 
   /**
@@ -152,7 +152,7 @@ public final class FailoverHistory implements AutoCloseable {
     } finally {
       rendering.unlock();
     }
-    markUnsaved();
+    writer.request(WRITE_DELAY_MILLIS);
     return true;
   }
 
@@ -173,62 +173,33 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  private synchronized void markUnsaved() {
-    isUnsaved = true;
-    notifyAll();
-  }
-
   /** Summaries of one master's last attempts, the newest first. */
   public List<Map<String, String>> list(String master, int count) {
-    return of(master).stream().limit(count).map(FailoverHistoryEntry::summary).toList();
+    return of(master).limit(count).map(FailoverHistoryEntry::summary).toList();
   }
 
   /** Summaries of the last attempts of all masters, the newest first, each with its master. */
   public List<Map<String, String>> list(int count) {
-    List<FailoverHistoryEntry> all = new ArrayList<>(rendered(MAX_RENDERED_BY_READER));
-    Collections.reverse(all);
-    return all.stream().limit(count).map(FailoverHistoryEntry::summaryWithMaster).toList();
+    return newestFirst().limit(count).map(FailoverHistoryEntry::summaryWithMaster).toList();
   }
 
   /** One record as JSON, by its id or its epoch; without either, the newest. */
   public Optional<String> json(String master, Optional<String> id) {
-    return of(master).stream()
+    return of(master)
         .filter(
             e -> id.isEmpty() || e.id().equals(id.get()) || e.id().equals(master + ":" + id.get()))
         .map(FailoverHistoryEntry::json)
         .findFirst();
   }
 
-  private List<FailoverHistoryEntry> of(String master) {
-    List<FailoverHistoryEntry> all = new ArrayList<>();
-    for (FailoverHistoryEntry entry : rendered(MAX_RENDERED_BY_READER)) {
-      if (entry.master().equals(master)) {
-        all.add(entry);
-      }
-    }
+  private Stream<FailoverHistoryEntry> of(String master) {
+    return newestFirst().filter(entry -> entry.master().equals(master));
+  }
+
+  private Stream<FailoverHistoryEntry> newestFirst() {
+    List<FailoverHistoryEntry> all = new ArrayList<>(rendered(MAX_RENDERED_BY_READER));
     Collections.reverse(all);
-    return all;
-  }
-
-  private void run() {
-    try {
-      while (awaitChanges()) {
-        save(rendered(Integer.MAX_VALUE));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The process is shutting down.
-    }
-  }
-
-  /** Returns false once the history is closed and everything is saved. */
-  private synchronized boolean awaitChanges() throws InterruptedException {
-    while (!isUnsaved && !closed) {
-      wait();
-    }
-    delayWrite();
-    boolean hasChanges = isUnsaved;
-    isUnsaved = false;
-    return hasChanges;
+    return all.stream();
   }
 
   /** Renders at most this many pending records, then returns all entries. */
@@ -312,9 +283,9 @@ public final class FailoverHistory implements AutoCloseable {
     entries.subList(0, gone).clear();
   }
 
-  private void save(List<FailoverHistoryEntry> all) {
+  private void save() {
     try {
-      file.write(content(all));
+      file.write(content(rendered(Integer.MAX_VALUE)));
       if (failing) {
         failing = false;
         log.info("+failover-history-saved");
@@ -335,24 +306,9 @@ public final class FailoverHistory implements AutoCloseable {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /**
-   * Delays the write, to leave CPU and disk to the failover and to batch mass failures. The caller
-   * holds the monitor.
-   */
-  private void delayWrite() throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WRITE_DELAY_MILLIS);
-    while (!closed && end - System.nanoTime() > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-    }
-  }
-
   /** Writes pending records and stops the thread. */
   @Override
   public void close() {
-    synchronized (this) {
-      closed = true;
-      notifyAll();
-    }
-    WriterThreads.awaitEnd(thread);
+    writer.close();
   }
 }

@@ -2,9 +2,8 @@ package io.sentinelha.core.state;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.resp.file.WriterThreads;
+import io.sentinelha.resp.file.BackgroundWriter;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,12 +31,10 @@ public final class StateSaver implements AutoCloseable {
   private final StateStore store;
   private final Consumer<Event> outcomes;
   private final Observer observer;
-  private final Thread thread;
-  private final Thread compactor;
-
+  private final BackgroundWriter saver;
+  private final BackgroundWriter compactor = new BackgroundWriter("state-compactor", this::compact);
   private Effect.@Nullable Save pending;
-  private boolean isCompactionDue;
-  private boolean closed;
+  private boolean isCompactionFailing;
 
   /**
    * Creates a saver.
@@ -48,88 +45,61 @@ public final class StateSaver implements AutoCloseable {
     this.store = store;
     this.outcomes = outcomes;
     this.observer = observer;
-    this.thread = new Thread(this::run, "state-saver");
-    this.compactor = new Thread(this::compact, "state-compactor");
+    this.saver =
+        new BackgroundWriter("state-saver", this::openStore, this::persist, this::closeStore);
   }
 
   public void start() {
-    thread.start();
+    saver.start();
   }
 
   public synchronized void save(Effect.Save request) {
     boolean isRequested = request.isRequested() || (pending != null && pending.isRequested());
     pending = new Effect.Save(request.version(), request.state(), isRequested);
-    notifyAll();
+    saver.request(0);
   }
 
-  private void run() {
+  private void openStore() {
     store.open();
     compactor.start();
-    try {
-      for (Effect.Save request = next(); request != null; request = next()) {
-        persist(request);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The process is shutting down.
-    }
-    WriterThreads.awaitEnd(compactor);
+    compactor.request(COMPACTION_DELAY_MILLIS);
+  }
+
+  private void closeStore() {
+    compactor.close();
     store.close();
   }
 
   private void compact() {
-    boolean isFailing = false;
-    try {
-      while (awaitCompaction(store.needsCompaction())) {
-        isFailing = store.needsCompaction() && !tryCompaction(isFailing);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private boolean tryCompaction(boolean wasFailing) {
     long start = System.nanoTime();
     try {
-      store.compact();
-      return true;
+      if (store.needsCompaction()) {
+        store.compact();
+      }
+      isCompactionFailing = false;
     } catch (IOException | RuntimeException e) {
       observer.onSave(false, System.nanoTime() - start);
-      if (!wasFailing) {
+      if (!isCompactionFailing) {
         LOG.warn("the configuration file lacks the latest votes and addresses: {}", e.getMessage());
       }
-      return false;
+      isCompactionFailing = true;
+    }
+    if (store.needsCompaction()) {
+      compactor.request(COMPACTION_DELAY_MILLIS);
     }
   }
 
-  /** Waits until a compaction is due; returns false when closed. */
-  private synchronized boolean awaitCompaction(boolean isNeeded) throws InterruptedException {
-    while (!isNeeded && !isCompactionDue && !closed) {
-      wait();
-    }
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(COMPACTION_DELAY_MILLIS);
-    while (!closed && end - System.nanoTime() > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-    }
-    isCompactionDue = false;
-    return !closed;
-  }
-
-  private synchronized void scheduleCompaction() {
-    isCompactionDue = true;
-    notifyAll();
-  }
-
-  /** Waits for the next request; returns null when closed and none is pending. */
-  private synchronized Effect.@Nullable Save next() throws InterruptedException {
-    while (pending == null && !closed) {
-      wait();
-    }
+  private synchronized Effect.@Nullable Save takePending() {
     Effect.Save request = pending;
     pending = null;
     return request;
   }
 
-  private void persist(Effect.Save request) {
+  private void persist() {
+    Effect.Save request = takePending();
+    if (request == null) {
+      return; // The previous save has taken it.
+    }
     long start = System.nanoTime();
     try {
       store.save(request.state(), request.isRequested());
@@ -139,16 +109,12 @@ public final class StateSaver implements AutoCloseable {
       observer.onSave(false, System.nanoTime() - start);
       outcomes.accept(new Event.SaveFailed(request.version(), String.valueOf(e.getMessage())));
     }
-    scheduleCompaction();
+    compactor.request(COMPACTION_DELAY_MILLIS);
   }
 
   /** Finishes the pending save, if any, and stops. */
   @Override
   public void close() {
-    synchronized (this) {
-      closed = true;
-      notifyAll();
-    }
-    WriterThreads.awaitEnd(thread);
+    saver.close();
   }
 }
