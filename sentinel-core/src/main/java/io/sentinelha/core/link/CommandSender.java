@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Sends commands in order on one Lettuce connection, applying rename-command. It writes directly to
  * the connection, because Lettuce's transaction handling fails with renamed commands.
  */
-final class CommandSender {
+record CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeErrorLog errorLog) {
 
   /** A reply value or an error. */
   record Answer<T>(Optional<T> value, Optional<String> error) {}
@@ -29,16 +29,6 @@ final class CommandSender {
   private static final StringCodec CODEC = StringCodec.UTF8;
   private static final Set<String> WITH_SUBCOMMANDS =
       Set.of("CLIENT", "CONFIG", "SCRIPT", "FUNCTION", "SENTINEL");
-
-  private final CommandBatcher batcher;
-  private final Map<String, String> renamed;
-  private final NodeErrorLog errorLog;
-
-  CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeErrorLog errorLog) {
-    this.batcher = batcher;
-    this.renamed = renamed;
-    this.errorLog = errorLog;
-  }
 
   /** A command whose reply is one line or one bulk. */
   void text(Consumer<Answer<String>> then, String name, String... arguments) {

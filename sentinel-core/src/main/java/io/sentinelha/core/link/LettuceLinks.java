@@ -212,8 +212,7 @@ public final class LettuceLinks implements AutoCloseable {
     Effect.Open effect = conversation.effect();
     conversation.expireAfter(resources.timer(), effect.timeoutMillis(), this::ioBarrier);
     customizer
-        .listening(
-            conversation.earlyErrors(), effect.address().host(), () -> connectOrFail(effect, host))
+        .listening(conversation.earlyErrors(), effect.address().host(), () -> connect(effect, host))
         .whenComplete(
             (connection, failure) -> {
               if (connection != null) {
@@ -226,22 +225,16 @@ public final class LettuceLinks implements AutoCloseable {
   }
 
   /** Turns the exception that Lettuce throws during shutdown into a failed future. */
-  private CompletionStage<? extends StatefulConnection<String, String>> connectOrFail(
+  private CompletionStage<? extends StatefulConnection<String, String>> connect(
       Effect.Open effect, String host) {
     try {
-      return connect(effect, host);
+      RedisURI uri = uri(host, effect.address().port());
+      return effect.kind() == ChannelKind.COMMAND
+          ? client.connectAsync(StringCodec.UTF8, uri)
+          : client.connectPubSubAsync(StringCodec.UTF8, uri);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
-  }
-
-  private CompletionStage<? extends StatefulConnection<String, String>> connect(
-      Effect.Open effect, String host) {
-    RedisURI uri = uri(host, effect.address().port());
-
-    return effect.kind() == ChannelKind.COMMAND
-        ? client.connectAsync(StringCodec.UTF8, uri)
-        : client.connectPubSubAsync(StringCodec.UTF8, uri);
   }
 
   private static RedisURI uri(String host, int port) {

@@ -55,13 +55,14 @@ final class LinkConnection {
   private final Consumer<Event> sink;
   private final Owner owner;
   private final NodeErrorLog errorLog;
-  private final RequestWriter writer;
+
   private final EarlyErrorCapture earlyErrors = new EarlyErrorCapture();
   private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.CONNECTING);
 
   private volatile String host;
   private volatile @Nullable StatefulConnection<String, String> connection;
   private volatile @Nullable CommandSender commands;
+  private volatile @Nullable RequestWriter writer;
   private volatile Event.Cause cause = Event.Cause.RESET;
 
   LinkConnection(
@@ -77,7 +78,7 @@ final class LinkConnection {
     this.sink = sink;
     this.errorLog = errorLog;
     this.owner = owner;
-    this.writer = new RequestWriter(sink, errorLog);
+
     this.host = effect.address().host();
   }
 
@@ -151,9 +152,11 @@ final class LinkConnection {
     }
     open.addListener(new EndListener());
     CommandBatcher batcher =
-        new CommandBatcher(handler(open).getChannelWriter(), earlyErrors.thread());
+        new CommandBatcher(
+            ((RedisChannelHandler<?, ?>) open).getChannelWriter(), earlyErrors.thread());
     CommandSender greeting = new CommandSender(batcher, effect.renamedCommands(), errorLog);
     commands = greeting;
+    writer = new RequestWriter(effect, greeting, sink, errorLog);
     logIn(greeting);
     boolean isLimited = credentials.user().isPresent();
     if (isLimited && effect.kind() == ChannelKind.COMMAND && effect.audience() == DATA_NODE) {
@@ -168,12 +171,6 @@ final class LinkConnection {
     if (!open.isOpen()) {
       ended(); // It ended before the listener was in place.
     }
-  }
-
-  @SuppressWarnings("unchecked") // Every connection that Lettuce makes is one of its handlers.
-  private static RedisChannelHandler<String, String> handler(
-      StatefulConnection<String, String> connection) {
-    return (RedisChannelHandler<String, String>) connection;
   }
 
   private void logIn(CommandSender to) {
@@ -208,9 +205,9 @@ final class LinkConnection {
   }
 
   void send(Effect.Send request) {
-    CommandSender to = commands;
+    RequestWriter to = writer;
     if (to != null && stage.get() == Stage.CONNECTED) {
-      writer.write(to, request);
+      to.write(request);
     }
   }
 

@@ -125,14 +125,13 @@ final class NodeErrorLog {
   void refused(String command, String error) {
     // Without a login every command fails, so log that only once.
     boolean isLogin = command.equals(LOGIN) || error.startsWith("NOAUTH ");
-    Set<String> logged = memory.of(node, credentials).what;
-    logged.add(error);
-    // NOAUTH is only the consequence of a failed login, whose error says more.
     Logged state = memory.of(node, credentials);
+    state.what.add(error);
+    // NOAUTH is only the consequence of a failed login, whose error says more.
     if (!isDenial(error) && (state.last.isEmpty() || !error.startsWith("NOAUTH "))) {
       state.last = Optional.of(error);
     }
-    if (logged.add(isLogin ? LOGIN : command + ' ' + error.split(" ", 2)[0])) {
+    if (state.what.add(isLogin ? LOGIN : command + ' ' + error.split(" ", 2)[0])) {
       log(error, command);
     }
   }

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.PingReply;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.HelloMessage;
+import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.link.CommandSender.Answer;
@@ -14,8 +15,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Translates the engine's requests into Redis commands, and their replies into engine events. */
+/**
+ * Translates the engine's requests for one connection into Redis commands, and their replies into
+ * engine events.
+ */
 final class RequestWriter {
 
   private static final String MIN_REPLICAS = "min-replicas-to-write";
@@ -27,105 +32,88 @@ final class RequestWriter {
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
+  private static final CandidateId NO_CANDIDATE = new CandidateId("*", 0);
+
+  private final LinkId link;
+  private final long attempt;
+  private final CommandSender to;
   private final Consumer<Event> sink;
   private final NodeErrorLog errorLog;
 
   /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
-  private volatile Optional<Effect.Send> unconfirmedRoleChange = Optional.empty();
+  private volatile Optional<LinkRequest.ChangeRole> unconfirmedRoleChange = Optional.empty();
 
-  RequestWriter(Consumer<Event> sink, NodeErrorLog errorLog) {
+  RequestWriter(Effect.Open open, CommandSender to, Consumer<Event> sink, NodeErrorLog errorLog) {
+    this.link = open.link();
+    this.attempt = open.attempt();
+    this.to = to;
     this.sink = sink;
     this.errorLog = errorLog;
   }
 
-  void write(CommandSender to, Effect.Send effect) {
+  void write(Effect.Send effect) {
     LinkRequest request = effect.request();
     if (request instanceof LinkRequest.Ping) {
-      to.text(answer -> sink.accept(ping(effect, answer)), "PING");
+      to.text(answer -> sink.accept(ping(answer)), "PING");
     } else if (request instanceof LinkRequest.Info) {
-      to.text(answer -> sink.accept(info(effect, answer)), "INFO");
+      to.text(answer -> sink.accept(info(answer)), "INFO");
     } else if (request instanceof LinkRequest.Hello hello) {
-      to.list(
-          answer ->
-              sink.accept(
-                  new Event.HelloAnswered(
-                      effect.link(), effect.attempt(), hello.masterId(), answer.error().isEmpty())),
-          "PUBLISH",
-          HelloMessage.CHANNEL,
-          hello.payload());
+      send(
+          List.of("PUBLISH", HelloMessage.CHANNEL, hello.payload()),
+          error -> new Event.HelloAnswered(link, attempt, hello.masterId(), error.isEmpty()));
     } else if (request instanceof LinkRequest.IsDown question) {
-      isDown(to, effect, question);
+      isDown(sentinel(effect), question);
     } else if (request instanceof LinkRequest.ChangeRole change) {
-      changeRole(to, effect, change);
+      changeRole(change);
     } else if (request instanceof LinkRequest.KillScript) {
-      to.list(
-          answer -> sink.accept(new Event.KillScriptAnswered(effect.link(), effect.attempt())),
-          "SCRIPT",
-          "KILL");
+      send(List.of("SCRIPT", "KILL"), error -> new Event.KillScriptAnswered(link, attempt));
     } else if (request instanceof LinkRequest.ReadGuard) {
-      readGuard(to, effect);
+      readGuard();
     } else if (request instanceof LinkRequest.SetGuard set) {
-      setGuard(to, set.guard());
-      to.list(
-          answer ->
-              sink.accept(new Event.GuardAnswered(effect.link(), effect.attempt(), answer.error())),
-          "CONFIG",
-          "REWRITE");
+      setGuard(set.guard());
+      send(List.of("CONFIG", "REWRITE"), error -> new Event.GuardAnswered(link, attempt, error));
     } else if (request instanceof LinkRequest.PauseWrites pause) {
-      pauseWrites(to, effect, pause);
+      pauseWrites(pause);
     } else if (request instanceof LinkRequest.PauseFailovers pause) {
-      pauseFailovers(to, effect, pause);
-    } else if (request instanceof LinkRequest.FenceReplica fence) {
-      protocol(
-          to,
-          effect,
-          fence.fenced() ? fence.epoch() : 0,
-          fence.fenced() ? "FENCE" : "UNFENCE",
-          fence.epoch());
+      pauseFailovers(sentinel(effect), pause);
+    } else if (request instanceof LinkRequest.FenceReplica f) {
+      protocol(f.fenced() ? f.epoch() : 0, f.fenced() ? "FENCE" : "UNFENCE", f.epoch());
     } else if (request instanceof LinkRequest.Demote d) {
-      protocol(to, effect, d.epoch(), "DEMOTE", d.epoch(), d.master().host(), d.master().port());
+      protocol(d.epoch(), "DEMOTE", d.epoch(), d.master().host(), d.master().port());
     } else if (request instanceof LinkRequest.FetchStream f) {
       protocol(
-          to,
-          effect,
-          f.epoch(),
-          "FETCH",
-          f.epoch(),
-          f.from().host(),
-          f.from().port(),
-          f.offset(),
-          f.history());
+          f.epoch(), "FETCH", f.epoch(), f.from().host(), f.from().port(), f.offset(), f.history());
     } else if (request instanceof LinkRequest.Promise promise) {
-      protocol(to, effect, promise.term().epoch(), "PROMISE", promise.term());
+      protocol(promise.term().epoch(), "PROMISE", promise.term());
     } else if (request instanceof LinkRequest.Lead lead) {
-      protocol(to, effect, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
+      protocol(lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
     } else if (request instanceof LinkRequest.RemoveMember remove) {
-      to.list(
-          answer ->
-              sink.accept(new Event.MemberRemoved(effect.link(), effect.attempt(), answer.error())),
-          "REPLICATION",
-          "REMOVE",
-          remove.id());
+      send(
+          List.of("REPLICATION", "REMOVE", remove.id()),
+          error -> new Event.MemberRemoved(link, attempt, error));
     } else if (request instanceof LinkRequest.SendRemovals tell) {
-      sendRemovals(to, effect, tell);
+      sendRemovals(sentinel(effect), tell);
     } else if (request instanceof LinkRequest.AddMember add) {
-      protocol(to, effect, 0, "ADD", add.member());
+      protocol(0, "ADD", add.member());
     } else {
       throw new AssertionError("no command for " + request);
     }
   }
 
-  /** A subcommand of REPLICATION. An empty argument is left out. */
-  private void protocol(CommandSender to, Effect.Send effect, long epoch, Object... args) {
-    to.list(
-        answer ->
-            sink.accept(
-                new Event.ProtocolAnswered(effect.link(), effect.attempt(), epoch, answer.error())),
-        "REPLICATION",
-        Arrays.stream(args).map(String::valueOf).filter(w -> !w.isEmpty()).toArray(String[]::new));
+  /** Sends a command of whose reply only the error, if any, matters. */
+  private void send(List<String> argv, Function<Optional<String>, Event> event) {
+    String[] arguments = argv.subList(1, argv.size()).toArray(String[]::new);
+    to.list(answer -> sink.accept(event.apply(answer.error())), argv.get(0), arguments);
   }
 
-  private Event ping(Effect.Send effect, Answer<String> answer) {
+  /** A subcommand of REPLICATION. An empty argument is left out. */
+  private void protocol(long epoch, Object... args) {
+    List<String> argv = new ArrayList<>(List.of("REPLICATION"));
+    Arrays.stream(args).map(String::valueOf).filter(w -> !w.isEmpty()).forEach(argv::add);
+    send(argv, error -> new Event.ProtocolAnswered(link, attempt, epoch, error));
+  }
+
+  private Event ping(Answer<String> answer) {
     String text = answer.error().or(answer::value).orElse("");
     PingReply reply = classify(text);
     if (reply.isSignOfLife()) {
@@ -133,7 +121,7 @@ final class RequestWriter {
     } else {
       errorLog.refused("PING", text);
     }
-    return new Event.PingAnswered(effect.link(), effect.attempt(), reply);
+    return new Event.PingAnswered(link, attempt, reply);
   }
 
   private static PingReply classify(String text) {
@@ -152,17 +140,14 @@ final class RequestWriter {
     return text.startsWith("BUSY") ? PingReply.BUSY : PingReply.OTHER;
   }
 
-  private static final CandidateId NO_CANDIDATE = new CandidateId("*", 0);
-
-  private static Event info(Effect.Send effect, Answer<String> answer) {
-    return new Event.InfoAnswered(
-        effect.link(), effect.attempt(), answer.value().map(NodeInfo::parse));
+  private Event info(Answer<String> answer) {
+    return new Event.InfoAnswered(link, attempt, answer.value().map(NodeInfo::parse));
   }
 
-  private void isDown(CommandSender to, Effect.Send effect, LinkRequest.IsDown question) {
+  private void isDown(String sentinel, LinkRequest.IsDown question) {
     to.list(
-        answer -> sink.accept(downState(effect, question, answer)),
-        sentinel(effect),
+        answer -> sink.accept(downState(question, answer)),
+        sentinel,
         "is-master-down-by-addr",
         question.address().host(),
         Integer.toString(question.address().port()),
@@ -179,42 +164,33 @@ final class RequestWriter {
     return effect.renamedCommands().getOrDefault("SENTINEL", "SENTINEL");
   }
 
-  private static Event downState(
-      Effect.Send effect, LinkRequest.IsDown question, Answer<List<Object>> answer) {
+  private Event downState(LinkRequest.IsDown question, Answer<List<Object>> answer) {
     List<Object> parts = answer.value().orElse(List.of());
-    boolean isWellFormed =
-        parts.size() == 3
-            && parts.get(0) instanceof Long
-            && parts.get(1) instanceof String
-            && parts.get(2) instanceof Long;
-    if (!isWellFormed) {
-      return new Event.IsDownFailed(effect.link(), effect.attempt(), question.masterId());
+    if (parts.size() == 3
+        && parts.get(0) instanceof Long down
+        && parts.get(1) instanceof String leader
+        && parts.get(2) instanceof Long epoch) {
+      return new Event.IsDownAnswered(link, attempt, question.masterId(), down == 1, leader, epoch);
     }
-    return new Event.IsDownAnswered(
-        effect.link(),
-        effect.attempt(),
-        question.masterId(),
-        ((Long) parts.get(0)) == 1,
-        (String) parts.get(1),
-        (Long) parts.get(2));
+    return new Event.IsDownFailed(link, attempt, question.masterId());
   }
 
-  private void changeRole(CommandSender to, Effect.Send effect, LinkRequest.ChangeRole change) {
+  private void changeRole(LinkRequest.ChangeRole change) {
     if (change.guard().isOn()) {
-      setGuard(to, change.guard());
+      setGuard(change.guard());
     }
     String host = change.master().map(p -> p.host()).orElse("NO");
     String port = change.master().map(p -> Integer.toString(p.port())).orElse("ONE");
     Consumer<Optional<String>> done =
-        error -> sink.accept(new Event.RoleChangeAnswered(effect.link(), effect.attempt(), error));
-    sendEpoch(to, change);
+        error -> sink.accept(new Event.RoleChangeAnswered(link, attempt, error));
+    sendEpoch(change);
     if (change.withoutTransaction()) {
       unconfirmedRoleChange = Optional.empty();
-      abortFailover(to, change);
+      abortFailover(change);
       to.text(
           answer -> {
             if (answer.error().isEmpty()) {
-              persistAndDisconnect(to);
+              persistAndDisconnect();
             }
             done.accept(answer.error());
           },
@@ -225,10 +201,10 @@ final class RequestWriter {
     }
     List<Answer<String>> queued = new ArrayList<>(1); // Filled before EXEC is answered.
     to.sendIgnoringReply("MULTI");
-    abortFailover(to, change); // In the transaction, so that no paused write runs before SLAVEOF.
+    abortFailover(change); // In the transaction, so that no paused write runs before SLAVEOF.
     to.text(queued::add, "SLAVEOF", host, port);
-    persistAndDisconnect(to);
-    unconfirmedRoleChange = Optional.of(effect);
+    persistAndDisconnect();
+    unconfirmedRoleChange = Optional.of(change);
     to.transaction(
         answer -> {
           Optional<String> error = refusal(queued.get(0), answer, change.abortsFailover() ? 1 : 0);
@@ -240,21 +216,21 @@ final class RequestWriter {
         "EXEC");
   }
 
-  private static void abortFailover(CommandSender to, LinkRequest.ChangeRole change) {
+  private void abortFailover(LinkRequest.ChangeRole change) {
     if (change.abortsFailover()) {
       to.sendIgnoringReply("FAILOVER", "ABORT");
     }
   }
 
   /** Sent outside the transaction, which it would abort on a server without REPLICATION. */
-  private static void sendEpoch(CommandSender to, LinkRequest.ChangeRole change) {
+  private void sendEpoch(LinkRequest.ChangeRole change) {
     change
         .epoch()
         .ifPresent(epoch -> to.sendIgnoringReply("REPLICATION", "EPOCH", Long.toString(epoch)));
   }
 
   /** Persists a role change, and disconnects clients so that they look up the master again. */
-  private static void persistAndDisconnect(CommandSender to) {
+  private void persistAndDisconnect() {
     to.sendIgnoringReply("CONFIG", "REWRITE");
     to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
     to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "pubsub");
@@ -284,15 +260,15 @@ final class RequestWriter {
         .findFirst();
   }
 
-  private void pauseWrites(CommandSender to, Effect.Send effect, LinkRequest.PauseWrites pause) {
+  private void pauseWrites(LinkRequest.PauseWrites pause) {
     List<String> errors = new ArrayList<>(1);
     Consumer<Answer<List<Object>>> done =
         answer -> {
           Optional<String> error = answer.error().or(() -> errors.stream().findFirst());
-          sink.accept(new Event.WritesPaused(effect.link(), effect.attempt(), error));
+          sink.accept(new Event.WritesPaused(link, attempt, error));
         };
     if (pause.millis() == 0) {
-      unconfirmedRoleChange.ifPresent(sent -> repeatDemotion(to, sent));
+      unconfirmedRoleChange.ifPresent(this::repeatDemotion);
       to.list(done, "CLIENT", "UNPAUSE");
     } else {
       if (pause.requiresReplicaOf()) {
@@ -310,60 +286,43 @@ final class RequestWriter {
    * Repeats SLAVEOF before unpausing. One disabled command aborts the transaction, and the paused
    * writes would then be accepted and lost. A demoted node replies "OK Already connected".
    */
-  private static void repeatDemotion(CommandSender to, Effect.Send sent) {
-    if (sent.request() instanceof LinkRequest.ChangeRole change && change.master().isPresent()) {
-      sendEpoch(to, change);
+  private void repeatDemotion(LinkRequest.ChangeRole change) {
+    if (change.master().isPresent()) {
+      sendEpoch(change);
       to.text(
-          answer -> answer.value().filter("OK"::equals).ifPresent(ok -> persistAndDisconnect(to)),
+          answer -> answer.value().filter("OK"::equals).ifPresent(ok -> persistAndDisconnect()),
           "SLAVEOF",
           change.master().get().host(),
           Integer.toString(change.master().get().port()));
     }
   }
 
-  private void pauseFailovers(
-      CommandSender to, Effect.Send effect, LinkRequest.PauseFailovers pause) {
-    List<String> args = new ArrayList<>();
-    args.add(pause.millis() == 0 ? "RESUME" : "PAUSE");
-    args.add(pause.name());
+  private void pauseFailovers(String sentinel, LinkRequest.PauseFailovers pause) {
+    String verb = pause.millis() == 0 ? "RESUME" : "PAUSE";
+    List<String> argv = new ArrayList<>(List.of(sentinel, verb, pause.name()));
     if (pause.millis() > 0) {
-      args.add(Long.toString((pause.millis() + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND));
-      args.add("REASON");
-      args.add(pause.reason());
+      long seconds = (pause.millis() + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
+      argv.addAll(List.of(Long.toString(seconds), "REASON", pause.reason()));
     }
-    args.add("STAMP");
-    args.add(Long.toString(pause.stamp()));
-    to.text(
-        answer ->
-            sink.accept(
-                new Event.FailoversPaused(
-                    effect.link(),
-                    effect.attempt(),
-                    pause.masterId(),
-                    pause.stamp(),
-                    answer.error().isEmpty())),
-        sentinel(effect),
-        args.toArray(String[]::new));
+    argv.addAll(List.of("STAMP", Long.toString(pause.stamp())));
+    send(
+        argv,
+        e ->
+            new Event.FailoversPaused(link, attempt, pause.masterId(), pause.stamp(), e.isEmpty()));
   }
 
-  private void sendRemovals(CommandSender to, Effect.Send effect, LinkRequest.SendRemovals tell) {
-    List<String> args = new ArrayList<>(List.of("REMOVALS", tell.name()));
-    tell.removals().forEach(removal -> args.addAll(removal.tokens()));
-    to.text(
-        answer ->
-            sink.accept(
-                new Event.RemovalsAnswered(
-                    effect.link(),
-                    effect.attempt(),
-                    tell.masterId(),
-                    tell.revision(),
-                    answer.error().isEmpty())),
-        sentinel(effect),
-        args.toArray(String[]::new));
+  private void sendRemovals(String sentinel, LinkRequest.SendRemovals tell) {
+    List<String> argv = new ArrayList<>(List.of(sentinel, "REMOVALS", tell.name()));
+    tell.removals().forEach(removal -> argv.addAll(removal.tokens()));
+    send(
+        argv,
+        e ->
+            new Event.RemovalsAnswered(
+                link, attempt, tell.masterId(), tell.revision(), e.isEmpty()));
   }
 
   /** Servers before version 5 know only the old names; they refuse the new ones harmlessly. */
-  private static void setGuard(CommandSender to, Guard guard) {
+  private void setGuard(Guard guard) {
     String replicas = Integer.toString(guard.minReplicas());
     String lag = Integer.toString(guard.maxLagSeconds());
     to.list(
@@ -387,13 +346,13 @@ final class RequestWriter {
   }
 
   /** Sends two CONFIG GETs, because servers before version 7 take only one pattern. */
-  private void readGuard(CommandSender to, Effect.Send effect) {
+  private void readGuard() {
     List<String> args = new ArrayList<>(); // Filled before the second reply is handled.
     to.list(answer -> add(args, answer), "CONFIG", "GET", "sync-re*");
     to.list(
         answer -> {
           add(args, answer);
-          sink.accept(guard(effect, args));
+          sink.accept(guard(args));
         },
         "CONFIG",
         "GET",
@@ -404,7 +363,7 @@ final class RequestWriter {
     answer.value().orElse(List.of()).forEach(part -> args.add(String.valueOf(part)));
   }
 
-  private static Event guard(Effect.Send effect, List<String> args) {
+  private Event guard(List<String> args) {
     Optional<Integer> replicas = setting(args, MIN_REPLICAS, OLD_MIN_REPLICAS);
     Optional<Integer> lag = setting(args, MAX_LAG, OLD_MAX_LAG);
     int synced = setting(args, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
@@ -417,7 +376,7 @@ final class RequestWriter {
                 lag.map(
                     seconds ->
                         effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
-    return new Event.GuardRead(effect.link(), effect.attempt(), guard);
+    return new Event.GuardRead(link, attempt, guard);
   }
 
   /** A server ignores min-replicas-to-write if the maximum lag is 0. */
