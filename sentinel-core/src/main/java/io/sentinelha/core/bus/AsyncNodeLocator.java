@@ -34,20 +34,20 @@ final class AsyncNodeLocator implements AutoCloseable {
   }
 
   CompletableFuture<List<BusAddress>> find(NodeName node) {
-    CompletableFuture<List<BusAddress>> answer = new CompletableFuture<>();
     try {
-      threads.execute(
-          () -> {
-            try {
-              answer.complete(finder.find(node));
-            } catch (IOException | RuntimeException e) { // The future must always complete.
-              answer.completeExceptionally(e);
-            }
-          });
+      return CompletableFuture.supplyAsync(() -> findNow(node), threads)
+          .orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      answer.completeExceptionally(e); // The bus is being closed.
+      return CompletableFuture.failedFuture(e); // The bus is being closed.
     }
-    return answer.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private List<BusAddress> findNow(NodeName node) {
+    try {
+      return finder.find(node);
+    } catch (IOException e) {
+      throw new CompletionException(e);
+    }
   }
 
   /** The error message for a failure of {@link #find}. */

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.Future;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +61,7 @@ final class BusConnection extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   private ChannelHandlerContext context() {
-    ChannelHandlerContext current = context;
-    if (current == null) {
-      throw new IllegalStateException("the connection has no channel yet");
-    }
-    return current;
+    return Objects.requireNonNull(context, "the connection has no channel yet");
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.sentinelha.core.bus;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.TooLongFrameException;
@@ -39,15 +40,11 @@ final class BusFrameDecoder extends ByteToMessageDecoder {
     }
   }
 
-  static ByteBuf of(ChannelHandlerContext context, byte[]... parts) {
-    int length = 0;
-    for (byte[] part : parts) {
-      length += part.length;
-    }
-    ByteBuf frame = context.alloc().buffer(Integer.BYTES + length).writeInt(length);
-    for (byte[] part : parts) {
-      frame.writeBytes(part);
-    }
-    return frame;
+  /** Sends the parts as one frame. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure reaches exceptionCaught.
+  static void send(ChannelHandlerContext context, byte[]... parts) {
+    ByteBuf body = Unpooled.wrappedBuffer(parts);
+    ByteBuf frame = context.alloc().buffer().writeInt(body.readableBytes()).writeBytes(body);
+    context.writeAndFlush(frame, context.voidPromise());
   }
 }

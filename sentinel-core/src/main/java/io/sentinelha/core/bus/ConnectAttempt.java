@@ -104,6 +104,7 @@ final class ConnectAttempt {
     }
 
     private void connect() {
+      OutboundHandshake handshake = new OutboundHandshake(bus, address, owner, this);
       int millis = (int) bus.limits().handshake().toMillis();
       ChannelFuture connecting =
           new Bootstrap()
@@ -115,7 +116,10 @@ final class ConnectAttempt {
                   new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                      initPipeline(channel);
+                      bus.certificates()
+                          .ifPresent(
+                              tls -> channel.pipeline().addLast(tls.calling(channel, node.host())));
+                      channel.pipeline().addLast(new BusFrameDecoder(), handshake);
                     }
                   })
               .connect(address.socket());
@@ -126,14 +130,6 @@ final class ConnectAttempt {
               failed(address.connectError(done.cause(), bus.limits().handshake()));
             }
           });
-    }
-
-    private void initPipeline(Channel channel) {
-      bus.certificates()
-          .ifPresent(tls -> channel.pipeline().addLast(tls.calling(channel, node.host())));
-      channel
-          .pipeline()
-          .addLast(new BusFrameDecoder(), new OutboundHandshake(bus, address, owner, this));
     }
 
     @Override

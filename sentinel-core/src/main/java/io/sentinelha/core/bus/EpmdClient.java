@@ -1,8 +1,9 @@
 package io.sentinelha.core.bus;
 
-import java.io.ByteArrayOutputStream;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -66,17 +67,10 @@ final class EpmdClient {
   /** Registers a name for as long as the socket stays open; false if the name is taken. */
   static boolean register(Socket socket, String name, int port) throws IOException {
     byte[] text = name.getBytes(StandardCharsets.UTF_8);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream fields = new DataOutputStream(bytes);
-    fields.writeShort(port);
-    fields.writeByte(HIDDEN);
-    fields.writeByte(TCP);
-    fields.writeShort(VERSION);
-    fields.writeShort(VERSION);
-    fields.writeShort(text.length);
-    fields.write(text);
+    ByteBuf fields = Unpooled.buffer().writeShort(port).writeByte(HIDDEN).writeByte(TCP);
+    fields.writeShort(VERSION).writeShort(VERSION).writeShort(text.length).writeBytes(text);
     fields.writeShort(0); // No extra data.
-    request(socket, ALIVE2_REQ, bytes.toByteArray());
+    request(socket, ALIVE2_REQ, ByteBufUtil.getBytes(fields));
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int kind = in.readUnsignedByte();
     expect(
@@ -88,12 +82,8 @@ final class EpmdClient {
   }
 
   private static void request(Socket socket, int kind, byte... fields) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(bytes);
-    out.writeShort(1 + fields.length);
-    out.writeByte(kind);
-    out.write(fields);
-    socket.getOutputStream().write(bytes.toByteArray());
+    ByteBuf request = Unpooled.buffer().writeShort(1 + fields.length).writeByte(kind);
+    socket.getOutputStream().write(ByteBufUtil.getBytes(request.writeBytes(fields)));
   }
 
   private static void expect(boolean isTrue, InetSocketAddress mapper) throws IOException {

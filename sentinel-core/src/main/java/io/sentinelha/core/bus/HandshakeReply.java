@@ -1,6 +1,7 @@
 package io.sentinelha.core.bus;
 
 import io.sentinelha.core.cluster.ClusterSettings;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -54,10 +55,7 @@ record HandshakeReply(Outcome outcome, String own) {
 
   byte[] toBytes() {
     byte[] text = own.getBytes(StandardCharsets.UTF_8);
-    byte[] all = new byte[1 + text.length];
-    all[0] = (byte) outcome.code;
-    System.arraycopy(text, 0, all, 1, text.length);
-    return all;
+    return ByteBuffer.allocate(1 + text.length).put((byte) outcome.code).put(text).array();
   }
 
   /** Decodes a reply of at least one byte whose proof has been checked. */

@@ -1,5 +1,6 @@
 package io.sentinelha.core.bus;
 
+import io.sentinelha.core.cluster.Sha256;
 import io.sentinelha.quorum.roster.NodeName;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -8,10 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -65,11 +63,6 @@ record HandshakeRequest(int version, NodeName from, String to, String cluster) {
   }
 
   static String hash(NodeName node) {
-    try {
-      byte[] name = node.toString().getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(name));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Sha256.hex(node.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -59,7 +59,7 @@ final class InboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
     byte[] nonce = bus.nonce();
     greeting = read.get();
     proof = new HandshakeProof(bus.settings().secret(), bytes, nonce);
-    context.writeAndFlush(BusFrameDecoder.of(context, nonce), context.voidPromise());
+    BusFrameDecoder.send(context, nonce);
   }
 
   private void prove(
@@ -68,16 +68,13 @@ final class InboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
       HandshakeProof proof,
       byte[] shown) {
     if (!MessageDigest.isEqual(shown, proof.ofCaller())) {
-      context.writeAndFlush(
-          BusFrameDecoder.of(context, HandshakeReply.REFUSED), context.voidPromise());
+      BusFrameDecoder.send(context, HandshakeReply.REFUSED);
       refuse(context, Reason.SECRET, "it claims to be " + greeting.from());
       return;
     }
     HandshakeReply reply = HandshakeReply.on(greeting, bus.settings());
     byte[] replyBytes = reply.toBytes();
-    context.writeAndFlush(
-        BusFrameDecoder.of(context, replyBytes, proof.ofListener(replyBytes)),
-        context.voidPromise());
+    BusFrameDecoder.send(context, replyBytes, proof.ofListener(replyBytes));
     switch (reply.outcome()) {
       case WELCOME -> accept(context, greeting.from(), proof);
       case OTHER_VERSION ->

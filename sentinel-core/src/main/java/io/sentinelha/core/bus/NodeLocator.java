@@ -15,19 +15,10 @@ import java.util.OptionalInt;
 /**
  * Finds the bus addresses of a node: the host by the system resolver, the port from the node's name
  * or from its host's port mapper. The calls block.
+ *
+ * @param limit the timeout of one request to a port mapper
  */
-final class NodeLocator implements AsyncNodeLocator.Finder {
-
-  private final BusPorts ports;
-  private final Duration limit;
-
-  /**
-   * @param limit the timeout of one request to a port mapper
-   */
-  NodeLocator(BusPorts ports, Duration limit) {
-    this.ports = ports;
-    this.limit = limit;
-  }
+record NodeLocator(BusPorts ports, Duration limit) implements AsyncNodeLocator.Finder {
 
   /** Whether the node's port comes from a port mapper. */
   static boolean isMapped(BusPorts ports, NodeName node) {

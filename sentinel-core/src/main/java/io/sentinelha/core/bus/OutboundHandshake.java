@@ -55,7 +55,7 @@ final class OutboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
     limit =
         bus.onHandshakeTimeout(
             context.channel(), () -> fail(context, address.timeoutError(bus.limits().handshake())));
-    context.writeAndFlush(BusFrameDecoder.of(context, greeting), context.voidPromise());
+    BusFrameDecoder.send(context, greeting);
   }
 
   @Override
@@ -68,7 +68,7 @@ final class OutboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
       onReply(context, proof, bytes);
     } else if (bytes.length == HandshakeRequest.NONCE) {
       proof = new HandshakeProof(bus.settings().secret(), greeting, bytes);
-      context.writeAndFlush(BusFrameDecoder.of(context, proof.ofCaller()), context.voidPromise());
+      BusFrameDecoder.send(context, proof.ofCaller());
     } else {
       fail(context, address.protocolError());
     }

@@ -1,10 +1,9 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.cluster.Sha256;
 import io.sentinelha.resp.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Set;
 
 /**
@@ -37,13 +36,7 @@ public record DefaultUser(boolean needsNoPassword, Set<String> passwordHashes) {
   }
 
   static String hash(String password) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] bytes = digest.digest(ByteText.toBytes(password));
-      return HexFormat.of().formatHex(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
+    return Sha256.hex(ByteText.toBytes(password));
   }
 
   /** Omits the hashes: the text may be logged, and weak passwords can be recovered from them. */

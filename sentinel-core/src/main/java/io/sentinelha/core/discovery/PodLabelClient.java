@@ -9,7 +9,6 @@ import io.sentinelha.core.cluster.PodLabels;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +41,7 @@ final class PodLabelClient {
 
   PodLabelClient(PodLabels settings) {
     this.settings = settings;
-    Optional<Path> authority = Optional.of(settings.account().resolve("ca.crt"));
-    this.client =
-        new JsonHttpClient(
-            new HttpTlsFiles(authority, Optional.empty(), Optional.empty(), false), TIMEOUT);
+    this.client = new ServiceAccount(settings.account()).client(false, TIMEOUT);
   }
 
   /** Returns false if a pod changed concurrently, so that the caller must retry. */
@@ -168,10 +164,14 @@ final class PodLabelClient {
   }
 
   private HttpRequest.Builder request(String rest) throws IOException {
-    String namespace = ServiceAccount.namespace(settings.account());
-    return JsonHttpClient.to(
-            "https://" + settings.server() + "/api/v1/namespaces/" + namespace + "/pods" + rest)
-        .header("Authorization", "Bearer " + ServiceAccount.token(settings.account()));
+    ServiceAccount account = new ServiceAccount(settings.account());
+    return account.request(
+        "https://"
+            + settings.server()
+            + "/api/v1/namespaces/"
+            + account.namespace()
+            + "/pods"
+            + rest);
   }
 
   private JsonHttpClient.Answer send(HttpRequest.Builder request) throws IOException {

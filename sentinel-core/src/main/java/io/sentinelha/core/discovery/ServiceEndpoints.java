@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Reads the pods behind a Kubernetes service from its EndpointSlices. Where those are forbidden or
@@ -32,14 +31,7 @@ final class ServiceEndpoints {
 
   ServiceEndpoints(Discovery.Kubernetes settings, Duration timeout) {
     this.settings = settings;
-    this.client =
-        new JsonHttpClient(
-            new HttpTlsFiles(
-                Optional.of(settings.account().resolve("ca.crt")),
-                Optional.empty(),
-                Optional.empty(),
-                settings.insecure()),
-            timeout);
+    this.client = new ServiceAccount(settings.account()).client(settings.insecure(), timeout);
   }
 
   List<PodAddress> read() throws IOException {
@@ -108,10 +100,7 @@ final class ServiceEndpoints {
     if (!server.toLowerCase(Locale.ROOT).startsWith("https:") && !settings.insecure()) {
       throw new IOException("the API server must use https, unless insecure is allowed");
     }
-    return client.send(
-        JsonHttpClient.to(server + path)
-            .header("Authorization", "Bearer " + ServiceAccount.token(settings.account()))
-            .build());
+    return client.send(new ServiceAccount(settings.account()).request(server + path).build());
   }
 
   private static JsonNode require(JsonHttpClient.Answer answer, String kind) throws IOException {

@@ -48,68 +48,50 @@ final class FailoverRecordJson {
     json.put("outageMillis", number(account.outage()));
     ObjectNode phases = json.putObject("phaseMillis");
     account.phases().forEach((phase, millis) -> phases.put(wireName(phase), millis));
-    json.set("loss", loss(account));
+    ObjectNode loss = json.putObject("loss");
+    account.loss().ifPresent(known -> write(known, loss));
     ObjectNode supervisors = json.putObject("supervisors");
     account.supervisors().forEach((id, address) -> supervisors.put(id, address.toString()));
-    json.set("timeline", timeline(account));
+    ArrayNode timeline = json.putArray("timeline");
+    account.timeline().forEach(moment -> write(moment, timeline.addObject()));
     json.put("omitted", account.omitted());
-    json.set("votes", votes(account));
-    json.set("candidates", candidates(account));
+    ArrayNode votes = json.putArray("votes");
+    account.votes().forEach(vote -> write(vote, votes.addObject()));
+    ArrayNode candidates = json.putArray("candidates");
+    account.verdicts().forEach(verdict -> write(verdict, candidates.addObject()));
     return json;
   }
 
-  private ArrayNode timeline(Account account) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    for (Account.Moment moment : account.timeline()) {
-      ObjectNode json = all.addObject();
-      json.put("at", time(moment.at()));
-      json.put("what", wireName(moment.what()));
-      json.put("subject", moment.subject());
-      json.put("details", moment.details());
-    }
-    return all;
+  private void write(Account.Moment moment, ObjectNode json) {
+    json.put("at", time(moment.at()));
+    json.put("what", wireName(moment.what()));
+    json.put("subject", moment.subject());
+    json.put("details", moment.details());
   }
 
-  private ArrayNode votes(Account account) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    for (Account.Vote vote : account.votes()) {
-      ObjectNode json = all.addObject();
-      json.put("voter", vote.voter());
-      json.put("state", wireName(vote.state()));
-      json.put("candidate", vote.candidate().orElse(null));
-      json.put("askedAt", time(vote.askedAt()));
-      json.put("answeredAt", time(vote.answeredAt()));
-    }
-    return all;
+  private void write(Account.Vote vote, ObjectNode json) {
+    json.put("voter", vote.voter());
+    json.put("state", wireName(vote.state()));
+    json.put("candidate", vote.candidate().orElse(null));
+    json.put("askedAt", time(vote.askedAt()));
+    json.put("answeredAt", time(vote.answeredAt()));
   }
 
-  private static ArrayNode candidates(Account account) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    for (Account.Verdict verdict : account.verdicts()) {
-      ObjectNode json = all.addObject();
-      json.put("replica", verdict.replica().toString());
-      json.put("judgement", wireName(verdict.judgement()));
-      json.put("reason", verdict.reason());
-    }
-    return all;
+  private void write(Account.Verdict verdict, ObjectNode json) {
+    json.put("replica", verdict.replica().toString());
+    json.put("judgement", wireName(verdict.judgement()));
+    json.put("reason", verdict.reason());
   }
 
-  private ObjectNode loss(Account account) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    account
-        .loss()
-        .ifPresent(
-            loss -> {
-              json.put("certainty", wireName(loss.certainty()));
-              json.put("atLeastBytes", number(loss.bytes()));
-              json.put("formerOffset", number(loss.formerOffset()));
-              json.put("keptOffset", number(loss.keptOffset()));
-              json.put("knownFrom", wireName(loss.knownFrom()));
-              json.put("knownAt", time(loss.knownAt()));
-              json.put("missingFrom", time(loss.missingFrom()));
-              json.put("missingUntil", time(loss.missingUntil()));
-            });
-    return json;
+  private void write(Account.Loss loss, ObjectNode json) {
+    json.put("certainty", wireName(loss.certainty()));
+    json.put("atLeastBytes", number(loss.bytes()));
+    json.put("formerOffset", number(loss.formerOffset()));
+    json.put("keptOffset", number(loss.keptOffset()));
+    json.put("knownFrom", wireName(loss.knownFrom()));
+    json.put("knownAt", time(loss.knownAt()));
+    json.put("missingFrom", time(loss.missingFrom()));
+    json.put("missingUntil", time(loss.missingUntil()));
   }
 
   private @Nullable String time(long moment) {

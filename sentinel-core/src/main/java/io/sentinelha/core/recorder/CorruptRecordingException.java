@@ -12,8 +12,4 @@ final class CorruptRecordingException extends RuntimeException {
   CorruptRecordingException(String text, Throwable cause) {
     super(text, cause);
   }
-
-  String text() {
-    return String.valueOf(getMessage());
-  }
 }

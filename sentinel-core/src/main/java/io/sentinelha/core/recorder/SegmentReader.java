@@ -63,25 +63,17 @@ final class SegmentReader {
 
   /** The header; empty if it cannot be read, see {@link #problem}. */
   Optional<SegmentHeader> header() {
-    for (int i = 0; i < SegmentFormat.MAGIC.size(); i++) {
-      if (at == bytes.length) {
-        torn();
-        return Optional.empty();
+    for (; at < Math.min(SegmentFormat.MAGIC.size(), bytes.length); at++) {
+      if (bytes[at] != SegmentFormat.MAGIC.get(at)) {
+        return damaged("this is not a recording");
       }
-      if (bytes[at] != SegmentFormat.MAGIC.get(i)) {
-        damaged("this is not a recording");
-        return Optional.empty();
-      }
-      at++;
     }
     if (at == bytes.length) {
-      torn();
-      return Optional.empty();
+      return torn();
     }
     version = bytes[at];
     if (version != SegmentFormat.VERSION && version != SegmentFormat.VERSION_WITHOUT_SCHEMA) {
-      damaged("unknown format " + version + "; read it with the version that recorded it");
-      return Optional.empty();
+      return damaged("unknown format " + version + "; read it with the version that recorded it");
     }
     at++;
     return read(SegmentFormat.HEADER).flatMap(kind -> decode(() -> SegmentHeader.read(in)));
@@ -98,11 +90,10 @@ final class SegmentReader {
       return read(SegmentFormat.SCHEMA)
           .flatMap(kind -> decode(() -> RecordingSchema.parse(in.text())));
     }
-    Optional<RecordingSchema> released = RecordingSchema.released(header.fingerprint());
-    if (released.isEmpty()) {
-      damaged("its format was never released; read it with the build that recorded it");
-    }
-    return released;
+    return RecordingSchema.released(header.fingerprint())
+        .or(
+            () ->
+                damaged("its format was never released; read it with the build that recorded it"));
   }
 
   /** Loads the checkpoint, which follows the schema. Only for a recording of this engine. */
@@ -173,7 +164,7 @@ final class SegmentReader {
       return Optional.of(value);
     } catch (CorruptRecordingException e) {
       at = bodyAt;
-      damaged(e.text() + "; was it recorded by another build?");
+      damaged(e.getMessage() + "; was it recorded by another build?");
     } catch (RuntimeException e) {
       at = bodyAt;
       damaged("it does not fit this build (" + e + "); replay it with the one that recorded it");
@@ -188,8 +179,8 @@ final class SegmentReader {
     }
     if (kind.isPresent() && kind.get() != wanted) {
       at = bodyAt;
-      damaged("a record of kind " + kind.get() + " where one of kind " + wanted + " must be");
-      return Optional.empty();
+      return damaged(
+          "a record of kind " + kind.get() + " where one of kind " + wanted + " must be");
     }
     return kind;
   }
@@ -244,7 +235,7 @@ final class SegmentReader {
     return true;
   }
 
-  private Optional<Integer> torn() {
+  private <T> Optional<T> torn() {
     tail = Tail.TORN;
     problem =
         "%s, offset %s: the last %s bytes are an incomplete record"
@@ -253,7 +244,7 @@ final class SegmentReader {
     return Optional.empty();
   }
 
-  private Optional<Integer> damaged(String what) {
+  private <T> Optional<T> damaged(String what) {
     tail = Tail.DAMAGED;
     problem =
         "%s, offset %s: %s; %s bytes are skipped".formatted(name(), at, what, bytes.length - at);

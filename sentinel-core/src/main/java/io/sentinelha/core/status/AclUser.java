@@ -1,10 +1,8 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.cluster.Sha256;
 import io.sentinelha.core.status.NodePermission.Categories;
 import io.sentinelha.resp.ByteText;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +42,7 @@ final class AclUser {
   }
 
   boolean accepts(String password) {
-    return !needsPassword() || rules.contains("#" + sha256(password));
+    return !needsPassword() || rules.contains("#" + Sha256.hex(ByteText.toBytes(password)));
   }
 
   /** Whether every client that logs in as the other user can log in as this one. */
@@ -91,14 +89,5 @@ final class AclUser {
       }
     }
     return isAllowed;
-  }
-
-  private static String sha256(String password) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(ByteText.toBytes(password)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JVM has SHA-256", e);
-    }
   }
 }

@@ -83,7 +83,7 @@ final class TypeCodecsTest {
       try {
         assertThat(shapes.of(Event.class).read(in)).isInstanceOf(Event.class);
       } catch (CorruptRecordingException e) {
-        assertThat(e.text()).isNotEmpty();
+        assertThat(e.getMessage()).isNotEmpty();
       }
     }
   }
