@@ -3,10 +3,11 @@ package io.sentinelha.resp.lines;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.QuotedTokens;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,15 +24,8 @@ public final class ConfigTokens {
   public static Optional<List<String>> split(String line) {
     byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
     byte @Nullable [][] words = QuotedTokens.split(bytes, 0, bytes.length);
-    return Optional.ofNullable(words).map(ConfigTokens::strings);
-  }
-
-  private static List<String> strings(byte[][] words) {
-    List<String> strings = new ArrayList<>(words.length);
-    for (byte[] word : words) {
-      strings.add(new String(word, StandardCharsets.ISO_8859_1));
-    }
-    return strings;
+    return Optional.ofNullable(words)
+        .map(all -> Stream.of(all).map(w -> new String(w, StandardCharsets.ISO_8859_1)).toList());
   }
 
   /** The index of the first non-whitespace character at or after {@code from}. */
@@ -49,11 +43,7 @@ public final class ConfigTokens {
 
   /** The inverse of {@link #split}. Arguments are quoted only where necessary. */
   public static String join(List<String> words) {
-    StringBuilder line = new StringBuilder();
-    for (String word : words) {
-      line.append(line.isEmpty() ? "" : " ").append(quote(word));
-    }
-    return line.toString();
+    return words.stream().map(ConfigTokens::quote).collect(Collectors.joining(" "));
   }
 
   /**

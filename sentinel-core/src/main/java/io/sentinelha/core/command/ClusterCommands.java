@@ -2,7 +2,6 @@ package io.sentinelha.core.command;
 
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.quorum.roster.ClusterError;
-import io.sentinelha.quorum.roster.ClusterMember;
 import io.sentinelha.quorum.roster.ClusterStatus;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.resp.Args;
@@ -16,17 +15,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** SENTINEL CLUSTER: shows and changes cluster membership. */
-final class ClusterCommands {
+record ClusterCommands(Supplier<Optional<Membership>> membership) {
 
   static final String NONE =
       "NOCLUSTER This supervisor has no member list and finds peers by hello messages:"
           + " set node.name, cluster.secret and cluster.discovery to form a cluster";
-
-  private final Supplier<Optional<Membership>> membership;
-
-  ClusterCommands(Supplier<Optional<Membership>> membership) {
-    this.membership = membership;
-  }
 
   void handle(CommandCall call) {
     Args args = call.args();
@@ -121,15 +114,8 @@ final class ClusterCommands {
   }
 
   private static void names(ReplyBuffer reply, List<ClusterStatus.Row> rows) {
-    List<String> names =
-        rows.stream()
-            .map(ClusterStatus.Row::member)
-            .map(ClusterMember::name)
-            .sorted()
-            .map(NodeName::toString)
-            .toList();
-    reply.array(names.size());
-    names.forEach(reply::bulk);
+    reply.array(rows.size());
+    rows.stream().map(row -> row.member().name()).sorted().forEach(n -> reply.bulk(n.toString()));
   }
 
   private static String state(ClusterStatus status) {

@@ -19,15 +19,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
 /** SENTINEL STATUS, CKQUORUM, WHATIF and PRECHECK, whose replies wait for nodes or peers. */
-final class DiagnosticCommands {
+record DiagnosticCommands(Overview overview) {
 
   private static final int NAME = 2;
-
-  private final Overview overview;
-
-  DiagnosticCommands(Overview overview) {
-    this.overview = overview;
-  }
 
   void status(CommandCall call) {
     int count = call.args().count();
@@ -121,7 +115,7 @@ final class DiagnosticCommands {
                 }));
   }
 
-  private static void write(ReplyBuffer reply, Object value) {
+  static void write(ReplyBuffer reply, Object value) {
     if (value instanceof Map<?, ?> fields) {
       reply.map(fields.size());
       fields.forEach((name, inner) -> write(reply.bulk(name.toString()), inner));

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.membership.LiveClusterOptions;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
@@ -25,29 +24,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** SENTINEL CONFIG GET and SET: the settings that are not specific to one master. */
-final class GlobalConfigCommand {
+record GlobalConfigCommand(
+    Supplier<SupervisorView> view,
+    ManagementCommands management,
+    ProcessAccess host,
+    Supplier<Optional<Membership>> membership) {
 
   private static final String USAGE =
       "ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.";
   private static final List<String> LOG_LEVELS =
       List.of("debug", "verbose", "notice", "warning", "nothing");
   private static final String HIDDEN = "******";
-
-  private final Supplier<SupervisorView> view;
-  private final ManagementCommands management;
-  private final ProcessAccess host;
-  private final Supplier<Optional<Membership>> membership;
-
-  GlobalConfigCommand(
-      Supplier<SupervisorView> view,
-      ManagementCommands management,
-      ProcessAccess host,
-      Supplier<Optional<Membership>> membership) {
-    this.membership = membership;
-    this.view = view;
-    this.management = management;
-    this.host = host;
-  }
 
   void handle(CommandCall call) {
     Args request = call.args();
@@ -85,7 +72,7 @@ final class GlobalConfigCommand {
     // Unlike Redis Sentinel, never reveal the password.
     values.put("sentinel-pass", me.peerAuth().password().map(p -> HIDDEN).orElse(""));
     values.put("loglevel", host.logLevel());
-    membership.get().ifPresent(cluster -> values.putAll(LiveClusterOptions.of(cluster)));
+    membership.get().ifPresent(cluster -> values.putAll(cluster.options()));
     return values;
   }
 
@@ -124,19 +111,19 @@ final class GlobalConfigCommand {
 
   private void setCluster(Map<String, String> options) {
     Map<String, String> chosen = new LinkedHashMap<>(options);
-    chosen.keySet().removeIf(name -> !LiveClusterOptions.isAboutCluster(name));
+    chosen.keySet().removeIf(name -> !Membership.isOption(name));
     if (!chosen.isEmpty()) {
       chosen.forEach(host::setDirective);
-      membership.get().ifPresent(cluster -> LiveClusterOptions.change(cluster, chosen));
+      membership.get().ifPresent(cluster -> cluster.changeOptions(chosen));
     }
   }
 
   private void check(String name, String value) {
-    if (LiveClusterOptions.isAboutCluster(name)) {
+    if (Membership.isOption(name)) {
       if (membership.get().isEmpty()) {
         throw CommandError.of(ClusterCommands.NONE);
       }
-      Optional<String> error = LiveClusterOptions.validate(name, value);
+      Optional<String> error = Membership.validateOption(name, value);
       if (error.isPresent()) {
         throw CommandError.of("ERR " + TextValidator.printable(error.get()));
       }

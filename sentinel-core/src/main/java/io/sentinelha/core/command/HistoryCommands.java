@@ -5,20 +5,12 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** SENTINEL HISTORY and EXPLAIN, which show past failovers. */
-final class HistoryCommands {
+record HistoryCommands(Overview overview) {
 
   private static final int DEFAULT_COUNT = 20;
-
-  private final Overview overview;
-
-  HistoryCommands(Overview overview) {
-    this.overview = overview;
-  }
 
   /** SENTINEL HISTORY name [COUNT n]. */
   void history(CommandCall call) {
@@ -33,12 +25,7 @@ final class HistoryCommands {
       throw CommandError.of("ERR COUNT must be a number from 1 to 1000");
     }
     String name = InspectionCommands.find(overview.view(), call).name();
-    List<Map<String, String>> all = overview.history(name, (int) count);
-    reply.array(all.size());
-    for (Map<String, String> fields : all) {
-      reply.map(fields.size());
-      fields.forEach((field, value) -> reply.bulk(field).bulk(value));
-    }
+    DiagnosticCommands.write(reply, overview.history(name, (int) count));
   }
 
   /** SENTINEL EXPLAIN name [id]. */

@@ -15,25 +15,16 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The read-only SENTINEL subcommands, answered from the engine's last published view. */
-final class InspectionCommands {
+/**
+ * The read-only SENTINEL subcommands, answered from the engine's last published view.
+ *
+ * @param clock the clock of the view's timestamps, in milliseconds
+ */
+record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
 
   static final CommandError NO_SUCH_MASTER = CommandError.of("ERR No such master with that name");
   private static final int NAME = 2;
   private static final int SCRIPT_FIELDS = 5;
-
-  private final Supplier<SupervisorView> view;
-  private final LongSupplier clock;
-  private final ProcessAccess host;
-
-  /**
-   * @param clock the clock of the view's timestamps, in milliseconds
-   */
-  InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
-    this.view = view;
-    this.clock = clock;
-    this.host = host;
-  }
 
   void addressByName(CommandCall call) {
     Args request = call.args();
@@ -77,8 +68,7 @@ final class InspectionCommands {
   }
 
   void myId(CommandCall call) {
-    ReplyBuffer reply = call.reply();
-    reply.bulk(view.get().myId());
+    call.reply().bulk(view.get().myId());
   }
 
   void pendingScripts(CommandCall call) {

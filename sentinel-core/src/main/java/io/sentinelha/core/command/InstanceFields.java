@@ -2,6 +2,7 @@ package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -28,31 +29,22 @@ final class InstanceFields {
 
   static void write(ReplyBuffer reply, PrimaryView master, long now) {
     InstanceFields fields = new InstanceFields(now);
-    fields.common(
-        master.name(),
-        master.node().address(),
-        master.node().runId(),
-        InstanceFlags.of(master, now),
-        master.node().link(),
-        1,
-        master.isFailingOver() ? Optional.of(master.failover()) : Optional.empty());
+    NodeView node = master.node();
+    fields.identity(master.name(), node.address(), node.runId(), InstanceFlags.of(master, now));
+    fields.link(
+        node.link(), 1, Optional.of(master.failover()).filter(any -> master.isFailingOver()));
     fields.downTimes(master.node().downSince(), master.objectivelyDownSince());
     fields.add("down-after-milliseconds", master.settings().downAfterMillis());
     fields.reports(master.node());
     fields.add("config-epoch", master.configEpoch().value());
     fields.add("num-slaves", master.replicas().size());
     fields.add("num-other-sentinels", master.peers().size());
-    fields.add("quorum", master.settings().quorum());
-    fields.add("failover-timeout", master.settings().failoverTimeoutMillis());
-    fields.add("parallel-syncs", master.settings().parallelSyncs());
-    master
-        .settings()
-        .notificationScript()
-        .ifPresent(path -> fields.add("notification-script", path));
-    master
-        .settings()
-        .reconfigScript()
-        .ifPresent(path -> fields.add("client-reconfig-script", path));
+    PrimarySettings settings = master.settings();
+    fields.add("quorum", settings.quorum());
+    fields.add("failover-timeout", settings.failoverTimeoutMillis());
+    fields.add("parallel-syncs", settings.parallelSyncs());
+    settings.notificationScript().ifPresent(path -> fields.add("notification-script", path));
+    settings.reconfigScript().ifPresent(path -> fields.add("client-reconfig-script", path));
     master
         .restraint()
         .filter(restraint -> restraint.until() > now)
@@ -66,14 +58,9 @@ final class InstanceFields {
 
   static void write(ReplyBuffer reply, PrimaryView master, NodeView replica, long now) {
     InstanceFields fields = new InstanceFields(now);
-    fields.common(
-        replica.address().toString(),
-        replica.address(),
-        replica.runId(),
-        InstanceFlags.of(replica, now),
-        replica.link(),
-        1,
-        Optional.empty());
+    Endpoint address = replica.address();
+    fields.identity(address.toString(), address, replica.runId(), InstanceFlags.of(replica, now));
+    fields.link(replica.link(), 1, Optional.empty());
     fields.downTimes(replica.downSince(), -1);
     fields.add("down-after-milliseconds", master.settings().downAfterMillis());
     fields.reports(replica);
@@ -89,14 +76,8 @@ final class InstanceFields {
 
   static void write(ReplyBuffer reply, PrimaryView master, PeerView peer, long now) {
     InstanceFields fields = new InstanceFields(now);
-    fields.common(
-        peer.runId(),
-        peer.address(),
-        peer.runId(),
-        InstanceFlags.of(peer, now),
-        peer.link(),
-        peer.sharedBy(),
-        Optional.empty());
+    fields.identity(peer.runId(), peer.address(), peer.runId(), InstanceFlags.of(peer, now));
+    fields.link(peer.link(), peer.sharedBy(), Optional.empty());
     fields.downTimes(peer.downSince(), -1);
     fields.add("down-after-milliseconds", master.settings().downAfterMillis());
     fields.add("last-hello-message", fields.age(peer.heardAt()));
@@ -105,19 +86,15 @@ final class InstanceFields {
     fields.writeTo(reply);
   }
 
-  private void common(
-      String name,
-      Endpoint address,
-      String runId,
-      String flags,
-      LinkView link,
-      int sharedBy,
-      Optional<String> failover) {
+  private void identity(String name, Endpoint address, String runId, String flags) {
     add("name", name);
     add("ip", address.host());
     add("port", address.port());
     add("runid", runId);
     add("flags", flags);
+  }
+
+  private void link(LinkView link, int sharedBy, Optional<String> failover) {
     add("link-pending-commands", link.pending());
     add("link-refcount", sharedBy);
     failover.ifPresent(stage -> add("failover-state", stage));

@@ -16,22 +16,25 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
+import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.DeferredReply;
 import io.sentinelha.resp.server.PipelinedReply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The SENTINEL subcommands that go through the engine, and PUBLISH of peers' hello messages. */
-final class ManagementCommands {
+record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, ProcessAccess host) {
 
   private static final int HIGHEST_PORT = 65_535;
   private static final long SWITCHOVER_MILLIS = 10_000;
@@ -42,32 +45,18 @@ final class ManagementCommands {
 
   private static final String NO_ADDRESS = "ERR Invalid IP address or hostname specified";
 
-  private final Supplier<SupervisorView> view;
-  private final EngineGateway engine;
-  private final ProcessAccess host;
-
-  ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, ProcessAccess host) {
-    this.view = view;
-    this.engine = engine;
-    this.host = host;
-  }
-
   /** Submits a request to the engine and replies with its answer. */
   void submit(CommandCall call, LongFunction<Event> event) {
-    DeferredReply later = call.defer();
-    engine.submit(event, answer -> later.complete(reply -> write(reply, answer)));
+    submit(call, event, ManagementCommands::write);
   }
 
-  /** Submits a request and, once the engine has handled it, sends the given reply instead. */
   private void submit(
-      CommandCall call,
-      LongFunction<Event> event,
-      Consumer<io.sentinelha.resp.ReplyBuffer> answer) {
+      CommandCall call, LongFunction<Event> event, BiConsumer<ReplyBuffer, EngineReply> writer) {
     DeferredReply later = call.defer();
-    engine.submit(event, done -> later.complete(answer));
+    engine.submit(event, answer -> later.complete(reply -> writer.accept(reply, answer)));
   }
 
-  private static void write(io.sentinelha.resp.ReplyBuffer reply, EngineReply answer) {
+  private static void write(ReplyBuffer reply, EngineReply answer) {
     if (answer instanceof EngineReply.Done) {
       reply.ok();
     } else if (answer instanceof EngineReply.Refused refused) {
@@ -150,17 +139,17 @@ final class ManagementCommands {
       options.add(ByteText.of(request.bytes(i)));
     }
     Optional<ScriptOptions.Refusal> refusal =
-        ScriptOptions.refusal(options, host.deniesScriptChanges(), host::canRun);
+        ScriptOptions.refusal(options, host.facts().deniesScriptChanges(), host::canRun);
     if (refusal.isEmpty()) {
       submit(call, id -> new Event.Set(id, name, List.copyOf(options)));
       return;
     }
     List<String> before = List.copyOf(options.subList(0, refusal.get().index()));
     EngineReply refused = new EngineReply.Refused(refusal.get().error());
-    DeferredReply later = call.defer();
-    engine.submit(
+    submit(
+        call,
         id -> new Event.Set(id, name, before),
-        done -> later.complete(to -> write(to, done instanceof EngineReply.Done ? refused : done)));
+        (to, done) -> write(to, done instanceof EngineReply.Done ? refused : done));
   }
 
   void reset(CommandCall call) {
@@ -271,7 +260,7 @@ final class ManagementCommands {
 
   void debug(CommandCall call) {
     Args request = call.args();
-    io.sentinelha.resp.ReplyBuffer reply = call.reply();
+    ReplyBuffer reply = call.reply();
     if (request.count() == 2) {
       Map<String, Long> periods = view.get().periods();
       reply.map(periods.size());
@@ -286,7 +275,7 @@ final class ManagementCommands {
     }
     // Options before an invalid one still apply, as in Redis Sentinel.
     String text = error.get();
-    submit(call, id -> new Event.Retune(id, changes), answer -> answer.error(text));
+    submit(call, id -> new Event.Retune(id, changes), (to, done) -> to.error(text));
   }
 
   private static Optional<String> readPeriods(Args request, Map<TunablePeriod, Long> into) {
@@ -316,18 +305,17 @@ final class ManagementCommands {
   /** Replaces earlier simulations; options before an invalid one or HELP still apply. */
   void simulateFailure(CommandCall call) {
     Args request = call.args();
-    int end = 2;
-    boolean election = false;
-    boolean promotion = false;
-    while (end < request.count()
-        && (request.is(end, "crash-after-election") || request.is(end, "crash-after-promotion"))) {
-      election |= request.is(end, "crash-after-election");
-      promotion |= request.is(end, "crash-after-promotion");
-      end++;
-    }
-    boolean afterElection = election;
-    boolean afterPromotion = promotion;
-    LongFunction<Event> event = id -> new Event.SimulateFailure(id, afterElection, afterPromotion);
+    List<String> points = List.of("crash-after-election", "crash-after-promotion");
+    List<String> given =
+        IntStream.range(2, request.count())
+            .mapToObj(i -> request.text(i).toLowerCase(Locale.ROOT))
+            .takeWhile(points::contains)
+            .toList();
+    int end = 2 + given.size();
+    LongFunction<Event> event =
+        id ->
+            new Event.SimulateFailure(
+                id, given.contains(points.get(0)), given.contains(points.get(1)));
     if (end == request.count()) {
       submit(call, event);
       return;
@@ -336,9 +324,9 @@ final class ManagementCommands {
     submit(
         call,
         event,
-        answer -> {
+        (answer, done) -> {
           if (help) {
-            answer.array(2).bulk("crash-after-election").bulk("crash-after-promotion");
+            DiagnosticCommands.write(answer, points);
           } else {
             answer.error("ERR Unknown failure simulation specified");
           }

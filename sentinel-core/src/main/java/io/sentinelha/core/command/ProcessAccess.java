@@ -6,18 +6,18 @@ import java.util.function.Consumer;
 /** The information and operations of the supervisor process that commands use. */
 public interface ProcessAccess {
 
-  String version();
+  /**
+   * What does not change while the process runs.
+   *
+   * @param runId 40 characters, new at each start
+   * @param deniesScriptChanges whether deny-scripts-reconfig is on
+   */
+  record Facts(
+      String version, String runId, int port, String configFile, boolean deniesScriptChanges) {}
 
-  /** The 40-character run ID, new at each start. */
-  String runId();
-
-  int port();
+  Facts facts();
 
   long maxClients();
-
-  String configFile();
-
-  long uptimeSeconds();
 
   /** debug, verbose, notice, warning or nothing. */
   String logLevel();
@@ -27,9 +27,6 @@ public interface ProcessAccess {
 
   /** Sets a directive in the configuration file at the next save. */
   void setDirective(String directive, String value);
-
-  /** Whether deny-scripts-reconfig is on. */
-  boolean deniesScriptChanges();
 
   /** Whether the path is an executable file. */
   boolean canRun(String path);

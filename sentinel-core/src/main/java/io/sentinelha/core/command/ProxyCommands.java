@@ -15,26 +15,16 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Handles SENTINEL PROXY, with which proxies register and learn where the master is. */
-final class ProxyCommands {
+record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGateway engine) {
   private static final Pattern TOKEN = Pattern.compile("[!-~]{1,300}");
   private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
-
-  private final Supplier<SupervisorView> view;
-  private final LongSupplier clock;
-  private final EngineGateway engine;
-
-  ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGateway engine) {
-    this.view = view;
-    this.clock = clock;
-    this.engine = engine;
-  }
 
   void handle(CommandCall call) {
     Args args = call.args();
     PrimaryView master = view.get().primaries().get(args.text(3));
     if (master == null) {
-      throw CommandError.of("ERR No such master with that name");
+      throw InspectionCommands.NO_SUCH_MASTER;
     }
     String action = args.text(2).toLowerCase(Locale.ROOT);
     if (action.equals("report") && args.count() == 10) {

@@ -20,20 +20,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, and REMOVALS, which forwards them to peers. */
-final class RemovalCommands {
-
-  private final Supplier<SupervisorView> view;
-  private final ManagementCommands management;
-  private final Supplier<Optional<Membership>> membership;
-
-  RemovalCommands(
-      Supplier<SupervisorView> view,
-      ManagementCommands management,
-      Supplier<Optional<Membership>> membership) {
-    this.view = view;
-    this.management = management;
-    this.membership = membership;
-  }
+record RemovalCommands(
+    Supplier<SupervisorView> view,
+    ManagementCommands management,
+    Supplier<Optional<Membership>> membership) {
 
   void replica(CommandCall call) {
     String address =

@@ -17,46 +17,24 @@ import java.util.function.Supplier;
 
 /**
  * Registers the supervisor-specific commands with their handlers, and handles ROLE and SHUTDOWN.
+ *
+ * @param clock the clock of the view's timestamps, in milliseconds
+ * @param membership empty if no cluster is configured
  */
-public final class SentinelCommands {
-
-  private final Supplier<SupervisorView> view;
-  private final InspectionCommands inspection;
-  private final DiagnosticCommands diagnostics;
-  private final ManagementCommands management;
-  private final HistoryCommands history;
-  private final GlobalConfigCommand config;
-  private final SentinelInfo info;
-  private final ProcessAccess host;
-  private final ClusterCommands cluster;
-  private final RemovalCommands removals;
-  private final ProxyCommands proxies;
-
-  /**
-   * @param clock the clock of the view's timestamps, in milliseconds
-   * @param membership empty if no cluster is configured
-   */
-  public SentinelCommands(
-      Supplier<SupervisorView> view,
-      LongSupplier clock,
-      EngineGateway engine,
-      ProcessAccess host,
-      Overview overview,
-      Supplier<Optional<Membership>> membership) {
-    this.cluster = new ClusterCommands(membership);
-    this.view = view;
-    this.host = host;
-    this.inspection = new InspectionCommands(view, clock, host);
-    this.diagnostics = new DiagnosticCommands(overview);
-    this.management = new ManagementCommands(view, engine, host);
-    this.proxies = new ProxyCommands(view, clock, engine);
-    this.removals = new RemovalCommands(view, management, membership);
-    this.history = new HistoryCommands(overview);
-    this.config = new GlobalConfigCommand(view, management, host, membership);
-    this.info = new SentinelInfo(view, clock, host);
-  }
+public record SentinelCommands(
+    Supplier<SupervisorView> view,
+    LongSupplier clock,
+    EngineGateway engine,
+    ProcessAccess host,
+    Overview overview,
+    Supplier<Optional<Membership>> membership) {
 
   void register(CommandRegistry registry) {
+    InspectionCommands inspection = new InspectionCommands(view, clock, host);
+    DiagnosticCommands diagnostics = new DiagnosticCommands(overview);
+    ManagementCommands management = new ManagementCommands(view, engine, host);
+    RemovalCommands removals = new RemovalCommands(view, management, membership);
+    HistoryCommands history = new HistoryCommands(overview);
     registry
         .on("sentinel|get-master-addr-by-name", inspection::addressByName)
         .on("sentinel|get-primary-addr-by-name", inspection::addressByName)
@@ -84,7 +62,7 @@ public final class SentinelCommands {
         .on("sentinel|remove-replica", removals::replica)
         .on("sentinel|remove-supervisor", removals::supervisor)
         .on("sentinel|removals", removals::forwarded)
-        .on("sentinel|proxy", proxies::handle)
+        .on("sentinel|proxy", new ProxyCommands(view, clock, engine)::handle)
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)
@@ -92,11 +70,11 @@ public final class SentinelCommands {
         .on("sentinel|pause", management::pause)
         .on("sentinel|resume", management::resume)
         .on("sentinel|flushconfig", management::flushConfig)
-        .on("sentinel|cluster", cluster::handle)
-        .on("sentinel|config", config::handle)
+        .on("sentinel|cluster", new ClusterCommands(membership)::handle)
+        .on("sentinel|config", new GlobalConfigCommand(view, management, host, membership)::handle)
         .on("sentinel|debug", management::debug)
         .on("sentinel|simulate-failure", management::simulateFailure)
-        .on("info", info::handle)
+        .on("info", new SentinelInfo(view, clock, host)::handle)
         .on("role", this::answerRole)
         .on("publish", management::publish)
         .on("shutdown", this::answerShutdown);

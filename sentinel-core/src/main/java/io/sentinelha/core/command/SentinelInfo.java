@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Builds a supervisor's INFO reply, with the section and field names of Redis Sentinel. */
-final class SentinelInfo {
+record SentinelInfo(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
 
   /** The Redis Sentinel version to report; clients select features by it. */
   static final String COMPATIBLE_VERSION = "7.2.0";
@@ -28,16 +28,6 @@ final class SentinelInfo {
   private static final long MILLIS_PER_SECOND = 1_000;
   private static final long SECONDS_PER_DAY = 86_400;
   private static final double NANOS_PER_SECOND = 1e9;
-
-  private final Supplier<SupervisorView> view;
-  private final LongSupplier clock;
-  private final ProcessAccess host;
-
-  SentinelInfo(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
-    this.view = view;
-    this.clock = clock;
-    this.host = host;
-  }
 
   void handle(CommandCall call) {
     Args request = call.args();
@@ -68,11 +58,11 @@ final class SentinelInfo {
   }
 
   private String server() {
-    long uptime = host.uptimeSeconds();
+    long uptime = clock.getAsLong() / MILLIS_PER_SECOND;
     Lines lines =
         new Lines("Server")
             .with("redis_version", COMPATIBLE_VERSION)
-            .with("sentinelha_version", host.version())
+            .with("sentinelha_version", host.facts().version())
             .with("sentinelha_votes", view.get().canVote() ? 1 : 0);
     if (view.get().tiltSince() >= 0 && !view.get().savingFails()) {
       lines.with("sentinelha_votes_in_tilt", 1);
@@ -92,12 +82,12 @@ final class SentinelInfo {
         .with("java_version", property("java.version"))
         .with("process_id", ProcessHandle.current().pid())
         .with("process_supervised", "no")
-        .with("run_id", host.runId())
-        .with("tcp_port", host.port())
+        .with("run_id", host.facts().runId())
+        .with("tcp_port", host.facts().port())
         .with("server_time_usec", System.currentTimeMillis() * MILLIS_PER_SECOND)
         .with("uptime_in_seconds", uptime)
         .with("uptime_in_days", uptime / SECONDS_PER_DAY)
-        .with("config_file", host.configFile())
+        .with("config_file", host.facts().configFile())
         .text();
   }
 

@@ -9,13 +9,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Computes the new lines of the main file from its old lines and the current state. Does no I/O.
@@ -72,34 +72,24 @@ final class ConfigRewriter {
   }
 
   /** The state lines outside the main file, which cannot be rewritten. */
-  private record ExternalLines(Set<String> defined, Map<Slot, Set<String>> identities) {
+  private record ExternalLines(Set<StateLines.Place> places) {
 
     static ExternalLines of(List<ConfigStatement> statements) {
-      Set<String> defined = new HashSet<>();
-      Map<Slot, Set<String>> identities = new HashMap<>();
-      for (ConfigStatement statement : statements) {
-        if (statement.isExternal()) {
-          StateLines.place(statement)
-              .ifPresent(
-                  place -> {
-                    Slot slot = place.slot();
-                    identities.computeIfAbsent(slot, s -> new HashSet<>()).add(place.identity());
-                    if (slot.directive().equals(Directive.MONITOR)) {
-                      defined.add(slot.master());
-                    }
-                  });
-        }
-      }
-      return new ExternalLines(defined, identities);
+      return new ExternalLines(
+          statements.stream()
+              .filter(ConfigStatement::isExternal)
+              .flatMap(statement -> StateLines.place(statement).stream())
+              .collect(Collectors.toSet()));
     }
 
     boolean defines(StateLine line) {
-      return defined.contains(line.slot().master());
+      return places.contains(
+          new StateLines.Place(new Slot(Directive.MONITOR, line.slot().master()), ""));
     }
 
     boolean contains(StateLine line) {
-      Set<String> present = identities.get(line.slot());
-      return present != null && line.isOneOfMany() && present.contains(line.identity());
+      return line.isOneOfMany()
+          && places.contains(new StateLines.Place(line.slot(), line.identity()));
     }
   }
 

@@ -11,13 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Warns about settings that are valid but probably unintended. */
-final class ConfigWarnings {
-
-  private final ParsedConfig result;
-
-  private ConfigWarnings(ParsedConfig result) {
-    this.result = result;
-  }
+record ConfigWarnings(ParsedConfig result) {
 
   /** Warns about values that conflict with each other. */
   static void checkValues(ParsedConfig result) {
@@ -78,9 +72,7 @@ final class ConfigWarnings {
       if (!asked) {
         warn(
             "requirepass",
-            Optional.empty(),
-            "is overridden by the 'user default' line: delete that line to use this password",
-            "");
+            "is overridden by the 'user default' line: delete that line to use this password");
       }
     }
   }
@@ -89,9 +81,7 @@ final class ConfigWarnings {
     if (result.server.defaultUser.isPresent() && !result.server.hasUsableUser) {
       warn(
           Directive.USER,
-          Optional.empty(),
-          "lines leave no user who can log in: give one user 'on' and a password or 'nopass'",
-          "");
+          "lines leave no user who can log in: give one user 'on' and a password or 'nopass'");
     }
   }
 
@@ -118,9 +108,7 @@ final class ConfigWarnings {
     if (server.tlsLinks && server.tlsPort == 0 && result.state.announcePort == 0) {
       warn(
           "tls-replication",
-          Optional.empty(),
-          "needs tls-port: other supervisors connect with TLS, which the plain port does not speak",
-          "");
+          "needs tls-port: other supervisors connect with TLS, which the plain port does not speak");
     }
   }
 
@@ -180,6 +168,10 @@ final class ConfigWarnings {
 
   private static String key(String directive, MasterDraft master) {
     return "sentinel " + directive + " " + master.name;
+  }
+
+  private void warn(String directive, String rule) {
+    result.warnings.add(result.problem(directive, rule));
   }
 
   private void warn(String directive, Optional<String> master, String rule, String value) {

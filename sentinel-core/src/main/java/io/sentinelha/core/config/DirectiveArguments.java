@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
  * "must be > 0".
  */
 final class DirectiveArguments {
+
+  private static final Pattern WHOLE_NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)");
 
   private final List<String> arguments;
 
@@ -174,14 +177,9 @@ final class DirectiveArguments {
 
   /** Parses an optionally negative integer without leading zeros. */
   private static BigInteger wholeNumber(String text, String mustBe) throws InvalidValueException {
-    int first = text.startsWith("-") ? 1 : 0;
-    boolean digits = text.length() > first;
-    for (int i = first; i < text.length(); i++) {
-      digits &= text.charAt(i) >= '0' && text.charAt(i) <= '9';
-    }
-    boolean padded = text.length() - first > 1 && text.charAt(first) == '0';
-    if (!digits || padded) {
-      String form = digits ? "a whole number without leading zeros" : "a whole number";
+    if (!WHOLE_NUMBER.matcher(text).matches()) {
+      String form =
+          text.matches("-?[0-9]+") ? "a whole number without leading zeros" : "a whole number";
       throw new InvalidValueException(mustBe + form, text);
     }
     return new BigInteger(text);

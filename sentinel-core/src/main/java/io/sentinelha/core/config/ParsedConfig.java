@@ -49,29 +49,21 @@ final class ParsedConfig {
     Problem problem = new Problem(statement.origin(), directive, master, bad.rule(), bad.value());
     if (bad.isWarning()) {
       warnings.add(problem);
-    } else {
-      report(statement, problem);
+      return;
     }
-  }
-
-  void report(ConfigStatement statement, Problem problem) {
-    // The rest of such a line was split wrongly, so any part of it may be a password.
-    Problem shown =
+    Optional<String> slip =
         ConfigLint.inInvalidLine(
-                statement.arguments().stream()
-                    .skip(statement.name().equals("sentinel") ? 1 : 0)
-                    .map(ConfigTokens::toAnyText)
-                    .toList())
-            .map(
-                rule ->
-                    new Problem(
-                        problem.origin(),
-                        problem.directive(),
-                        problem.primary().map(ConfigLint::beforeInvisible),
-                        rule,
-                        Optional.empty()))
-            .orElse(problem);
-    faults.add(new ExpandedConfig.Fault(statement.position(), statement.responsibleLine(), shown));
+            statement.arguments().stream()
+                .skip(statement.name().equals("sentinel") ? 1 : 0)
+                .map(ConfigTokens::toAnyText)
+                .toList());
+    if (slip.isPresent()) {
+      // The rest of such a line was split wrongly, so any part of it may be a password.
+      Optional<String> name = master.map(ConfigLint::beforeInvisible);
+      problem = new Problem(statement.origin(), directive, name, slip.get(), Optional.empty());
+    }
+    faults.add(
+        new ExpandedConfig.Fault(statement.position(), statement.responsibleLine(), problem));
   }
 
   /** Creates a problem located at the line that last set a server directive. */

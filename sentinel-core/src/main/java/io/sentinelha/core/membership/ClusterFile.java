@@ -11,16 +11,10 @@ import java.util.Optional;
  * Reads and writes the JSON file that holds a supervisor's membership state. That state cannot be
  * rediscovered, so a damaged file prevents the start.
  */
-public final class ClusterFile {
+public record ClusterFile(OwnFile file) {
 
   private static final String FORMAT = "sentinel-ha-cluster";
   private static final int VERSION = 1;
-
-  private final OwnFile file;
-
-  public ClusterFile(OwnFile file) {
-    this.file = file;
-  }
 
   /** Empty if the file does not exist; fails if it is damaged. */
   Optional<DurableClusterState> read() throws IOException {

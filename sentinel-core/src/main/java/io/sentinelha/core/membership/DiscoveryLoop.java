@@ -1,10 +1,14 @@
 package io.sentinelha.core.membership;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.discovery.NodeFinder;
 import io.sentinelha.quorum.roster.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +21,8 @@ final class DiscoveryLoop implements AutoCloseable {
   private final NodeFinder finder;
   private final Duration pause;
   private final Consumer<List<NodeName>> found;
-  private final Thread thread = new Thread(this::run, "discovery");
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("discovery", true));
   private volatile String last = "";
 
   DiscoveryLoop(NodeFinder finder, Duration pause, Consumer<List<NodeName>> found) {
@@ -26,25 +31,14 @@ final class DiscoveryLoop implements AutoCloseable {
     this.found = found;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // It ends with its thread.
   void start() {
-    thread.setDaemon(true);
-    thread.start();
+    thread.scheduleWithFixedDelay(this::discover, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** The error of the last attempt; empty if it succeeded. */
   String error() {
     return last;
-  }
-
-  private void run() {
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        discover();
-        Thread.sleep(pause.toMillis());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   private void discover() {
@@ -70,7 +64,7 @@ final class DiscoveryLoop implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    thread.shutdownNow();
     finder.close();
   }
 }

@@ -3,6 +3,10 @@ package io.sentinelha.core.membership;
 import io.sentinelha.core.bus.ClusterBus;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.config.cluster.RuntimeClusterSettings;
+import io.sentinelha.core.discovery.NodeFinder;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
@@ -24,7 +28,9 @@ import io.sentinelha.quorum.roster.Envelope;
 import io.sentinelha.quorum.roster.LocalSupervisor;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
+import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -35,11 +41,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
-import java.util.function.UnaryOperator;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
@@ -111,20 +114,15 @@ public final class Membership implements AutoCloseable {
   private volatile ClusterStatus status;
 
   /**
-   * @param state the engine's initial state
+   * @param tls empty if the bus does not use TLS
    * @throws IOException if the cluster file is damaged
    */
-  public Membership(
-      ClusterSettings settings,
-      DurableState state,
-      ClusterFile file,
-      Function<ClusterBus.Owner, ClusterBus> buses,
-      io.sentinelha.core.discovery.NodeFinder finder,
-      RandomGenerator random,
-      LongSupplier clock,
-      Host host)
+  public Membership(ConfigFile config, Optional<TlsFiles> tls, LongSupplier clock, Host host)
       throws IOException {
-    this.settings = settings;
+    ServerSettings server = config.config().server();
+    DurableState state = config.config().state();
+    ClusterFile file = new ClusterFile(config.cluster());
+    this.settings = server.cluster().orElseThrow();
     this.host = host;
     this.clock = clock;
     this.installer = new SharedSettingsApplier(state, host);
@@ -133,15 +131,20 @@ public final class Membership implements AutoCloseable {
     requireSameName(before, self);
     this.node =
         new ClusterNode(
-            self, rules(settings), before, new SupervisorAdapter(), random, clock.getAsLong());
+            self,
+            rules(settings),
+            before,
+            new SupervisorAdapter(),
+            new SecureRandom(),
+            clock.getAsLong());
     this.saved = before;
     this.status = node.status();
-    this.bus = buses.apply(new BusCallbacks());
+    this.bus = new ClusterBus(settings, server.listen().bind(), tls, new BusCallbacks());
     this.transport = new EnvelopeTransport(bus::send, bus::forget);
     this.fileWriter = new ClusterFileWriter(file, this::saved);
     this.discovery =
         new DiscoveryLoop(
-            finder,
+            NodeFinder.of(settings),
             settings.retry(),
             names -> act(cluster -> cluster.onDiscovered(clock.getAsLong(), names)));
   }
@@ -205,17 +208,26 @@ public final class Membership implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  public ClusterSettings settings() {
-    return settings;
+  /** Whether this is a cluster directive, changeable or not. */
+  public static boolean isOption(String name) {
+    return RuntimeClusterSettings.isAboutCluster(name);
   }
 
-  /**
-   * Changes the settings at run time; only the node's policy and the minimum of voters take effect.
-   */
-  public void change(UnaryOperator<ClusterSettings> change) {
+  /** Why the directive cannot take this value at run time; empty if it can. */
+  public static Optional<String> validateOption(String name, String value) {
+    return RuntimeClusterSettings.validate(name, value);
+  }
+
+  /** The current values of the directives that can change at run time. */
+  public Map<String, String> options() {
+    return RuntimeClusterSettings.texts(settings);
+  }
+
+  /** Applies values that have passed {@link #validateOption}. */
+  public void changeOptions(Map<String, String> values) {
     act(
         cluster -> {
-          settings = change.apply(settings);
+          settings = RuntimeClusterSettings.change(settings, values);
           cluster.setPolicy(rules(settings));
         });
   }
@@ -288,10 +300,7 @@ public final class Membership implements AutoCloseable {
             release();
           } else if (!isFailing) {
             isFailing = true;
-            announce(
-                Notice.Level.WARNING,
-                "-cluster-save-failed",
-                "reason=" + TextValidator.quoted(String.valueOf(failure)));
+            warn("-cluster-save-failed", "reason=" + TextValidator.quoted(failure));
           }
         });
   }
@@ -311,12 +320,12 @@ public final class Membership implements AutoCloseable {
         then.accept(new Outcome(answer.refusal(), answer.text()));
       }
     } else if (output instanceof ClusterEffect.Announce news) {
-      announce(Notice.Level.WARNING, news.event(), news.text());
+      warn(news.event(), news.text());
     }
   }
 
-  private void announce(Notice.Level level, String event, String text) {
-    host.announce(new Notice(level, event, text));
+  private void warn(String event, String text) {
+    host.announce(new Notice(Notice.Level.WARNING, event, text));
   }
 
   // Commands, from any thread.

@@ -1,5 +1,6 @@
 package io.sentinelha.core.membership;
 
+import io.sentinelha.core.config.MasterOptions;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
@@ -30,68 +31,22 @@ final class SharedMasters {
   static SortedMap<String, String> of(List<DurableState.Primary> masters) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (DurableState.Primary master : masters) {
-      texts.putAll(of(master.name(), master.address(), master.settings()));
+      String prefix = master.name() + SEPARATOR;
+      texts.put(master.name(), text(master.address()));
+      texts.put(prefix + "quorum", Integer.toString(master.settings().quorum()));
+      MasterOptions.of(master).forEach((option, value) -> texts.put(prefix + option, value));
     }
     return texts;
   }
 
-  private static Map<String, String> of(String name, Endpoint address, PrimarySettings s) {
-    Map<String, String> texts = new TreeMap<>();
-    texts.put(name, address.host() + " " + address.port());
-    PrimarySettings none = PrimarySettings.defaults(1);
-    put(texts, name, "quorum", s.quorum(), 0);
-    put(texts, name, "down-after-milliseconds", s.downAfterMillis(), none.downAfterMillis());
-    put(texts, name, "failover-timeout", s.failoverTimeoutMillis(), none.failoverTimeoutMillis());
-    put(texts, name, "parallel-syncs", s.parallelSyncs(), none.parallelSyncs());
-    put(texts, name, "master-reboot-down-after-period", s.rebootDownAfterMillis(), 0);
-    put(texts, name, "connection-refused-down-after-milliseconds", s.refusedDownAfterMillis(), 0);
-    put(texts, name, "min-replicas-to-write", s.guard().minReplicas(), 0);
-    put(
-        texts,
-        name,
-        "min-replicas-max-lag",
-        s.guard().maxLagSeconds(),
-        none.guard().maxLagSeconds());
-    put(texts, name, "promotion-order", s.offsetFirst() ? "offset" : "");
-    put(texts, name, "priority-max-lag", s.priorityMaxLagMillis(), none.priorityMaxLagMillis());
-    put(
-        texts,
-        name,
-        "write-safety",
-        s.writeSafety() == none.writeSafety() ? "" : s.writeSafety().wireName());
-    put(texts, name, "failover-pauses-writes", s.failsOverAtOnce() ? "no" : "");
-    put(texts, name, "postpone-failover-on-writes", s.postponesOnWrites() ? "" : "no");
-    s.maxFailoverDelay().ifPresent(ms -> put(texts, name, "max-failover-delay", Long.toString(ms)));
-    put(texts, name, "failover-cooldown", s.failoverCooldownMillis(), 0);
-    Map<String, String> standard = none.zones().options();
-    s.zones()
-        .options()
-        .forEach(
-            (option, value) ->
-                put(texts, name, option, value.equals(standard.get(option)) ? "" : value));
-    put(texts, name, "auth-user", s.auth().user().orElse(""));
-    put(texts, name, "auth-pass", s.auth().password().orElse(""));
-    s.renamedCommands().forEach((from, to) -> put(texts, name, "rename-command " + from, to));
-    return texts;
-  }
-
-  private static void put(
-      Map<String, String> texts, String name, String option, long value, long without) {
-    if (value != without) {
-      put(texts, name, option, Long.toString(value));
-    }
-  }
-
-  private static void put(Map<String, String> texts, String name, String option, String value) {
-    if (!value.isEmpty()) {
-      texts.put(name + SEPARATOR + option, value);
-    }
+  private static String text(Endpoint address) {
+    return address.host() + " " + address.port();
   }
 
   /** The change of the shared settings for SENTINEL MONITOR. */
   static SortedMap<String, Optional<String>> monitor(Event.Monitor event) {
     SortedMap<String, Optional<String>> change = new TreeMap<>();
-    change.put(event.name(), Optional.of(event.address().host() + " " + event.address().port()));
+    change.put(event.name(), Optional.of(text(event.address())));
     change.put(event.name() + SEPARATOR + "quorum", Optional.of(Integer.toString(event.quorum())));
     return change;
   }
@@ -151,7 +106,7 @@ final class SharedMasters {
       return shared;
     }
     SortedMap<String, String> moved = new TreeMap<>(shared);
-    moved.put(name, now.host() + " " + now.port());
+    moved.put(name, text(now));
     return moved;
   }
 

@@ -1,68 +1,26 @@
 package io.sentinelha.core.runtime;
 
-import io.sentinelha.core.bus.ClusterBus;
-import io.sentinelha.core.cluster.ClusterSettings;
-import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ServerSettings;
-import io.sentinelha.core.discovery.NodeFinder;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
-import io.sentinelha.core.membership.ClusterFile;
+import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.quorum.Epoch;
-import io.sentinelha.resp.net.TlsFiles;
-import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.Collection;
-import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
-/** Builds a supervisor's {@link Membership} and gives it access to the engine. */
-final class ClusterHost implements Membership.Host {
-
-  private final ServerSettings settings;
-  private final ClusterSettings cluster;
-  private final SupervisorEngine engine;
-  private final EngineLoop loop;
-  private final Lookup lookup;
-  private final Consumer<Notice> announcer;
-
-  /** Resolves a host name, and calls back on any thread. */
-  interface Lookup extends BiConsumer<String, Consumer<Optional<String>>> {}
-
-  ClusterHost(
-      ServerSettings settings,
-      SupervisorEngine engine,
-      EngineLoop loop,
-      Lookup lookup,
-      Consumer<Notice> announcer) {
-    this.settings = settings;
-    this.cluster = settings.cluster().orElseThrow();
-    this.engine = engine;
-    this.loop = loop;
-    this.lookup = lookup;
-    this.announcer = announcer;
-  }
-
-  /** Creates the membership without starting it; fails if the cluster file is damaged. */
-  Membership membership(ConfigFile file, Optional<TlsFiles> tls, LongSupplier clock)
-      throws IOException {
-    return new Membership(
-        cluster,
-        file.config().state(),
-        new ClusterFile(file.cluster()),
-        owner -> new ClusterBus(cluster, settings.listen().bind(), tls, owner),
-        NodeFinder.of(cluster),
-        new SecureRandom(),
-        clock,
-        this);
-  }
+/** Gives a supervisor's {@link Membership} access to the engine. */
+record ClusterHost(
+    ServerSettings settings,
+    SupervisorEngine engine,
+    EngineLoop loop,
+    LettuceLinks links,
+    Consumer<Notice> announcer)
+    implements Membership.Host {
 
   @Override
   public void execute(Runnable task) {
@@ -89,7 +47,8 @@ final class ClusterHost implements Membership.Host {
     String host = loop.view().identity().announceIp();
     int port = loop.view().identity().announcePort();
     return new Endpoint(
-        host.isEmpty() ? cluster.self().host() : host, port == 0 ? settings.announcedPort() : port);
+        host.isEmpty() ? settings.cluster().orElseThrow().self().host() : host,
+        port == 0 ? settings.announcedPort() : port);
   }
 
   /**
@@ -103,7 +62,7 @@ final class ClusterHost implements Membership.Host {
         loop.view().primaries().values().stream()
             .anyMatch(master -> master.peers().stream().noneMatch(p -> p.runId().equals(id)));
     if (isNew && address.isReachable()) {
-      lookup.accept(
+      links.lookUp(
           address.host(),
           found ->
               found.ifPresent(

@@ -21,20 +21,10 @@ import java.util.function.Supplier;
  * Applies SENTINEL MONITOR, REMOVE and SET to all cluster members through the shared settings. It
  * validates each command first; script options stay local.
  */
-final class ClusterWideCommands {
+record ClusterWideCommands(
+    Membership membership, Supplier<SupervisorView> view, Consumer<Event> engine) {
 
   private static final Set<String> LOCAL = Set.of("notification-script", "client-reconfig-script");
-
-  private final Membership membership;
-  private final Supplier<SupervisorView> view;
-  private final Consumer<Event> engine;
-
-  ClusterWideCommands(
-      Membership membership, Supplier<SupervisorView> view, Consumer<Event> engine) {
-    this.membership = membership;
-    this.view = view;
-    this.engine = engine;
-  }
 
   /** Whether this type of command can apply to the whole cluster. */
   static boolean isClusterWide(Event event) {

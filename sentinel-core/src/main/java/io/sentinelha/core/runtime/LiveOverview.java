@@ -1,5 +1,6 @@
 package io.sentinelha.core.runtime;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -18,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -49,6 +53,8 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long FLEET_CONFIG_MILLIS = 10_000;
   private static final long SCRAPE_WAIT_MILLIS = 25;
   private static final long POLL_NANOS = 2_000_000;
+  private static final int MAX_QUEUED = 16;
+  private static final int IDLE_SECONDS = 10;
 
   /** With more masters than this, the status uses their last INFO replies. */
   private static final int MAX_REFRESHED = 20;
@@ -62,7 +68,16 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final Supplier<NodeProbe> probe;
   private final HealthProbe healthProbe;
   private final AtomicLong sweepsUntil = new AtomicLong();
-  private final BackgroundExecutor background = new BackgroundExecutor("what-if");
+
+  /** One on-demand thread, which rejects tasks when its queue is full. */
+  private final ExecutorService background =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(MAX_QUEUED),
+          new DefaultThreadFactory("what-if", true));
 
   LiveOverview(
       Supplier<TimedView> published,
@@ -229,6 +244,6 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public void close() {
-    background.close();
+    background.shutdownNow();
   }
 }

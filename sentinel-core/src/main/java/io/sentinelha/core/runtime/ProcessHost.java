@@ -8,7 +8,6 @@ import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.link.LettuceLinks;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -18,59 +17,42 @@ final class ProcessHost implements ProcessAccess {
   private final ServerSettings settings;
   private final Supervisor.Owner owner;
   private final ConfigFileStateStore store;
-  private final MonotonicClock clock;
+
   private final ScriptExecutor scripts;
   private final Supplier<ClientListener> listener;
   private final Supplier<LettuceLinks> links;
-  private final String runId = Supervisor.newId();
+  private final Facts facts;
   private volatile ServerSettings.LogLevel level;
 
   /** The listener and the links are suppliers because they are created after the commands. */
   ProcessHost(
       Supervisor.Owner owner,
       ConfigFileStateStore store,
-      MonotonicClock clock,
       ScriptExecutor scripts,
       Supplier<ClientListener> listener,
       Supplier<LettuceLinks> links) {
     this.settings = store.file().config().server();
     this.owner = owner;
     this.store = store;
-    this.clock = clock;
+
     this.scripts = scripts;
     this.listener = listener;
     this.links = links;
     this.level = settings.logging().level();
+    int port = settings.listen().port();
+    boolean deniesScripts = store.file().config().denyScriptsReconfig();
+    this.facts =
+        new Facts(owner.version(), Supervisor.newId(), port, store.file().name(), deniesScripts);
   }
 
   @Override
-  public String version() {
-    return owner.version();
-  }
-
-  @Override
-  public String runId() {
-    return runId;
-  }
-
-  @Override
-  public int port() {
-    return settings.listen().port();
+  public Facts facts() {
+    return facts;
   }
 
   @Override
   public long maxClients() {
     return listener.get().maxClients();
-  }
-
-  @Override
-  public String configFile() {
-    return store.file().name();
-  }
-
-  @Override
-  public long uptimeSeconds() {
-    return TimeUnit.MILLISECONDS.toSeconds(clock.millis());
   }
 
   @Override
@@ -88,11 +70,6 @@ final class ProcessHost implements ProcessAccess {
   @Override
   public void setDirective(String directive, String value) {
     store.setLine(directive, value);
-  }
-
-  @Override
-  public boolean deniesScriptChanges() {
-    return store.file().config().denyScriptsReconfig();
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.sentinelha.core.runtime;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.command.PendingScript;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Notice;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -43,6 +44,7 @@ final class ScriptExecutor implements AutoCloseable {
   private final Consumer<Notice> announcer;
   private final Counter counter;
   private final ScriptQueue queue = new ScriptQueue();
+  private final ThreadFactory readers = new DefaultThreadFactory("script-output", true);
   private final ScheduledThreadPoolExecutor thread;
 
   /** The last start failure of each script, by path. Used only by the script thread. */
@@ -58,14 +60,8 @@ final class ScriptExecutor implements AutoCloseable {
     this.clock = clock;
     this.announcer = announcer;
     this.counter = counter;
-    this.thread = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "scripts"));
+    this.thread = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("scripts", true));
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread made = new Thread(task, name);
-    made.setDaemon(true);
-    return made;
   }
 
   /** Thread-safe; never blocks. */
@@ -113,7 +109,7 @@ final class ScriptExecutor implements AutoCloseable {
       Process last = started.get(started.size() - 1);
       failures.remove(argv.get(0));
       queue.started(job, process.pid(), clock.getAsLong());
-      daemon(() -> read(last, job.script().command().get(0)), "script-output").start();
+      readers.newThread(() -> read(last, job.script().command().get(0))).start();
       var unusedEnd = process.onExit().thenRun(() -> later(() -> ended(job, process.exitValue())));
       var unusedLimit =
           thread.schedule(
@@ -151,9 +147,7 @@ final class ScriptExecutor implements AutoCloseable {
   }
 
   private static void read(Process process, String name) {
-    try (BufferedReader output =
-        new BufferedReader(
-            new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       int lines = 0;
       StringBuilder line = new StringBuilder();
       for (int next = output.read(); next >= 0; next = output.read()) {

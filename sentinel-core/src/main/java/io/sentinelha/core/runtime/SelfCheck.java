@@ -1,5 +1,6 @@
 package io.sentinelha.core.runtime;
 
+import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice;
@@ -44,36 +45,28 @@ final class SelfCheck {
    */
   List<Finding> faults(SupervisorView view, Map<Endpoint, String> refusals) {
     List<Finding> found = new ArrayList<>();
-    duplicateId.ifPresent(
-        other ->
-            found.add(
-                Finding.warning(
-                    "same-id",
-                    "has the same id as " + other + ": both count as one",
-                    "if the file is a copy, delete 'sentinel myid' in one; if both run on one file, give each its own; then restart both")));
-    addresses(view)
-        .filter(refusals::containsKey)
-        .distinct()
-        .forEach(
-            node ->
-                found.add(
-                    Finding.warning(
-                            "refused",
-                            "is refused by " + node + ": " + refusals.get(node),
-                            Rejections.remedy(refusals.getOrDefault(node, "")))
-                        .about(node)));
+    duplicateId.map(SelfCheck::sameId).ifPresent(found::add);
+    for (Endpoint node : addresses(view).filter(refusals::containsKey).distinct().toList()) {
+      String refusal = refusals.getOrDefault(node, "");
+      String text = "is refused by " + node + ": " + refusal;
+      found.add(Finding.warning("refused", text, Rejections.remedy(refusal)).about(node));
+    }
     return found;
+  }
+
+  private static Finding sameId(String other) {
+    return Finding.warning(
+        "same-id",
+        "has the same id as " + other + ": both count as one",
+        "if the file is a copy, delete 'sentinel myid' in one; if both run on one file, give each its own; then restart both");
   }
 
   /** Does file I/O, so it must not run on an event loop. */
   List<Finding> advice(SupervisorView view) {
     List<Finding> found = new ArrayList<>();
-    config
-        .warnings()
-        .forEach(
-            warning ->
-                found.add(
-                    Finding.advice("config", warning.toString(), "change the file, and restart")));
+    for (Problem warning : config.warnings()) {
+      found.add(Finding.advice("config", warning.toString(), "change the file, and restart"));
+    }
     if (config.server().tls().acceptsAnyName()) {
       found.add(
           Finding.advice(

@@ -178,8 +178,11 @@ public final class Supervisor implements AutoCloseable {
         settings.cluster().isEmpty()
             ? Optional.empty()
             : Optional.of(
-                new ClusterHost(settings, engine, loop, links::lookUp, this::announce)
-                    .membership(file, listener.tls(), clock::millis));
+                new Membership(
+                    file,
+                    listener.tls(),
+                    clock::millis,
+                    new ClusterHost(settings, engine, loop, links, this::announce)));
     this.clusterWide = membership.map(m -> new ClusterWideCommands(m, engine::view, this::post));
   }
 
@@ -294,7 +297,7 @@ public final class Supervisor implements AutoCloseable {
         this::view,
         clock::millis,
         new Gateway(),
-        new ProcessHost(owner, store, clock, scripts, () -> listener, () -> links),
+        new ProcessHost(owner, store, scripts, () -> listener, () -> links),
         overview,
         () -> membership);
   }

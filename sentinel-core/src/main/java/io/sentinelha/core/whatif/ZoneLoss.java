@@ -21,21 +21,10 @@ import java.util.stream.Stream;
 /**
  * Forecasts the loss of a zone: all its nodes and supervisors become unreachable at once. Those in
  * an unknown zone survive.
+ *
+ * @param now the current time on the engine's clock
  */
-public final class ZoneLoss {
-
-  private final SupervisorView view;
-  private final PrimaryView master;
-  private final String zone;
-  private final long now;
-
-  /** {@code now} is the current time on the engine's clock. */
-  public ZoneLoss(SupervisorView view, PrimaryView master, String zone, long now) {
-    this.view = view;
-    this.master = master;
-    this.zone = zone;
-    this.now = now;
-  }
+public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, long now) {
 
   /** The forecast as in {@link ForecastFields}, with the fields about zones. */
   public Map<String, Object> fields() {

@@ -3,7 +3,6 @@ package io.sentinelha.core.config.cluster;
 import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.core.config.cluster.ClusterConfigProblem.ClusterProblemSeverity;
 import io.sentinelha.quorum.roster.NodeName;
-import io.sentinelha.resp.lines.InvalidValueException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +33,9 @@ public final class ClusterConfigValidator {
   public static List<ClusterConfigProblem> of(ClusterDraft draft, Path directory) {
     ClusterConfigValidator check = new ClusterConfigValidator(draft);
     if (draft.isEnabled()) {
-      draft.badNode().ifPresent(bad -> check.found.add(unreadable(bad)));
+      draft
+          .badNode()
+          .ifPresent(bad -> check.error(ClusterKeys.NODE, bad.rule(), bad.value().orElse("")));
       check.secret();
       check.ports();
       check.unusedDiscoveryOptions();
@@ -42,16 +43,13 @@ public final class ClusterConfigValidator {
       check.files(directory);
       check.token();
       check.thresholds();
-      check.ownName();
+      draft
+          .find(ClusterKeys.NODE)
+          .ifPresent(self -> new NodeNameValidator(draft, self, check).check());
     } else if (draft.isSet(ClusterKeys.NODE) || draft.isInvalid(ClusterKeys.NODE)) {
       check.warn(ClusterKeys.NODE, "has no effect without a 'cluster.*' directive", "");
     }
     return check.found;
-  }
-
-  private static ClusterConfigProblem unreadable(InvalidValueException node) {
-    return new ClusterConfigProblem(
-        ClusterProblemSeverity.ERROR, ClusterKeys.NODE.name(), node.rule(), node.value());
   }
 
   private void secret() {
@@ -164,9 +162,7 @@ public final class ClusterConfigValidator {
       String line = "'" + key.directive().form() + "'";
       String rule =
           "must be given " + why + reason + ": add " + line + ", or set " + Variables.nameOf(key);
-      found.add(
-          new ClusterConfigProblem(
-              ClusterProblemSeverity.ERROR_ON_THIS_HOST, key.name(), rule, Optional.empty()));
+      add(ClusterProblemSeverity.ERROR_ON_THIS_HOST, key, rule, "");
     }
   }
 
@@ -233,27 +229,14 @@ public final class ClusterConfigValidator {
     draft
         .find(key)
         .filter(number -> number < least)
-        .ifPresent(
-            n ->
-                add(
-                    ClusterProblemSeverity.WARNING,
-                    key,
-                    "should be at least " + least + ": " + reason,
-                    n));
+        .ifPresent(n -> warn(key, "should be at least " + least + ": " + reason, n));
   }
 
-  private void ownName() {
-    Optional<NodeName> self = draft.find(ClusterKeys.NODE);
-    if (self.isPresent()) {
-      found.addAll(NodeNameValidator.check(draft, self.get()));
-    }
-  }
-
-  private void warn(ClusterKey<?> key, String rule, String value) {
+  void warn(ClusterKey<?> key, String rule, Object value) {
     add(ClusterProblemSeverity.WARNING, key, rule, value);
   }
 
-  private void error(ClusterKey<?> key, String rule, String value) {
+  void error(ClusterKey<?> key, String rule, Object value) {
     add(ClusterProblemSeverity.ERROR, key, rule, value);
   }
 

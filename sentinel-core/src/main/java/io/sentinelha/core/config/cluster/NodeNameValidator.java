@@ -2,11 +2,8 @@ package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.Discovery.AddressType;
 import io.sentinelha.core.cluster.Discovery.RecordType;
-import io.sentinelha.core.config.cluster.ClusterConfigProblem.ClusterProblemSeverity;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.quorum.roster.NodeName;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,26 +11,15 @@ import java.util.Optional;
  * Checks that {@code node.name} matches the name under which discovery reports this supervisor.
  * Otherwise peers could not connect, and the supervisor would mistake itself for a peer.
  */
-final class NodeNameValidator {
+record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterConfigValidator problems) {
 
-  private final ClusterDraft draft;
-  private final NodeName self;
-  private final List<ClusterConfigProblem> found = new ArrayList<>();
-
-  private NodeNameValidator(ClusterDraft draft, NodeName self) {
-    this.draft = draft;
-    this.self = self;
-  }
-
-  static List<ClusterConfigProblem> check(ClusterDraft draft, NodeName self) {
-    NodeNameValidator name = new NodeNameValidator(draft, self);
+  void check() {
     switch (draft.get(ClusterKeys.DISCOVERY)) {
-      case STATIC -> name.checkAgainstSeeds();
-      case DNS -> name.checkAgainstDns();
-      case K8S -> name.checkAgainstKubernetes();
+      case STATIC -> checkAgainstSeeds();
+      case DNS -> checkAgainstDns();
+      case K8S -> checkAgainstKubernetes();
       default -> {} // These methods publish the configured name.
     }
-    return name.found;
   }
 
   private void checkAgainstSeeds() {
@@ -42,17 +28,10 @@ final class NodeNameValidator {
     }
     String seeds = ClusterKeys.SEEDS.name();
     if (draft.seeds().isEmpty()) {
-      String rule = "static has no seeds: list the members in " + seeds;
-      found.add(
-          new ClusterConfigProblem(
-              ClusterProblemSeverity.WARNING,
-              ClusterKeys.DISCOVERY.name(),
-              rule,
-              Optional.empty()));
+      problems.warn(ClusterKeys.DISCOVERY, "static has no seeds: list the members in " + seeds, "");
     } else if (!draft.seeds().contains(draft.withPort(self))) {
-      add(
-          ClusterProblemSeverity.WARNING,
-          "is not among " + seeds + ": check that both use the same spelling");
+      String rule = "is not among " + seeds + ": check that both use the same spelling";
+      problems.warn(ClusterKeys.NODE, rule, self);
     }
   }
 
@@ -98,9 +77,7 @@ final class NodeNameValidator {
               + " too, usually "
               + usual
               + ", to make full names";
-      found.add(
-          new ClusterConfigProblem(
-              ClusterProblemSeverity.ERROR, ClusterKeys.K8S_TYPE.name(), rule, Optional.empty()));
+      problems.error(ClusterKeys.K8S_TYPE, rule, "");
     } else if (type == AddressType.DNS || draft.isSet(ClusterKeys.K8S_SERVICE)) {
       String service = type == AddressType.DNS ? "" : draft.get(ClusterKeys.K8S_SERVICE) + ".";
       String end = "." + service + draft.get(ClusterKeys.K8S_NAMESPACE) + "." + suffix.get();
@@ -114,22 +91,16 @@ final class NodeNameValidator {
     Optional<String> name = draft.find(app);
     if (name.isPresent() && !name.get().equals(self.name())) {
       String start = "'" + name.get() + "@'";
-      add(
-          ClusterProblemSeverity.ERROR,
-          "must begin with " + start + ": peers derive its name from " + app.name());
+      error("must begin with " + start + ": peers derive its name from " + app.name());
     }
   }
 
   private void requireHost(String host, String reason) {
-    add(
-        ClusterProblemSeverity.ERROR,
-        "must have " + host + " after the '@': peers derive its name from '" + reason + "'");
+    error("must have " + host + " after the '@': peers derive its name from '" + reason + "'");
   }
 
-  private void add(ClusterProblemSeverity weight, String rule) {
-    found.add(
-        new ClusterConfigProblem(
-            weight, ClusterKeys.NODE.name(), rule, Optional.of(self.toString())));
+  private void error(String rule) {
+    problems.error(ClusterKeys.NODE, rule, self);
   }
 
   private boolean isAddress() {
