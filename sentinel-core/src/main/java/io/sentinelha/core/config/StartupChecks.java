@@ -31,12 +31,12 @@ final class StartupChecks {
     variables.errors().forEach((name, rule) -> errors.add(Problem.ofFile(name, rule)));
     variables.warnings().forEach((name, rule) -> result.warnings.add(Problem.ofFile(name, rule)));
     for (ClusterConfigProblem finding :
-        ClusterConfigValidator.of(result.server.cluster, result.server.directory)) {
+        ClusterConfigValidator.of(result.server.cluster, result.server.directory, forOtherHost)) {
       String directive = finding.directive();
       Origin origin = origin(result.origins, directive, file);
       Problem problem =
           new Problem(origin, directive, Optional.empty(), finding.rule(), finding.value());
-      (finding.isWarning(forOtherHost) ? result.warnings : errors).add(problem);
+      (finding.isWarning() ? result.warnings : errors).add(problem);
     }
     return errors;
   }

@@ -112,27 +112,12 @@ final class StateDraft extends ConfigDraft {
     return id;
   }
 
-  /** Builds the immutable state, raising the current epoch to the highest epoch of any master. */
   DurableState build(String id) {
     List<DurableState.Primary> all =
         masters.values().stream().map(master -> master.build(id)).toList();
-    Epoch reached = currentEpoch;
-    for (DurableState.Primary master : all) {
-      reached = reached.max(master.configEpoch()).max(master.leaderEpoch());
-    }
     DurableState.Identity identity =
         new DurableState.Identity(
-            announceIp,
-            announcePort,
-            peerLogin,
-            resolvesNames || usesNames(all),
-            announcesNames,
-            zone);
-    return new DurableState(id, reached, identity, all, addresses);
-  }
-
-  /** Using a host name implies {@code resolve-hostnames yes}. */
-  private boolean usesNames(List<DurableState.Primary> all) {
-    return HostName.isName(announceIp) || all.stream().anyMatch(DurableState.Primary::usesNames);
+            announceIp, announcePort, peerLogin, resolvesNames, announcesNames, zone);
+    return StateNormalizer.withImplied(id, currentEpoch, identity, all, addresses);
   }
 }

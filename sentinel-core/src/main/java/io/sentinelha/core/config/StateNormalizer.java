@@ -31,16 +31,26 @@ final class StateNormalizer {
   static DurableState of(DurableState state) {
     List<Primary> masters =
         state.primaries().stream().map(master -> of(master, state.myId())).toList();
-    Epoch reached = state.currentEpoch();
+    return withImplied(
+        state.myId(), state.currentEpoch(), state.identity(), masters, state.addresses());
+  }
+
+  /** Raises the current epoch to the highest epoch of any master, and normalizes the identity. */
+  static DurableState withImplied(
+      String id,
+      Epoch current,
+      Identity identity,
+      List<Primary> masters,
+      Map<String, String> addresses) {
+    Epoch reached = current;
     for (Primary master : masters) {
       reached = reached.max(master.configEpoch()).max(master.leaderEpoch());
     }
     boolean usesNames = masters.stream().anyMatch(Primary::usesNames);
-    return new DurableState(
-        state.myId(), reached, of(state.identity(), usesNames), masters, state.addresses());
+    return new DurableState(id, reached, of(identity, usesNames), masters, addresses);
   }
 
-  /** Using a host name implies {@code resolve-hostnames yes}, as it does when reading. */
+  /** Using a host name implies {@code resolve-hostnames yes}. */
   private static Identity of(Identity identity, boolean usesNames) {
     String ip = IpLiteral.canonical(identity.announceIp()).orElse(identity.announceIp());
     return new Identity(

@@ -10,19 +10,4 @@ import java.util.Optional;
  * @param value the offending value; empty if irrelevant or secret
  */
 public record ClusterConfigProblem(
-    ClusterProblemSeverity severity, String directive, String rule, Optional<String> value) {
-
-  /** The severity of a finding. */
-  public enum ClusterProblemSeverity {
-    /** Prevents the start. */
-    ERROR,
-    /** Prevents the start, but is only a warning when checking a file for another host. */
-    ERROR_ON_THIS_HOST,
-    WARNING
-  }
-
-  public boolean isWarning(boolean forOtherHost) {
-    return severity == ClusterProblemSeverity.WARNING
-        || (forOtherHost && severity == ClusterProblemSeverity.ERROR_ON_THIS_HOST);
-  }
-}
+    boolean isWarning, String directive, String rule, Optional<String> value) {}

@@ -1,7 +1,6 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.BusPorts;
-import io.sentinelha.core.config.cluster.ClusterConfigProblem.ClusterProblemSeverity;
 import io.sentinelha.quorum.roster.NodeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,19 +18,23 @@ public final class ClusterConfigValidator {
   private static final int SHORT_SECRET = 16;
 
   private final ClusterDraft draft;
+  private final boolean forOtherHost;
   private final List<ClusterConfigProblem> found = new ArrayList<>();
 
-  private ClusterConfigValidator(ClusterDraft draft) {
+  private ClusterConfigValidator(ClusterDraft draft, boolean forOtherHost) {
     this.draft = draft;
+    this.forOtherHost = forOtherHost;
   }
 
   /**
    * Returns all errors and warnings. Values that failed to parse are skipped.
    *
    * @param directory the base of relative paths
+   * @param forOtherHost whether a missing directive or file is only a warning
    */
-  public static List<ClusterConfigProblem> of(ClusterDraft draft, Path directory) {
-    ClusterConfigValidator check = new ClusterConfigValidator(draft);
+  public static List<ClusterConfigProblem> of(
+      ClusterDraft draft, Path directory, boolean forOtherHost) {
+    ClusterConfigValidator check = new ClusterConfigValidator(draft, forOtherHost);
     if (draft.isEnabled()) {
       draft
           .badNode()
@@ -162,7 +165,7 @@ public final class ClusterConfigValidator {
       String line = "'" + key.directive().form() + "'";
       String rule =
           "must be given " + why + reason + ": add " + line + ", or set " + Variables.nameOf(key);
-      add(ClusterProblemSeverity.ERROR_ON_THIS_HOST, key, rule, "");
+      add(forOtherHost, key, rule, "");
     }
   }
 
@@ -175,13 +178,7 @@ public final class ClusterConfigValidator {
       draft
           .find(key)
           .filter(file -> !Files.isReadable(directory.resolve(file)))
-          .ifPresent(
-              file ->
-                  add(
-                      ClusterProblemSeverity.ERROR_ON_THIS_HOST,
-                      key,
-                      "must name a readable file",
-                      file));
+          .ifPresent(file -> add(forOtherHost, key, "must name a readable file", file));
     }
     together(ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY);
     together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
@@ -233,15 +230,15 @@ public final class ClusterConfigValidator {
   }
 
   void warn(ClusterKey<?> key, String rule, Object value) {
-    add(ClusterProblemSeverity.WARNING, key, rule, value);
+    add(true, key, rule, value);
   }
 
   void error(ClusterKey<?> key, String rule, Object value) {
-    add(ClusterProblemSeverity.ERROR, key, rule, value);
+    add(false, key, rule, value);
   }
 
-  private void add(ClusterProblemSeverity weight, ClusterKey<?> key, String rule, Object value) {
+  private void add(boolean isWarning, ClusterKey<?> key, String rule, Object value) {
     Optional<String> shown = Optional.of(value.toString()).filter(text -> !text.isEmpty());
-    found.add(new ClusterConfigProblem(weight, key.name(), rule, shown));
+    found.add(new ClusterConfigProblem(isWarning, key.name(), rule, shown));
   }
 }
