@@ -1,5 +1,6 @@
 package io.sentinelha.core.runtime;
 
+import org.jspecify.annotations.Nullable;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.command.PendingScript;
 import io.sentinelha.core.engine.Effect;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -46,6 +48,7 @@ final class ScriptExecutor implements AutoCloseable {
   private final ScriptQueue queue = new ScriptQueue();
   private final ThreadFactory readers = new DefaultThreadFactory("script-output", true);
   private final ScheduledThreadPoolExecutor thread;
+  private @Nullable Future<?> nextRetry;
 
   /** The last start failure of each script, by path. Used only by the script thread. */
   private final Map<String, String> failures = new HashMap<>();
@@ -62,6 +65,7 @@ final class ScriptExecutor implements AutoCloseable {
     this.counter = counter;
     this.thread = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("scripts", true));
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    thread.setRemoveOnCancelPolicy(true);
   }
 
   /** Thread-safe; never blocks. */
@@ -87,8 +91,14 @@ final class ScriptExecutor implements AutoCloseable {
   }
 
   private void startWhatIsDue() {
-    for (ScriptQueue.Job job : queue.due(clock.getAsLong())) {
-      start(job);
+    long now = clock.getAsLong();
+    queue.due(now).forEach(this::start);
+    if (nextRetry != null) {
+      nextRetry.cancel(false);
+    }
+    long wait = queue.nextTry(now);
+    if (wait > 0) {
+      nextRetry = thread.schedule(this::startWhatIsDue, wait, TimeUnit.MILLISECONDS);
     }
     counter.count(queue.running(), queue.waiting());
   }
@@ -191,10 +201,6 @@ final class ScriptExecutor implements AutoCloseable {
             details ->
                 announcer.accept(new Notice(Notice.Level.WARNING, "-script-error", details)));
     startWhatIsDue();
-    long wait = queue.nextTry(now);
-    if (wait > 0) {
-      var unused = thread.schedule(this::startWhatIsDue, wait, TimeUnit.MILLISECONDS);
-    }
   }
 
   /** Starts no more scripts; running ones may finish. */

@@ -119,6 +119,18 @@ final class ScriptExecutorTest {
   }
 
   @Test
+  void aRetryDoesNotWaitForTheRetryOfAnotherScript() throws Exception {
+    new ProcessBuilder("mkfifo", "" + folder.resolve("go")).start().waitFor();
+    // Each fails once. The first retry then runs until the second has started.
+    String path = script("mkdir \"$1\" && exit 1; eval \"$2\"; exit 3");
+
+    scripts.run(new Effect.RunScript(List.of(path, "a", "read word < go"), 60_000, 500));
+    scripts.run(new Effect.RunScript(List.of(path, "b", "echo now > go"), 60_000, 1_000));
+
+    assertThat(List.of(next(said), next(said))).containsOnly("-script-error " + path + " 0 3");
+  }
+
+  @Test
   void theStatusOfAFailedSshIsNoSignal() throws Exception {
     run(60_000, script("exit 255"));
     assertThat(next(said)).endsWith(" 0 255");
