@@ -39,7 +39,7 @@ final class ProcessHost implements ProcessAccess {
     this.listener = listener;
     this.links = links;
     this.level = settings.logging().level();
-    int port = settings.listen().port();
+    int port = settings.listen().port() != 0 ? settings.listen().port() : settings.tls().port();
     boolean deniesScripts = store.file().config().denyScriptsReconfig();
     this.facts =
         new Facts(owner.version(), Supervisor.newId(), port, store.file().name(), deniesScripts);

@@ -141,6 +141,13 @@ final class SupervisorTlsTest {
   }
 
   @Test
+  void infoHasTheTlsPortIfThereIsNoPlainOne() throws Exception {
+    start("");
+
+    assertThat(call("client", "INFO server")).contains("tcp_port:" + port + "\r\n");
+  }
+
+  @Test
   void theCipherListsApply() throws Exception {
     start("tls-ciphersuites TLS_CHACHA20_POLY1305_SHA256");
 
@@ -264,7 +271,7 @@ final class SupervisorTlsTest {
     assertThatThrownBy(() -> start(lines)).hasMessageContaining(error);
   }
 
-  private static final class Embedded implements Supervisor.Owner {
+  static final class Embedded implements Supervisor.Owner {
     @Override
     public String version() {
       return "test";
