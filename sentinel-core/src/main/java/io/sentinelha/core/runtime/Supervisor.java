@@ -215,7 +215,13 @@ public final class Supervisor implements AutoCloseable {
     if (recording.isPresent()) {
       recorder = Optional.of(Recorder.open(recording.get(), owner.version(), forward(observer)));
     }
-    Supervisor supervisor = new Supervisor(file, observer, owner, recorder);
+    Supervisor supervisor;
+    try {
+      supervisor = new Supervisor(file, observer, owner, recorder);
+    } catch (IOException | RuntimeException e) {
+      recorder.ifPresent(Recorder::close); // Its lock would refuse the caller's next attempt.
+      throw e;
+    }
     try {
       supervisor.open();
       return supervisor;
