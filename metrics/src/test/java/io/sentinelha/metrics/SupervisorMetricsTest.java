@@ -211,9 +211,12 @@ final class SupervisorMetricsTest {
   void theTextFormatIsTheDefault(String accept) {
     EndpointResponse page = scrape(accept);
     assertThat(page.type()).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
-    assertThat(page.text()).doesNotContain("# EOF"); }
+    assertThat(page.text()).doesNotContain("# EOF");
+  }
 
-private EndpointResponse scrape(String accept) { return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), accept, "")); }
+  private EndpointResponse scrape(String accept) {
+    return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), accept, ""));
+  }
 
   private List<String> lines() {
     return metrics.scrape().lines().toList();

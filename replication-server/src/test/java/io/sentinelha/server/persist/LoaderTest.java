@@ -1,6 +1,5 @@
 package io.sentinelha.server.persist;
 
-import io.sentinelha.server.rdb.RdbEntry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
+import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 import java.util.List;

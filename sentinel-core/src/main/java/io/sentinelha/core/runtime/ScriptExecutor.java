@@ -1,6 +1,5 @@
 package io.sentinelha.core.runtime;
 
-import org.jspecify.annotations.Nullable;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.command.PendingScript;
 import io.sentinelha.core.engine.Effect;
@@ -21,6 +20,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

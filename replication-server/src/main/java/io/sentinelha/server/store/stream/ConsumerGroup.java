@@ -41,21 +41,28 @@ public final class ConsumerGroup {
   private StreamId lastId;
   private long entriesRead;
 
-
   ConsumerGroup(Slice name, StreamId lastId, long entriesRead, Object owner, MemoryTally tally) {
     this.name = name;
-this.pending = new CopyOnWriteSortedMap<>(StreamId::compareTo);
-this.consumers = new CopyOnWriteSortedMap<>(BY_BYTES);
-this.owner = owner; this.tally = tally; this.lastId = lastId; this.entriesRead = entriesRead;
+    this.pending = new CopyOnWriteSortedMap<>(StreamId::compareTo);
+    this.consumers = new CopyOnWriteSortedMap<>(BY_BYTES);
+    this.owner = owner;
+    this.tally = tally;
+    this.lastId = lastId;
+    this.entriesRead = entriesRead;
     tally.bytes += name.length();
     tally.noteName(name);
   }
 
   /** A copy-on-write copy for a new owner. */
-ConsumerGroup(ConsumerGroup other, Object owner, MemoryTally tally) {
-this.name = other.name; this.pending = other.pending.snapshot(); this.consumers = other.consumers.snapshot();
-this.owner = owner; this.tally = tally; this.lastId = other.lastId; this.entriesRead = other.entriesRead;
-}
+  ConsumerGroup(ConsumerGroup other, Object owner, MemoryTally tally) {
+    this.name = other.name;
+    this.pending = other.pending.snapshot();
+    this.consumers = other.consumers.snapshot();
+    this.owner = owner;
+    this.tally = tally;
+    this.lastId = other.lastId;
+    this.entriesRead = other.entriesRead;
+  }
 
   long memory() {
     long bytes = name.length() + (long) PENDING_BYTES * pending.size();

@@ -4,7 +4,6 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.LargeArrays;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,15 +42,23 @@ public final class StreamValue implements Value {
   private long entriesAdded;
 
   public StreamValue() {
-nodes = new CopyOnWriteSortedMap<>(StreamId::compareTo);
-groups = new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES);
-}
+    nodes = new CopyOnWriteSortedMap<>(StreamId::compareTo);
+    groups = new CopyOnWriteSortedMap<>(ConsumerGroup.BY_BYTES);
+  }
 
-private StreamValue(StreamValue other) {
-nodes = other.nodes.snapshot(); groups = other.groups.snapshot();
-tally.bytes = other.tally.bytes; tally.longestName = other.tally.longestName;
-bytes = other.bytes; length = other.length; largestEntry = other.largestEntry; lastId = other.lastId; firstId = other.firstId; maxDeletedId = other.maxDeletedId; entriesAdded = other.entriesAdded;
-}
+  private StreamValue(StreamValue other) {
+    nodes = other.nodes.snapshot();
+    groups = other.groups.snapshot();
+    tally.bytes = other.tally.bytes;
+    tally.longestName = other.tally.longestName;
+    bytes = other.bytes;
+    length = other.length;
+    largestEntry = other.largestEntry;
+    lastId = other.lastId;
+    firstId = other.firstId;
+    maxDeletedId = other.maxDeletedId;
+    entriesAdded = other.entriesAdded;
+  }
 
   @Override
   public ValueType type() {
