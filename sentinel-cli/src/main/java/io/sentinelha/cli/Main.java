@@ -59,6 +59,7 @@ import picocli.CommandLine.ParseResult;
       "5:a master is down or could not be failed over (status, doctor, what-if)",
       "6:a less urgent problem was found (status, doctor, switchover, failover)",
       "7:authentication failed, or the user lacks a permission",
+      "8:the master was changed, but a node does not replicate from it (switchover)",
       "70:the daemon stopped after an internal error; see its log",
       "99:the daemon stopped because of SENTINEL SIMULATE-FAILURE"
     },

@@ -29,8 +29,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Runs the bundled data server, an in-memory server that speaks the Redis protocol.",
       "",
-      "FILE is a redis.conf; unsupported directives are rejected. Arguments after FILE"
-          + " override its directives, in the form --name value ..."
+      "FILE is a redis.conf. Most directives that this server does not implement are accepted"
+          + " without effect; 'sentinel check-config' shows which are ignored or rejected. Arguments"
+          + " after FILE override its directives, in the form --name value ..."
     },
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",

@@ -15,14 +15,14 @@ import picocli.CommandLine.Spec;
 @Command(
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = ClientCommand.NO_SUCH_MASTER,
-    modelTransformer = ClientCommand.CommonExitCodes.class,
+    modelTransformer = ClientCommand.CommonHelp.class,
     footerHeading = "%nExamples:%n")
 public abstract class ClientCommand implements Callable<Integer> {
 
   public static final String NO_SUCH_MASTER = "3:no master with that name is monitored";
 
-  /** Completes a command's help with the exit statuses that all client commands share. */
-  static final class CommonExitCodes implements CommandLine.IModelTransformer {
+  /** Adds the exit statuses that all client commands share, and drops an unused heading. */
+  static final class CommonHelp implements CommandLine.IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec command) {
       Map<String, String> codes = new TreeMap<>();
@@ -33,6 +33,9 @@ public abstract class ClientCommand implements Callable<Integer> {
       codes.put("7", "authentication failed, or the user lacks a permission");
       codes.putAll(command.usageMessage().exitCodeList());
       command.usageMessage().exitCodeList(codes);
+      if (command.usageMessage().footer().length == 0) {
+        command.usageMessage().footerHeading("");
+      }
       return command;
     }
   }

@@ -18,10 +18,11 @@ import picocli.CommandLine.Option;
       "Use this when the master is down and automatic failover does not happen. Writes"
           + " that no replica received are lost; for a healthy master use 'sentinel"
           + " switchover'. Asks for confirmation on a terminal. A lossless group still needs the"
-          + " votes of a majority of the supervisors.",
-      "",
-      "Exits with status 6 if the old master is running but rejects the supervisors,"
-          + " and so remains a master."
+          + " votes of a majority of the supervisors."
+    },
+    exitCodeList = {
+      ClientCommand.NO_SUCH_MASTER,
+      "6:the old master is running but rejects the supervisors, and so remains a master"
     },
     footer = "  sentinel failover mymaster --yes")
 public final class FailoverCommand extends ClientCommand {

@@ -71,7 +71,8 @@ final class MembershipCommands {
 
     @Option(
         names = "--force",
-        description = "Leave even if fewer members remain than a master's quorum.")
+        description =
+            "Leave even if fewer members remain than a master's quorum, or Redis Sentinels still count it.")
     private boolean force;
 
     @Override
