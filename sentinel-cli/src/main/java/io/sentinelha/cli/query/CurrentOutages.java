@@ -24,13 +24,12 @@ record CurrentOutages(List<JsonNode> masters, List<DiagnosticFinding> problems) 
       boolean isAnyDown =
           target.request("MASTERS").maps().stream()
               .anyMatch(m -> m.getOrDefault("flags", "").contains("s_down"));
-      if (isAnyDown) {
-        return of(SupervisorStatusReply.of(target, name), RemedyConnection.of(command));
-      }
+      return isAnyDown
+          ? of(SupervisorStatusReply.of(target, name), RemedyConnection.of(command))
+          : NONE;
     } catch (CommandFailedException e) {
       return NONE;
     }
-    return NONE;
   }
 
   private static CurrentOutages of(SupervisorStatusReply reply, RemedyConnection connection) {

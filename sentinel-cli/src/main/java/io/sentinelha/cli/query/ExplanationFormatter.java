@@ -1,7 +1,5 @@
 package io.sentinelha.cli.query;
 
-import static io.sentinelha.cli.query.MergedFailoverRecords.text;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
@@ -134,7 +132,7 @@ final class ExplanationFormatter {
     String details =
         all.timeline().stream()
             .filter(l -> isMain(l) && l.what().equals("down"))
-            .map(l -> text(l.moment().path("details")))
+            .map(l -> l.moment().path("details").asText(""))
             .findFirst()
             .orElse("");
     return switch (main.text("cause")) {
@@ -156,7 +154,7 @@ final class ExplanationFormatter {
     }
     long count =
         all.votes().values().stream()
-            .filter(v -> text(v.path("candidate")).equals(id.get()))
+            .filter(v -> v.path("candidate").asText("").equals(id.get()))
             .count();
     return "%s, with %s of %s votes (%s needed)"
         .formatted(named(id.get()), count, main.text("voters"), main.text("votesNeeded"));
@@ -170,8 +168,9 @@ final class ExplanationFormatter {
 
   private Optional<String> chosen() {
     for (JsonNode candidate : main.account().path("candidates")) {
-      if (text(candidate.path("judgement")).equals("chosen")) {
-        return Optional.of(text(candidate.path("replica")) + ": " + text(candidate.path("reason")));
+      if (candidate.path("judgement").asText("").equals("chosen")) {
+        return Optional.of(
+            candidate.path("replica").asText("") + ": " + candidate.path("reason").asText(""));
       }
     }
     return Optional.empty();
@@ -221,7 +220,7 @@ final class ExplanationFormatter {
   }
 
   private String vote(String voter, JsonNode vote) {
-    String candidate = text(vote.path("candidate"));
+    String candidate = vote.path("candidate").asText("");
     String whom = candidate.equals(voter) ? "itself" : named(candidate);
     String times =
         Stream.concat(
@@ -232,12 +231,12 @@ final class ExplanationFormatter {
     if (unsaved.isPresent()) {
       return "no vote: could not save (" + unsaved.get() + ")";
     }
-    return switch (text(vote.path("state"))) {
+    return switch (vote.path("state").asText("")) {
       case "given" -> "for " + whom + suffix;
       case "refused" -> "no vote: it replied without voting in this epoch" + suffix;
       case "no-answer" -> "no answer" + suffix;
       case "not-reached" -> "not asked: no connection to it";
-      default -> text(vote.path("state"));
+      default -> vote.path("state").asText("");
     };
   }
 
@@ -250,13 +249,13 @@ final class ExplanationFormatter {
     out.println("REPLICAS, as " + main.address() + " evaluated them");
     for (JsonNode candidate : candidates) {
       String judgement =
-          switch (text(candidate.path("judgement"))) {
+          switch (candidate.path("judgement").asText("")) {
             case "chosen" -> "CHOSEN      ";
             case "passed-over" -> "passed over ";
             default -> "EXCLUDED    ";
           };
-      String replica = text(candidate.path("replica"));
-      out.println("  " + replica + "  " + judgement + " " + text(candidate.path("reason")));
+      String replica = candidate.path("replica").asText("");
+      out.println("  " + replica + "  " + judgement + " " + candidate.path("reason").asText(""));
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.core.engine.Endpoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
  */
 record GroupStatusReplies(
     List<SupervisorStatusReply> reports, Map<String, CommandFailedException> silent) {
+
+  /** A peer that hangs must not hold up the report. */
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
 
   /** One master as one supervisor sees it. */
   record SupervisorMasterView(SupervisorStatusReply reply, JsonNode master) {
@@ -64,7 +68,7 @@ record GroupStatusReplies(
       Map<String, CommandFailedException> silent) {
     ConnectionOptions peer = first.at(Endpoint.parse(address).orElse(Endpoint.NOWHERE));
     try {
-      return Optional.of(SupervisorStatusReply.ofPeer(peer, master));
+      return Optional.of(SupervisorStatusReply.of(peer, master, PEER_TIMEOUT));
     } catch (CommandFailedException e) {
       silent.put(address, e);
       return Optional.empty();

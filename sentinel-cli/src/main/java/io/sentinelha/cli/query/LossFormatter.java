@@ -1,7 +1,5 @@
 package io.sentinelha.cli.query;
 
-import static io.sentinelha.cli.query.MergedFailoverRecords.text;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,7 +37,7 @@ final class LossFormatter {
 
   /** Records from the first release have no certainty, and their 0 means unknown. */
   private static String certainty(JsonNode loss) {
-    String reported = text(loss.path("certainty"));
+    String reported = loss.path("certainty").asText("");
     if (CERTAINTIES.contains(reported)) {
       return reported;
     }
@@ -47,7 +45,7 @@ final class LossFormatter {
   }
 
   String summary() {
-    String bytes = text(loss.path("atLeastBytes"));
+    String bytes = loss.path("atLeastBytes").asText("");
     String what = " bytes of " + subject + "'s replication stream";
     return switch (certainty(loss)) {
       case EXACT ->
@@ -56,7 +54,8 @@ final class LossFormatter {
               : "exactly " + bytes + what;
       case AT_LEAST -> "at least " + bytes + what;
       default ->
-          text(loss.path("formerOffset")).isEmpty() || text(loss.path("keptOffset")).isEmpty()
+          loss.path("formerOffset").asText("").isEmpty()
+                  || loss.path("keptOffset").asText("").isEmpty()
               ? "not known: the old and new replication offsets cannot be compared"
               : "not known: there is no final offset of " + subject;
     };
@@ -65,8 +64,8 @@ final class LossFormatter {
   /** Returns the offsets behind the figure, and when the missing writes were acknowledged. */
   List<String> details() {
     List<String> lines = new ArrayList<>();
-    String former = text(loss.path("formerOffset"));
-    String kept = text(loss.path("keptOffset"));
+    String former = loss.path("formerOffset").asText("");
+    String kept = loss.path("keptOffset").asText("");
     if (!former.isEmpty()) {
       lines.add(subject + "'s stream is known up to byte " + former + ",");
       lines.add("  from " + source() + time("knownAt").map(t -> " at " + t).orElse(""));
@@ -102,7 +101,7 @@ final class LossFormatter {
   }
 
   private String source() {
-    return switch (text(loss.path("knownFrom"))) {
+    return switch (loss.path("knownFrom").asText("")) {
       case "last-report" -> "its last INFO reply before it failed";
       case "other-replica" -> "a replica that was ahead of " + subject + "'s last INFO reply";
       case "report-afterwards" -> "its own INFO reply after the promotion";

@@ -51,7 +51,7 @@ record MergedFailoverRecords(
     }
 
     String text(String field) {
-      return MergedFailoverRecords.text(account.path(field));
+      return account.path(field).asText("");
     }
 
     private int rank() {
@@ -66,11 +66,6 @@ record MergedFailoverRecords(
     String what() {
       return moment.path("what").asText();
     }
-  }
-
-  /** Returns the value as text, or an empty string if it is missing. */
-  static String text(JsonNode value) {
-    return value.isNull() || value.isMissingNode() ? "" : value.asText();
   }
 
   /** Returns the reference record, which is the leader's if available. */
@@ -139,8 +134,8 @@ record MergedFailoverRecords(
   Optional<String> leader() {
     List<String> candidates =
         votes().values().stream()
-            .filter(vote -> isGiven(vote) && whyUnsaved(text(vote.path("voter"))).isEmpty())
-            .map(vote -> text(vote.path("candidate")))
+            .filter(vote -> isGiven(vote) && whyUnsaved(vote.path("voter").asText("")).isEmpty())
+            .map(vote -> vote.path("candidate").asText(""))
             .toList();
     int needed = main().account().path("votesNeeded").asInt();
     return records.stream()
@@ -158,7 +153,7 @@ record MergedFailoverRecords(
   Optional<String> promotedDespiteAbort() {
     return timeline().stream()
         .filter(line -> line.what().equals("claims-role"))
-        .map(line -> text(line.moment.path("subject")))
+        .map(line -> line.moment.path("subject").asText(""))
         .findFirst();
   }
 
@@ -168,23 +163,23 @@ record MergedFailoverRecords(
         records.stream()
             .filter(w -> !w.text("supervisor").equals(voter))
             .flatMap(w -> w.account.path("votes").valueStream())
-            .anyMatch(vote -> isGiven(vote) && text(vote.path("voter")).equals(voter));
+            .anyMatch(vote -> isGiven(vote) && vote.path("voter").asText("").equals(voter));
     return timeline().stream()
         .filter(line -> !wasReceived && line.what().equals("not-saved"))
-        .filter(line -> text(line.moment.path("subject")).equals(voter))
-        .map(line -> text(line.moment.path("details")))
+        .filter(line -> line.moment.path("subject").asText("").equals(voter))
+        .map(line -> line.moment.path("details").asText(""))
         .findFirst();
   }
 
   /** Returns each voter's vote from the reference record, completed from the other records. */
   Map<String, JsonNode> votes() {
     Map<String, JsonNode> votes = new LinkedHashMap<>();
-    main().account().path("votes").forEach(v -> votes.put(text(v.path("voter")), v));
+    main().account().path("votes").forEach(v -> votes.put(v.path("voter").asText(""), v));
     for (SupervisorRecord source : records) {
       for (JsonNode vote : source.account().path("votes")) {
-        JsonNode known = votes.get(text(vote.path("voter")));
+        JsonNode known = votes.get(vote.path("voter").asText(""));
         if (known == null || (isGiven(vote) && !isGiven(known))) {
-          votes.put(text(vote.path("voter")), vote);
+          votes.put(vote.path("voter").asText(""), vote);
         }
       }
     }
@@ -192,7 +187,7 @@ record MergedFailoverRecords(
   }
 
   private static boolean isGiven(JsonNode vote) {
-    return text(vote.path("state")).equals("given");
+    return vote.path("state").asText("").equals("given");
   }
 
   static Optional<Instant> time(JsonNode value) {

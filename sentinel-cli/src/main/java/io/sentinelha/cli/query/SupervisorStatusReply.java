@@ -19,18 +19,11 @@ record SupervisorStatusReply(String address, JsonNode status, long clockAheadMil
   /** An overloaded supervisor takes seconds, and is no less in need of a diagnosis. */
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  /** A peer that hangs must not hold up the report. */
-  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
-
   static SupervisorStatusReply of(ConnectionOptions target, Optional<String> master) {
-    return request(target, master, TIMEOUT);
+    return of(target, master, TIMEOUT);
   }
 
-  static SupervisorStatusReply ofPeer(ConnectionOptions peer, Optional<String> master) {
-    return request(peer, master, PEER_TIMEOUT);
-  }
-
-  private static SupervisorStatusReply request(
+  static SupervisorStatusReply of(
       ConnectionOptions target, Optional<String> master, Duration timeout) {
     long asked = System.currentTimeMillis();
     String text =

@@ -32,18 +32,15 @@ record FailoverHistoryEntry(
 
   private static final String UNDER_WAY = "under-way";
 
-  FailoverHistoryEntry {
-    summary = Collections.unmodifiableMap(new LinkedHashMap<>(summary));
+  static FailoverHistoryEntry of(ObjectNode json, long offset) {
+    return of(json, offset, Optional.empty());
   }
 
-  static FailoverHistoryEntry of(ObjectNode json, long offset) {
-    return new FailoverHistoryEntry(
-        json.path("id").asText(),
-        json.path("primary").asText(),
-        summary(json),
-        offset,
-        Optional.empty(),
-        json.toString());
+  private static FailoverHistoryEntry of(
+      ObjectNode json, long offset, Optional<ObjectNode> earlier) {
+    String id = json.path("id").asText();
+    String master = json.path("primary").asText();
+    return new FailoverHistoryEntry(id, master, summary(json), offset, earlier, json.toString());
   }
 
   /**
@@ -60,18 +57,11 @@ record FailoverHistoryEntry(
       throw new IOException(
           "the failover record " + json.path("id").asText() + " has an invalid timeline");
     }
-    boolean interrupted = json.path("outcome").asText().equals(UNDER_WAY);
-    if (interrupted) {
+    if (json.path("outcome").asText().equals(UNDER_WAY)) {
       json.put("outcome", "interrupted");
       json.put("reason", "this supervisor stopped before the failover ended");
     }
-    return new FailoverHistoryEntry(
-        json.path("id").asText(),
-        json.path("primary").asText(),
-        summary(json),
-        0,
-        Optional.of(json.deepCopy()),
-        json.toString());
+    return of(json, 0, Optional.of(json.deepCopy()));
   }
 
   Map<String, String> summaryWithMaster() {
@@ -91,8 +81,7 @@ record FailoverHistoryEntry(
     }
     try {
       ObjectNode whole = new ObjectMapper().readValue(json, ObjectNode.class).put("cause", known);
-      return new FailoverHistoryEntry(
-          id, master, summary(whole), offset, earlier, whole.toString());
+      return of(whole, offset, earlier);
     } catch (IOException e) {
       throw new AssertionError("a rendered record is valid JSON", e);
     }
@@ -127,8 +116,7 @@ record FailoverHistoryEntry(
       }
     }
     whole.set("timeline", timeline);
-    return new FailoverHistoryEntry(
-        id, master, summary(whole), newOffset, earlier, whole.toString());
+    return of(whole, newOffset, earlier);
   }
 
   private static Map<String, String> summary(JsonNode json) {
@@ -140,21 +128,16 @@ record FailoverHistoryEntry(
     fields.put("outcome", json.path("outcome").asText());
     fields.put("reason", json.path("reason").asText());
     fields.put("old-address", json.path("from").asText());
-    fields.put("new-address", text(json.path("to")));
+    fields.put("new-address", json.path("to").asText(""));
     fields.put("standing", json.path("standing").asText());
-    fields.put("leader", text(json.path("leader")));
-    fields.put("outage-ms", text(json.path("outageMillis")));
+    fields.put("leader", json.path("leader").asText(""));
+    fields.put("outage-ms", json.path("outageMillis").asText(""));
     json.path("phaseMillis")
         .properties()
         .forEach(phase -> fields.put(phase.getKey() + "-ms", phase.getValue().asText()));
-    fields.put("loss", text(json.path("loss").path("certainty")));
-    fields.put("lost-bytes-at-least", text(json.path("loss").path("atLeastBytes")));
-    return fields;
-  }
-
-  /** Null and missing values become an empty string. */
-  private static String text(JsonNode value) {
-    return value.isNull() || value.isMissingNode() ? "" : value.asText();
+    fields.put("loss", json.path("loss").path("certainty").asText(""));
+    fields.put("lost-bytes-at-least", json.path("loss").path("atLeastBytes").asText(""));
+    return Collections.unmodifiableMap(fields);
   }
 
   /** The first attempt begins with the outage, a retry with its election. */
