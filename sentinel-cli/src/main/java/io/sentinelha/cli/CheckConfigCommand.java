@@ -93,18 +93,12 @@ final class CheckConfigCommand implements Callable<Integer> {
                     .orElse(ConfigFileType.SENTINEL));
     boolean isEmpty =
         lines.filter(all -> all.stream().allMatch(ConfigLines::isBlankOrComment)).isPresent();
-    if (detected == ConfigFileType.SENTINEL) {
-      return supervisor(isEmpty);
-    }
-    if (isEmpty) {
-      return empty();
-    }
-    if (detected == ConfigFileType.PROXY) {
-      return ProxyFileCheck.check(file, elsewhere);
-    }
-    return detected == ConfigFileType.SERVER
-        ? ServerFileChecks.redisConf(file, elsewhere)
-        : ServerFileChecks.aclFile(Path.of(file), lines.orElse(List.of()));
+    return switch (detected) {
+      case SENTINEL -> supervisor(isEmpty);
+      case PROXY -> isEmpty ? empty() : FileChecks.proxyConf(file, elsewhere);
+      case SERVER -> isEmpty ? empty() : FileChecks.redisConf(file, elsewhere);
+      case ACL -> isEmpty ? empty() : FileChecks.aclFile(Path.of(file), lines.orElse(List.of()));
+    };
   }
 
   private Optional<List<String>> peek() {

@@ -24,21 +24,13 @@ final class LoggingSetup {
 
   private LoggingSetup() {}
 
-  static void configure(ServerSettings settings) {
-    configure(settings, SyslogAppender.SOCKET);
-  }
-
-  /** Starts logging; {@code syslog} is the path of the syslog socket. */
-  static void configure(ServerSettings settings, String syslog) {
-    configure(settings.logging(), settings.daemon().directory(), syslog);
-  }
-
   /** Starts logging, and resolves a relative log file against the directory. */
   static void configure(ServerSettings.Logging logging, Path directory) {
     configure(logging, directory, SyslogAppender.SOCKET);
   }
 
-  private static void configure(ServerSettings.Logging logging, Path directory, String syslog) {
+  /** As above; {@code syslog} is the path of the syslog socket. */
+  static void configure(ServerSettings.Logging logging, Path directory, String syslog) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.detachAndStopAllAppenders();

@@ -75,7 +75,8 @@ final class ServerCommand implements Callable<Integer> {
       logMemory();
       pidFile.path().ifPresent(path -> log.debug("The process id is in {}", path));
 
-      SystemdNotifier systemd = SystemdNotifier.of(supervision(config));
+      SystemdNotifier systemd =
+          SystemdNotifier.of(parse(config.word("supervised").orElse("no"), Supervision.NO));
       server.whenLoaded(
           () -> {
             log.info("Ready to accept connections");
@@ -130,10 +131,6 @@ final class ServerCommand implements Callable<Integer> {
         config.word("syslog-enabled").filter("yes"::equalsIgnoreCase).isPresent(),
         config.word("syslog-ident").orElse("redis"),
         config.word("syslog-facility").orElse("local0"));
-  }
-
-  private static Supervision supervision(ServerConfig config) {
-    return parse(config.word("supervised").orElse("no"), Supervision.NO);
   }
 
   private static LogLevel level(String word) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.testkit.NeedsLinux;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ final class LoggingSetupTest {
     "nothing, ''"
   })
   void aLevelIncludesMoreSevereMessages(String level, String heard) throws Exception {
-    LoggingSetup.configure(SettingsFixture.of(folder, "logfile s.log", "loglevel " + level));
+    configure(SettingsFixture.of(folder, "logfile s.log", "loglevel " + level));
     sayEverything();
     assertThat(String.join(" ", said("s.log"))).isEqualTo(heard);
 
@@ -59,9 +60,17 @@ final class LoggingSetupTest {
     log.warn("warn");
   }
 
+  private static void configure(ServerSettings settings) {
+    LoggingSetup.configure(settings.logging(), settings.daemon().directory());
+  }
+
+  private static void configure(ServerSettings settings, String syslog) {
+    LoggingSetup.configure(settings.logging(), settings.daemon().directory(), syslog);
+  }
+
   @Test
   void scriptsAndDiscoveryAreNoLibraries() throws Exception {
-    LoggingSetup.configure(SettingsFixture.of(folder, "logfile s.log"));
+    configure(SettingsFixture.of(folder, "logfile s.log"));
     LoggerFactory.getLogger("script").info("printed");
     LoggerFactory.getLogger("discovery").info("found");
 
@@ -70,7 +79,7 @@ final class LoggingSetupTest {
 
   @Test
   void librariesLogOnlyWarningsAndErrors() throws Exception {
-    LoggingSetup.configure(SettingsFixture.of(folder, "logfile s.log", "loglevel debug"));
+    configure(SettingsFixture.of(folder, "logfile s.log", "loglevel debug"));
     LoggerFactory.getLogger("io.lettuce").info("chatter");
     LoggerFactory.getLogger("io.lettuce").warn("trouble");
     assertThat(said("s.log")).containsExactly("trouble");
@@ -78,7 +87,7 @@ final class LoggingSetupTest {
 
   @Test
   void afterTheFileIsMovedAwayTheNextMessageIsInANewOne() throws Exception {
-    LoggingSetup.configure(SettingsFixture.of(folder, "logfile s.log"));
+    configure(SettingsFixture.of(folder, "logfile s.log"));
     log.info("before");
     Files.move(folder.resolve("s.log"), folder.resolve("s.log.1"));
     log.info("after");
@@ -89,7 +98,7 @@ final class LoggingSetupTest {
   @Test
   void theFileIsAppendedToEvenByAnInterruptedThread() throws Exception {
     Files.writeString(folder.resolve("s.log"), "1:X old line * kept\n");
-    LoggingSetup.configure(SettingsFixture.of(folder, "logfile s.log"));
+    configure(SettingsFixture.of(folder, "logfile s.log"));
     Thread.currentThread().interrupt();
     log.info("interrupted");
     assertThat(Thread.interrupted()).isTrue();
@@ -101,7 +110,7 @@ final class LoggingSetupTest {
     var settings = SettingsFixture.of(folder, "logfile s.log");
     Files.createDirectory(folder.resolve("s.log"));
     assertThatExceptionOfType(CommandFailedException.class)
-        .isThrownBy(() -> LoggingSetup.configure(settings))
+        .isThrownBy(() -> configure(settings))
         .withMessageContainingAll("logfile", folder.resolve("s.log").toString());
   }
 
@@ -110,7 +119,7 @@ final class LoggingSetupTest {
   void syslogGetsTheSameMessagesInItsFormat() throws Exception {
     String socket = folder.resolve("log").toString();
     try (DatagramReceiver syslog = DatagramReceiver.at(socket)) {
-      LoggingSetup.configure(
+      configure(
           SettingsFixture.of(
               folder,
               "logfile s.log",
@@ -137,7 +146,7 @@ final class LoggingSetupTest {
 
   @Test
   void syslogThatIsNotThereIsWarnedAbout() throws Exception {
-    LoggingSetup.configure(
+    configure(
         SettingsFixture.of(folder, "logfile s.log", "syslog-enabled yes", "syslog-facility user"),
         folder.resolve("none").toString());
     assertThat(said("s.log"))

@@ -1,6 +1,8 @@
 package io.sentinelha.cli;
 
 import io.sentinelha.core.config.SentinelConfig;
+import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.ProxyConfigException;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;
@@ -12,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Validates a redis.conf or an ACL file with the code that loads it at startup. */
-final class ServerFileChecks {
+/** Validates a redis.conf, a proxy.conf or an ACL file with the code that loads it at startup. */
+final class FileChecks {
 
   private static final String HOST_DEPENDENT = ".*: (dir: |include: cannot be read).*";
 
-  private ServerFileChecks() {}
+  private FileChecks() {}
 
   static ConfigReport redisConf(String file, boolean elsewhere) {
     ServerConfig config = ServerConfig.of(List.of(file));
@@ -48,6 +50,20 @@ final class ServerFileChecks {
       }
     }
     return new ConfigReport(errors, notes, "configures a data server");
+  }
+
+  static ConfigReport proxyConf(String file, boolean elsewhere) {
+    try {
+      ProxyConfig config =
+          elsewhere ? ProxyConfig.readElsewhere(file) : ProxyConfig.of(List.of(file));
+      List<String> warnings = config.warnings().stream().map(text -> "warning: " + text).toList();
+      return new ConfigReport(
+          List.of(),
+          warnings,
+          "configures a proxy\n  " + String.join("\n  ", config.describeMasters()));
+    } catch (ProxyConfigException e) {
+      return ConfigReport.failed(String.valueOf(e.getMessage()).lines().toList());
+    }
   }
 
   /** The two daemons have different commands, and only a supervisor has SENTINEL. */
