@@ -138,9 +138,11 @@ final class NodeErrorLog {
 
   /** Logs the error that the node sent before it closed the connection. */
   void closed(String text) {
-    boolean matters = !text.isEmpty() && !NEEDS_NO_PASSWORD.matcher(text).matches();
-    if (!matters) {
-      forgetLast(); // The node may be down now.
+    if (text.isEmpty() || NEEDS_NO_PASSWORD.matcher(text).matches()) {
+      Logged logged = memory.nodes.get(node);
+      if (logged != null) {
+        logged.last = Optional.empty(); // The node may be down now.
+      }
       return;
     }
     Logged state = memory.of(node, credentials);
@@ -164,13 +166,6 @@ final class NodeErrorLog {
     Logged logged = memory.nodes.get(node);
     if (logged != null) {
       logged.denied.remove(command);
-    }
-  }
-
-  private void forgetLast() {
-    Logged logged = memory.nodes.get(node);
-    if (logged != null) {
-      logged.last = Optional.empty();
     }
   }
 

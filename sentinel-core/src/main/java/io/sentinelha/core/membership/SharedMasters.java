@@ -151,10 +151,7 @@ final class SharedMasters {
 
   private static List<String> arguments(String key, String value) {
     String option = key.substring(key.indexOf(SEPARATOR) + 1);
-    int blank = option.indexOf(' ');
-    return blank < 0
-        ? List.of(option, value)
-        : List.of(option.substring(0, blank), option.substring(blank + 1), value);
+    return Stream.concat(Stream.of(option.split(" ", 2)), Stream.of(value)).toList();
   }
 
   private static String nameIn(String key) {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,7 +50,7 @@ final class CertificateWatcher implements AutoCloseable {
   private final Supplier<SupervisorView> view;
   private final TlsSettings tls;
   private final LettuceLinks links;
-  private final MonotonicClock clock;
+  private final LongSupplier clock;
   private final boolean linksUseTls;
   private final EventLoopGroup thread =
       new MultiThreadIoEventLoopGroup(
@@ -65,7 +66,7 @@ final class CertificateWatcher implements AutoCloseable {
       ServerSettings settings,
       TlsSettings tls,
       LettuceLinks links,
-      MonotonicClock clock) {
+      LongSupplier clock) {
     this.view = view;
     this.tls = tls;
     this.links = links;
@@ -106,7 +107,7 @@ final class CertificateWatcher implements AutoCloseable {
             .limit(HANDSHAKES_PER_TICK)
             .toList();
     for (Endpoint target : due) {
-      triedAt.put(target, clock.millis());
+      triedAt.put(target, clock.getAsLong());
       links.lookUp(
           target.host(),
           address -> address.ifPresent(ip -> probe.run(target, ip, found -> keep(target, found))));
@@ -134,7 +135,7 @@ final class CertificateWatcher implements AutoCloseable {
     if (last == null) {
       return true;
     }
-    long age = clock.millis() - last;
+    long age = clock.getAsLong() - last;
     return age >= ROUTINE_MILLIS || (age >= URGENT_MILLIS && isUrgent(handshakes.get(target)));
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ final class DemotedMasterWatcher implements AutoCloseable {
 
   private final Supplier<SupervisorView> view;
   private final NodeProbe probe;
-  private final MonotonicClock clock;
+  private final LongSupplier clock;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -42,7 +43,7 @@ final class DemotedMasterWatcher implements AutoCloseable {
   private final Set<Endpoint> logged = new HashSet<>();
   private @Nullable SupervisorView lastSeen;
 
-  DemotedMasterWatcher(Supplier<SupervisorView> view, NodeProbe probe, MonotonicClock clock) {
+  DemotedMasterWatcher(Supplier<SupervisorView> view, NodeProbe probe, LongSupplier clock) {
     this.view = view;
     this.probe = probe;
     this.clock = clock;
@@ -82,11 +83,11 @@ final class DemotedMasterWatcher implements AutoCloseable {
       return;
     }
     if (masters.remove(address)) {
-      demoted.put(address, new StrandedClients(clock.millis()));
+      demoted.put(address, new StrandedClients(clock.getAsLong()));
     }
     StrandedClients clients = demoted.get(address);
     if (clients != null && !node.isDown()) {
-      send(address, clients, clients.onTick(clock.millis()));
+      send(address, clients, clients.onTick(clock.getAsLong()));
     }
   }
 
@@ -105,7 +106,7 @@ final class DemotedMasterWatcher implements AutoCloseable {
           command,
           reply ->
               thread.execute(
-                  () -> send(node, clients, clients.onReply(clock.millis(), command, reply))));
+                  () -> send(node, clients, clients.onReply(clock.getAsLong(), command, reply))));
     }
   }
 

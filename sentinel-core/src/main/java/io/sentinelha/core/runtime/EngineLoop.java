@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +65,7 @@ final class EngineLoop {
 
   private final SupervisorEngine engine;
   private final Stepper stepper;
-  private final MonotonicClock clock;
+  private final LongSupplier clock;
   private final Consumer<Effect> performer;
   private final Consumer<Runnable> ioBarrier;
   private final Consumer<Throwable> onFatal;
@@ -95,7 +96,7 @@ final class EngineLoop {
   EngineLoop(
       SupervisorEngine engine,
       Stepper stepper,
-      MonotonicClock clock,
+      LongSupplier clock,
       Consumer<Effect> performer,
       Consumer<Runnable> ioBarrier,
       Consumer<Throwable> onFatal,
@@ -107,7 +108,7 @@ final class EngineLoop {
     this.performer = performer;
     this.ioBarrier = ioBarrier;
     this.onFatal = onFatal;
-    this.published = new TimedView(engine.view(), clock.millis());
+    this.published = new TimedView(engine.view(), clock.getAsLong());
     this.thread = new Thread(this::run, "engine");
   }
 
@@ -136,7 +137,7 @@ final class EngineLoop {
 
   /** Runs a step at once. Only for tasks on the engine thread. */
   void feed(Event event) {
-    held.addAll(stepper.step(clock.millis(), event));
+    held.addAll(stepper.step(clock.getAsLong(), event));
   }
 
   /** Routine events, which may wait for the next batch. */
@@ -163,7 +164,7 @@ final class EngineLoop {
   }
 
   private void run() {
-    post(new Event.Heard(clock.millis())); // No reply can be pending yet.
+    post(new Event.Heard(clock.getAsLong())); // No reply can be pending yet.
     try {
       List<Event> batch = new ArrayList<>(BATCH);
       while (!stopped) {
@@ -185,7 +186,7 @@ final class EngineLoop {
 
   private void await(List<Event> batch) throws InterruptedException {
     delayBatch();
-    long wait = engine.nextWake() - clock.millis();
+    long wait = engine.nextWake() - clock.getAsLong();
     Event first = wait > 0 ? events.poll(wait, TimeUnit.MILLISECONDS) : events.poll();
     batch.add(first == null ? new Event.Tick() : first);
     events.drainTo(batch, BATCH - 1);
@@ -208,7 +209,7 @@ final class EngineLoop {
    * out while its reply is still in the queue.
    */
   private void process(List<Event> batch) {
-    long now = clock.millis();
+    long now = clock.getAsLong();
     long heldSince = System.nanoTime();
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
       task.run();
@@ -223,7 +224,7 @@ final class EngineLoop {
       }
     }
     perform();
-    if (isViewAwaited || clock.millis() - published.at() >= viewPeriod) {
+    if (isViewAwaited || clock.getAsLong() - published.at() >= viewPeriod) {
       publish();
     }
   }
@@ -246,7 +247,7 @@ final class EngineLoop {
    * until it does, a node's silence may be caused by local lag.
    */
   private void sendBarrier() {
-    long now = clock.millis();
+    long now = clock.getAsLong();
     if (!isBarrierPending && now - barrierSentAt >= BARRIER_PERIOD_MILLIS) {
       isBarrierPending = true;
       barrierSentAt = now;
@@ -263,7 +264,7 @@ final class EngineLoop {
   private void publish() {
     long start = System.nanoTime();
     isViewAwaited = false;
-    long at = clock.millis();
+    long at = clock.getAsLong();
     published = new TimedView(engine.view(), at);
     // With a thousand masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
@@ -285,6 +286,6 @@ final class EngineLoop {
 
   /** Whether the thread is running and has recently published a view. */
   boolean isAlive() {
-    return thread.isAlive() && clock.millis() - published.at() < LATE_MILLIS;
+    return thread.isAlive() && clock.getAsLong() - published.at() < LATE_MILLIS;
   }
 }

@@ -86,7 +86,7 @@ public final class Supervisor implements AutoCloseable {
   private final ConfigFileStateStore store;
   private final SupervisorObserver observer;
   private final Owner owner;
-  private final MonotonicClock clock = MonotonicClock.system();
+  private final long startNanos = System.nanoTime();
   private final EngineLoop loop;
   private final StateSaver saver;
   private final FailoverHistory history;
@@ -119,19 +119,19 @@ public final class Supervisor implements AutoCloseable {
     this.store = new ConfigFileStateStore(file);
     this.scripts =
         new ScriptExecutor(
-            settings.daemon().directory(), clock::millis, this::announce, observer::onScripts);
+            settings.daemon().directory(), this::now, this::announce, observer::onScripts);
     this.saver = new StateSaver(store, this::post, observer::onSave);
     this.history =
         new FailoverHistory(
             new HistoryStore(file.history()),
-            () -> System.currentTimeMillis() - clock.millis(),
+            () -> System.currentTimeMillis() - now(),
             FailoverHistory.Bounds.DEFAULT);
     this.selfCheck = new SelfCheck(config, file.history().folder());
     this.overview =
         new LiveOverview(
             this::published,
             this::requestView,
-            clock::millis,
+            this::now,
             this::post,
             history,
             processObserver(settings),
@@ -158,21 +158,21 @@ public final class Supervisor implements AutoCloseable {
             });
     // Created last, because the engine's timeouts start here.
     RandomGenerator random = recorder.map(Recorder::random).orElseGet(SecureRandom::new);
-    SupervisorEngine engine =
-        new SupervisorEngine(state, settings.announcedPort(), random, clock.millis());
+    SupervisorEngine engine = new SupervisorEngine(state, settings.announcedPort(), random, now());
     EngineLoop.Stepper stepper =
         recorder
             .<EngineLoop.Stepper>map(r -> (now, event) -> r.step(engine, now, event))
             .orElse(engine::step);
     this.loop =
         new EngineLoop(
-            engine, stepper, clock, this::perform, links::ioBarrier, this::broken, observer);
-    this.demotedMasters = new DemotedMasterWatcher(this::view, probe(), clock);
+            engine, stepper, this::now, this::perform, links::ioBarrier, this::broken, observer);
+    this.demotedMasters = new DemotedMasterWatcher(this::view, probe(), this::now);
     this.causes = new CauseLookup(this::view, probe(), history);
     this.certificates =
         settings.tls().isOn()
             ? Optional.of(
-                new CertificateWatcher(this::view, settings, listener.tlsSettings(), links, clock))
+                new CertificateWatcher(
+                    this::view, settings, listener.tlsSettings(), links, this::now))
             : Optional.empty();
     this.membership =
         settings.cluster().isEmpty()
@@ -181,7 +181,7 @@ public final class Supervisor implements AutoCloseable {
                 new Membership(
                     file,
                     listener.tls(),
-                    clock::millis,
+                    this::now,
                     new ClusterHost(settings, engine, loop, links, this::announce)));
     this.clusterWide = membership.map(m -> new ClusterWideCommands(m, engine::view, this::post));
   }
@@ -209,7 +209,10 @@ public final class Supervisor implements AutoCloseable {
       throws IOException {
     if (file.config().isNewId()) {
       // Save the id before announcing it, or a crash would replace it with another.
-      requireSaved(file.save(file.config().state()));
+      SaveResult result = file.save(file.config().state());
+      if (!result.isSaved()) {
+        throw new IOException(result.toString());
+      }
     }
     Optional<Recorder> recorder = Optional.empty();
     if (recording.isPresent()) {
@@ -243,12 +246,6 @@ public final class Supervisor implements AutoCloseable {
         observer.onUnrecorded(events);
       }
     };
-  }
-
-  private static void requireSaved(SaveResult result) throws IOException {
-    if (!result.isSaved()) {
-      throw new IOException(result.toString());
-    }
   }
 
   private void post(Event event) {
@@ -301,7 +298,7 @@ public final class Supervisor implements AutoCloseable {
   private SentinelCommands commands() {
     return new SentinelCommands(
         this::view,
-        clock::millis,
+        this::now,
         new Gateway(),
         new ProcessHost(owner, store, scripts, () -> listener, () -> links),
         overview,
@@ -391,7 +388,8 @@ public final class Supervisor implements AutoCloseable {
 
   /** The clock of the view's timestamps, in milliseconds. */
   public long now() {
-    return clock.millis();
+    // Begins at 1, so that no moment is mistaken for "never".
+    return 1 + (System.nanoTime() - startNanos) / 1_000_000;
   }
 
   /** Whether the engine is running and has recently published a view. */
