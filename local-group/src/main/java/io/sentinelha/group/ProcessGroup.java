@@ -162,24 +162,21 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
 
   /** Waits until the group is healthy with {@link #primary} as its master. */
   public void awaitHealthy(int millis) {
-    awaitHealth(millis, () -> true);
+    health.await("the group is healthy", millis, () -> health.check(primary()));
   }
 
   /** Waits until the group is healthy with any master and {@code calm} holds; returns its port. */
   public int awaitSettled(int millis, Await.Condition calm) {
-    awaitHealth(
+    health.await(
+        "the group is healthy",
         millis,
         () -> {
           try (RespClient client = supervisorAt(supervisors.get(0).port)) {
             masterPort = primaryAt(client).orElse(masterPort);
           }
-          return calm.holds();
+          return calm.holds() && health.check(primary());
         });
     return masterPort;
-  }
-
-  private void awaitHealth(int millis, Await.Condition first) {
-    health.await("the group is healthy", millis, () -> first.holds() && health.check(primary()));
   }
 
   /** Opens an authenticated connection to a data node. */

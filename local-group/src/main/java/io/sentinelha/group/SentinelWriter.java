@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -40,7 +40,7 @@ public final class SentinelWriter implements AutoCloseable {
   private final int overdueMillis;
   private final long retryNanos;
   private final List<Acknowledged> acknowledged = new ArrayList<>();
-  private final Map<String, Long> errors = new TreeMap<>();
+  private final Map<String, Long> errors = new ConcurrentHashMap<>();
   private final Thread thread;
   private final AtomicLong unconfirmed = new AtomicLong();
   private volatile boolean stopped;
@@ -164,9 +164,7 @@ public final class SentinelWriter implements AutoCloseable {
   }
 
   private void failed(String how) {
-    synchronized (errors) {
-      errors.merge(how, 1L, Long::sum);
-    }
+    errors.merge(how, 1L, Long::sum);
   }
 
   private static Supplier<Optional<InetSocketAddress>> askInTurn(
@@ -207,9 +205,7 @@ public final class SentinelWriter implements AutoCloseable {
 
   /** Counts failed writes and connections by error message. */
   public Map<String, Long> errors() {
-    synchronized (errors) {
-      return Map.copyOf(errors);
-    }
+    return Map.copyOf(errors);
   }
 
   /** Counts the acknowledged writes. */
@@ -236,14 +232,13 @@ public final class SentinelWriter implements AutoCloseable {
   /** Returns the first write that a different server acknowledged after the given time. */
   public Optional<Acknowledged> firstElsewhere(int port, long afterNanos) {
     synchronized (acknowledged) {
-      for (int i = acknowledged.size() - 1; i >= 0; i--) {
-        if (acknowledged.get(i).nanos < afterNanos) {
-          return acknowledged.subList(i + 1, acknowledged.size()).stream()
-              .filter(a -> a.port != port)
-              .findFirst();
-        }
+      int from = acknowledged.size();
+      while (from > 0 && acknowledged.get(from - 1).nanos >= afterNanos) {
+        from--;
       }
-      return acknowledged.stream().filter(a -> a.port != port).findFirst();
+      return acknowledged.subList(from, acknowledged.size()).stream()
+          .filter(a -> a.port != port)
+          .findFirst();
     }
   }
 
