@@ -49,21 +49,55 @@ public final class DataServer implements AutoCloseable {
   private final Persistence persistence;
   private final List<HelperThread> helpers;
 
-  private DataServer(
-      IoEventLoopGroup group,
-      NetServer net,
-      DataEngine engine,
-      ProcessSettings process,
-      Replication replication,
-      Persistence persistence,
-      List<HelperThread> helpers) {
-    this.helpers = helpers;
-    this.replication = replication;
-    this.persistence = persistence;
-    this.group = group;
-    this.net = net;
-    this.engine = engine;
-    this.process = process;
+  private DataServer(ServerConfig config, IntConsumer end, Consumer<String> onLogLevel)
+      throws ServerConfigException, ListenException {
+    group = EventLoops.forScripts("data");
+    HelperThread snapshots = new HelperThread("snapshot", true);
+    HelperThread syncs = new HelperThread("sync", false);
+    HelperThread transfers = new HelperThread("transfer", true);
+    HelperThread names = new HelperThread("names", false);
+    helpers = List.of(snapshots, syncs, transfers, names);
+    try {
+      NetworkSettings sockets = new NetworkSettings();
+      process = new ProcessSettings(onLogLevel);
+      engine = engine(group);
+      persistence = new Persistence(engine, snapshots, syncs);
+      persistence.fileSystem(config.fileSystem());
+      replication = new Replication(persistence);
+      engine.register(families(sockets, process, replication, persistence));
+      engine.diagnostics().hostUsage(new ProcHostUsage());
+      engine.configFile(config.store());
+      config.apply(engine.settings());
+      config.warnings().forEach(log::warn);
+      Set<String> ignored = config.unheeded(engine.settings());
+      if (!ignored.isEmpty()) {
+        log.info("Directives accepted but ignored by this server: {}", String.join(", ", ignored));
+      }
+      open(engine);
+      net = new NetServer(group, engine, sockets, prefetcher());
+      net.shareDirectMemoryWith(engine.memory().pages()::allocatedBytes);
+      engine.onShutdown(
+          status -> {
+            if (status == 0) {
+              // The client of SHUTDOWN takes its disconnection to mean that the port is free.
+              net.listeners().closePorts();
+            }
+            end.accept(status);
+          });
+      boolean mustLoad = open(persistence);
+      net.listen();
+      engine.port(net.port());
+      group.execute(SchedulerTimeSlice::requestShortSlice);
+      group.execute(
+          () -> replication.setDialer(new MasterDialer(group, net, engine, names), transfers));
+      if (mustLoad) {
+        group.execute(persistence::load);
+      }
+    } catch (ServerConfigException | ListenException | RuntimeException e) {
+      helpers.forEach(HelperThread::close);
+      group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+      throw e;
+    }
   }
 
   /**
@@ -84,56 +118,7 @@ public final class DataServer implements AutoCloseable {
    */
   public static DataServer start(ServerConfig config, IntConsumer end, Consumer<String> onLogLevel)
       throws ServerConfigException, ListenException {
-    IoEventLoopGroup group = EventLoops.forScripts("data");
-    HelperThread snapshots = new HelperThread("snapshot", true);
-    HelperThread syncs = new HelperThread("sync", false);
-    HelperThread transfers = new HelperThread("transfer", true);
-    HelperThread names = new HelperThread("names", false);
-    List<HelperThread> helpers = List.of(snapshots, syncs, transfers, names);
-    try {
-      NetworkSettings sockets = new NetworkSettings();
-      ProcessSettings process = new ProcessSettings(onLogLevel);
-      DataEngine engine = engine(group);
-      Persistence persistence = new Persistence(engine, snapshots, syncs);
-      persistence.fileSystem(config.fileSystem());
-      Replication replication = new Replication(persistence);
-      engine.register(families(sockets, process, replication, persistence));
-      engine.diagnostics().hostUsage(new ProcHostUsage());
-      engine.configFile(config.store());
-      config.apply(engine.settings());
-      config.warnings().forEach(log::warn);
-      Set<String> ignored = config.unheeded(engine.settings());
-      if (!ignored.isEmpty()) {
-        log.info("Directives accepted but ignored by this server: {}", String.join(", ", ignored));
-      }
-      open(engine);
-      NetServer net = new NetServer(group, engine, sockets, prefetcher());
-      net.shareDirectMemoryWith(engine.memory().pages()::allocatedBytes);
-      engine.onShutdown(
-          status -> {
-            if (status == 0) {
-              // The client of SHUTDOWN takes its disconnection to mean that the port is free.
-              net.listeners().closePorts();
-            }
-            end.accept(status);
-          });
-      DataServer server =
-          new DataServer(group, net, engine, process, replication, persistence, helpers);
-      boolean mustLoad = open(persistence);
-      net.listen();
-      engine.port(net.port());
-      group.execute(SchedulerTimeSlice::requestShortSlice);
-      group.execute(
-          () -> replication.setDialer(new MasterDialer(group, net, engine, names), transfers));
-      if (mustLoad) {
-        group.execute(persistence::load);
-      }
-      return server;
-    } catch (ServerConfigException | ListenException | RuntimeException e) {
-      helpers.forEach(HelperThread::close);
-      group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
-      throw e;
-    }
+    return new DataServer(config, end, onLogLevel);
   }
 
   private static DataEngine engine(IoEventLoopGroup group) {
