@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A weighted input of ZUNION, ZINTER or ZDIFF: a sorted set, or a set whose scores are all 1. */
 final class ScoredSource {
 
-  private final @Nullable ZsetValue zset;
-  private final @Nullable SetValue set;
+  private final @Nullable Value value;
   private double weight = 1;
 
   /** Receives a member; returns whether to continue. */
@@ -21,19 +20,12 @@ final class ScoredSource {
     boolean accept(ElementView member, double score);
   }
 
-  private ScoredSource(@Nullable ZsetValue zset, @Nullable SetValue set) {
-    this.zset = zset;
-    this.set = set;
-  }
-
   /** A missing key is an empty input. Any other type raises WRONGTYPE. */
-  static ScoredSource of(@Nullable Object item) {
-    Value value = item instanceof HeapEntry entry ? entry.value() : null;
+  ScoredSource(@Nullable Object item) {
+    value = item instanceof HeapEntry entry ? entry.value() : null;
     if (item != null && !(value instanceof ZsetValue || value instanceof SetValue)) {
       throw CommandError.WRONG_TYPE;
     }
-    return new ScoredSource(
-        value instanceof ZsetValue zset ? zset : null, value instanceof SetValue set ? set : null);
   }
 
   double weight() {
@@ -45,22 +37,22 @@ final class ScoredSource {
   }
 
   long size() {
-    return zset != null ? zset.size() : set != null ? set.size() : 0;
+    return value == null ? 0 : value.size();
   }
 
   /** Returns NaN for a missing member. */
   double score(ElementView member) {
-    if (zset != null) {
+    if (value instanceof ZsetValue zset) {
       return zset.score(member.array(), member.start(), member.length());
     }
-    return set != null && set.has(member) ? 1 : Double.NaN;
+    return value instanceof SetValue set && set.has(member) ? 1 : Double.NaN;
   }
 
   void forEach(ScoreVisitor into) {
-    if (zset != null) {
+    if (value instanceof ZsetValue zset) {
       ZsetValue.Cursor cursor = zset.cursor(0, false);
       while (cursor.next() && into.accept(cursor.member(), cursor.score())) {}
-    } else if (set != null) {
+    } else if (value instanceof SetValue set) {
       SetValue.Cursor cursor = set.cursor();
       while (cursor.next() && into.accept(cursor.member(), 1)) {}
     }

@@ -5,7 +5,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.DoubleFormat;
-import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.server.codec.FloatParser;
 import io.sentinelha.server.command.base.CollectionCommandSupport;
 import io.sentinelha.server.command.base.CommandArguments;
@@ -83,7 +82,7 @@ final class ZsetAlgebra {
       }
       int behind = number + 1 + (int) keys;
       for (int i = number + 1; i < behind; i++) {
-        sources.add(ScoredSource.of(call.read(i)));
+        sources.add(new ScoredSource(call.read(i)));
       }
       options(behind);
     }
@@ -155,12 +154,7 @@ final class ZsetAlgebra {
   private static void replyResult(DataCall call, Kind kind) {
     Request request = new Request(call, kind, false);
     ZsetValue result = result(call, request);
-    ReplyBuffer reply = call.reply();
-    boolean scores = request.withScores;
-    reply.array(scores && !reply.isResp3() ? 2 * result.size() : result.size());
-    for (ZsetValue.Cursor cursor = result.cursor(0, false); cursor.next(); ) {
-      ZsetRanges.write(reply, cursor.member(), cursor.score(), scores);
-    }
+    ZsetRanges.write(call.reply(), result.cursor(0, false), result.size(), request.withScores);
   }
 
   private static ZsetValue result(DataCall call, Request request) {

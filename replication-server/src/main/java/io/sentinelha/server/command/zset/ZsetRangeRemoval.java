@@ -17,8 +17,8 @@ final class ZsetRangeRemoval {
   void register(DataCommandRegistry registry) {
     registry
         .on("zremrangebyrank", call -> remove(call, ranks(call.args())))
-        .on("zremrangebyscore", call -> remove(call, ScoreBounds.parse(call.args(), 2, 3)))
-        .on("zremrangebylex", call -> remove(call, LexBounds.parse(call.args(), 2, 3)));
+        .on("zremrangebyscore", call -> remove(call, RankBounds.scores(call.args(), 2, 3)))
+        .on("zremrangebylex", call -> remove(call, RankBounds.members(call.args(), 2, 3)));
   }
 
   private static RankBounds ranks(Args args) {

@@ -87,8 +87,8 @@ final class ZsetRanges {
       int min = source + (isDown() ? 2 : 1);
       int max = source + (isDown() ? 1 : 2);
       return switch (by) {
-        case SCORE -> ScoreBounds.parse(args, min, max);
-        case LEX -> LexBounds.parse(args, min, max);
+        case SCORE -> RankBounds.scores(args, min, max);
+        case LEX -> RankBounds.members(args, min, max);
         default -> RankBounds.ranks(args.number(source + 1), args.number(source + 2));
       };
     }
@@ -111,25 +111,19 @@ final class ZsetRanges {
         .on("zrangebylex", call -> write(call, By.LEX, Direction.UP))
         .on("zrevrangebylex", call -> write(call, By.LEX, Direction.DOWN))
         .on("zrangestore", ZsetRanges::store)
-        .on("zcount", call -> count(call, ScoreBounds.parse(call.args(), 2, 3)))
-        .on("zlexcount", call -> count(call, LexBounds.parse(call.args(), 2, 3)));
+        .on("zcount", call -> count(call, RankBounds.scores(call.args(), 2, 3)))
+        .on("zlexcount", call -> count(call, RankBounds.members(call.args(), 2, 3)));
   }
 
   private static void write(DataCall call, By by, Direction direction) {
     Request request = new Request(call.args(), 1, by, direction);
     ZsetValue zset = call.read(1, ZsetValue.class);
-    ReplyBuffer reply = call.reply();
     if (zset == null) {
-      reply.array(0);
+      call.reply().array(0);
       return;
     }
     RankRange range = request.range(zset);
-    boolean scores = request.withScores;
-    reply.array(scores && !reply.isResp3() ? 2 * range.count() : range.count());
-    ZsetValue.Cursor cursor = cursor(zset, range, request.isDown());
-    for (long left = range.count(); left > 0 && cursor.next(); left--) {
-      write(reply, cursor.member(), cursor.score(), scores);
-    }
+    write(call.reply(), cursor(zset, range, request.isDown()), range.count(), request.withScores);
   }
 
   private static ZsetValue.Cursor cursor(ZsetValue zset, RankRange range, boolean down) {
@@ -137,14 +131,17 @@ final class ZsetRanges {
     return zset.cursor(none ? 0 : down ? range.to() - 1 : range.from(), down);
   }
 
-  /** Writes a member and optionally its score, as a nested pair in RESP3. */
-  static void write(ReplyBuffer reply, ElementView member, double score, boolean withScore) {
-    if (withScore && reply.isResp3()) {
-      reply.array(2);
-    }
-    CollectionCommandSupport.writeElement(reply, member);
-    if (withScore) {
-      reply.dbl(score);
+  /** Writes an array of members and optionally their scores, as nested pairs in RESP3. */
+  static void write(ReplyBuffer reply, ZsetValue.Cursor cursor, long count, boolean withScores) {
+    reply.array(withScores && !reply.isResp3() ? 2 * count : count);
+    for (long left = count; left > 0 && cursor.next(); left--) {
+      if (withScores && reply.isResp3()) {
+        reply.array(2);
+      }
+      CollectionCommandSupport.writeElement(reply, cursor.member());
+      if (withScores) {
+        reply.dbl(cursor.score());
+      }
     }
   }
 
