@@ -28,7 +28,7 @@ final class StreamClaims {
   private final Args args;
   private final StreamValue stream;
   private final ConsumerGroup group;
-  private final byte[] key;
+  private final Slice key;
   private final List<StreamId> claimed = new ArrayList<>();
   private boolean justIds;
   private boolean force;
@@ -41,7 +41,7 @@ final class StreamClaims {
     this.args = call.args();
     this.stream = stream;
     this.group = group;
-    this.key = args.bytes(1);
+    this.key = args.slice(1);
     this.deliveredAt = call.now();
   }
 

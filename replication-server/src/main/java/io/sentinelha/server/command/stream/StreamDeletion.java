@@ -10,7 +10,6 @@ import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements XDELEX and XACKDEL, which reply with an outcome for each ID. */
@@ -44,9 +43,7 @@ final class StreamDeletion {
       return;
     }
     List<StreamId> ids =
-        IntStream.range(0, options.count())
-            .mapToObj(i -> StreamIds.strict(call.args(), options.firstId() + i))
-            .toList();
+        StreamIds.all(call.args(), options.firstId(), options.firstId() + options.count());
     EntryRemover remover = new EntryRemover(call, stream, options.policy());
     long before = stream.size();
     call.reply().array(ids.size());

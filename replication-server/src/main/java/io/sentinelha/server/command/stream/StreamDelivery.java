@@ -14,21 +14,8 @@ import java.util.List;
 /**
  * Delivers entries for XREADGROUP: writes the reply, records them as pending and propagates that.
  */
-final class StreamDelivery {
-
-  private final DataCall call;
-  private final byte[] key;
-  private final StreamValue stream;
-  private final ConsumerGroup group;
-  private final Slice consumer;
-
-  StreamDelivery(DataCall call, int key, StreamValue stream, ConsumerGroup group, Slice consumer) {
-    this.call = call;
-    this.key = call.args().bytes(key);
-    this.stream = stream;
-    this.group = group;
-    this.consumer = consumer;
-  }
+record StreamDelivery(
+    DataCall call, Slice key, StreamValue stream, ConsumerGroup group, Slice consumer) {
 
   /** Delivers entries that the group has not read yet. */
   void deliverNew(long limit, boolean noAck) {

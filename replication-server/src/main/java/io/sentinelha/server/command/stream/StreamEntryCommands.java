@@ -178,7 +178,7 @@ public final class StreamEntryCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
-    long removed = stream.delete(StreamIds.all(call.args(), 2));
+    long removed = stream.delete(StreamIds.all(call.args(), 2, call.args().count()));
     if (removed > 0) {
       call.changed(1, STREAM, "xdel", removed);
     }

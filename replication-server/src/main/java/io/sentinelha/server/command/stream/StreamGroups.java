@@ -52,14 +52,14 @@ final class StreamGroups {
   }
 
   /** Propagates the owner of a pending entry as XCLAIM. */
-  static void propagateClaim(DataCall call, byte[] key, ConsumerGroup group, PendingEntry entry) {
+  static void propagateClaim(DataCall call, Slice key, ConsumerGroup group, PendingEntry entry) {
     List<Object> delivery = List.of("TIME", entry.deliveredAt(), "RETRYCOUNT", entry.count());
     List<Object> options = List.of("FORCE", "JUSTID", "LASTID", group.lastId());
     call.propagate("XCLAIM", key, group.name(), entry.consumer(), 0, entry.id(), delivery, options);
   }
 
   /** Propagates a group's last delivered ID as XGROUP SETID. */
-  static void propagatePosition(DataCall call, byte[] key, ConsumerGroup group) {
+  static void propagatePosition(DataCall call, Slice key, ConsumerGroup group) {
     call.propagate(
         "XGROUP", "SETID", key, group.name(), group.lastId(), "ENTRIESREAD", group.entriesRead());
   }
@@ -190,7 +190,7 @@ final class StreamGroups {
       return;
     }
     int count = 0;
-    for (StreamId id : StreamIds.all(args, 3)) {
+    for (StreamId id : StreamIds.all(args, 3, args.count())) {
       count += group.acknowledge(id) ? 1 : 0;
     }
     if (count > 0) {

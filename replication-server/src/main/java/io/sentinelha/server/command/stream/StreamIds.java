@@ -41,10 +41,10 @@ final class StreamIds {
     return parse(args.slice(index), 0, true);
   }
 
-  /** Parses every argument from an index on as an ID. */
-  static List<StreamId> all(Args args, int from) {
+  /** Parses a half-open range of arguments as IDs. */
+  static List<StreamId> all(Args args, int from, int to) {
     List<StreamId> ids = new ArrayList<>();
-    for (int i = from; i < args.count(); i++) {
+    for (int i = from; i < to; i++) {
       ids.add(strict(args, i));
     }
     return ids;

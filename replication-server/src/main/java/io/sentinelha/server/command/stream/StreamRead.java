@@ -250,7 +250,8 @@ final class StreamRead {
         ConsumerGroup members = Objects.requireNonNull(stream.groupToChange(groupName()));
         touchConsumer(key, members);
         call.changed();
-        StreamDelivery delivery = new StreamDelivery(call, key, stream, members, consumer());
+        StreamDelivery delivery =
+            new StreamDelivery(call, args.slice(key), stream, members, consumer());
         if (part.history()) {
           delivery.deliverPending(part.after(), limit());
         } else {

@@ -10,7 +10,6 @@ import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * Implements XNACK. A released entry belongs to {@link ConsumerGroup#NO_CONSUMER} and has the
@@ -58,7 +57,7 @@ final class StreamRelease {
     } else {
       group.acknowledge(entry.id()); // As the propagated XCLAIM does with a deleted entry.
     }
-    StreamGroups.propagateClaim(call, call.args().bytes(1), group, entry);
+    StreamGroups.propagateClaim(call, call.args().slice(1), group, entry);
     call.changed();
   }
 
@@ -105,8 +104,6 @@ final class StreamRelease {
     if (count >= args.count() - countAt) {
       throw CommandError.of("ERR number of IDs doesn't match numids");
     }
-    return IntStream.rangeClosed(1, (int) count)
-        .mapToObj(i -> StreamIds.strict(args, countAt + i))
-        .toList();
+    return StreamIds.all(args, countAt + 1, countAt + 1 + (int) count);
   }
 }

@@ -10,6 +10,7 @@ import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Parses and applies the options of XADD and XTRIM. */
 final class StreamTrim {
@@ -19,22 +20,18 @@ final class StreamTrim {
   private static final long DEFAULT_LIMIT = 10_000;
   private static final long NODES_AT_ONCE = 100;
 
-  private enum Strategy {
-    NONE,
-    LENGTH,
-    LEAST_ID
-  }
-
-  private Strategy strategy = Strategy.NONE;
   private boolean approximate;
   private long length;
-  private StreamId minId = StreamId.MIN;
+
+  /** Null unless the threshold is MINID. */
+  private @Nullable StreamId minId;
+
   private long limit;
   private boolean limitGiven;
   private boolean isIdempotent;
   private boolean mayCreate = true;
 
-  /** The index of the threshold argument. */
+  /** The index of the threshold argument; 0 if there is none. */
   private int bound;
 
   private int idArgument;
@@ -55,10 +52,10 @@ final class StreamTrim {
       if (add && args.is(i, "*")) {
         break;
       } else if (args.is(i, "MAXLEN") && more) {
-        i = trim.begin(args, i, Strategy.LENGTH);
+        i = trim.begin(args, i);
         trim.length = numberFrom(0, args, i, "ERR The MAXLEN argument must be >= 0.");
       } else if (args.is(i, "MINID") && more) {
-        i = trim.begin(args, i, Strategy.LEAST_ID);
+        i = trim.begin(args, i);
         trim.minId = StreamIds.strict(args, i);
       } else if (args.is(i, "LIMIT") && more) {
         trim.limit = numberFrom(0, args, ++i, "ERR The LIMIT argument must be >= 0.");
@@ -96,12 +93,11 @@ final class StreamTrim {
     return true;
   }
 
-  private int begin(Args args, int at, Strategy wanted) {
-    if (strategy != Strategy.NONE) {
+  private int begin(Args args, int at) {
+    if (bound > 0) {
       throw CommandError.of(
           "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
     }
-    strategy = wanted;
     int next = at + 1;
     boolean more = at + 2 < args.count();
     approximate = more && args.is(next, "~");
@@ -110,11 +106,11 @@ final class StreamTrim {
   }
 
   private void checkLimit(DataCall call, boolean add, long nodeEntries) {
-    if (limit > 0 && strategy == Strategy.NONE) {
+    if (limit > 0 && bound == 0) {
       throw CommandError.of(
           "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
     }
-    if (!add && strategy == Strategy.NONE) {
+    if (!add && bound == 0) {
       throw CommandError.of("ERR syntax error, XTRIM must be called with a trimming strategy");
     }
     if (LinkRole.isReplaying(call.client())) {
@@ -146,15 +142,15 @@ final class StreamTrim {
 
   /** Trims the stream; returns the number of entries removed. */
   long apply(DataCall call, StreamValue stream) {
-    if (propagatesEffects() && strategy != Strategy.NONE) {
-      return new EntryRemover(call, stream, policy)
-          .trim(length, strategy == Strategy.LEAST_ID ? minId : null, limit);
+    if (bound == 0) {
+      return 0;
     }
-    return switch (strategy) {
-      case NONE -> 0;
-      case LENGTH -> stream.trimToLength(length, approximate, limit);
-      case LEAST_ID -> stream.trimBefore(minId, approximate, limit);
-    };
+    if (propagatesEffects()) {
+      return new EntryRemover(call, stream, policy).trim(length, minId, limit);
+    }
+    return minId == null
+        ? stream.trimToLength(length, approximate, limit)
+        : stream.trimBefore(minId, approximate, limit);
   }
 
   /** Approximate trimming is not deterministic, and Redis 7.0 does not know KEEPREF. */
@@ -166,7 +162,7 @@ final class StreamTrim {
   void rewrite(List<Object> arguments, StreamValue stream) {
     if (approximate) {
       arguments.set(bound - 1, EXACTLY);
-      arguments.set(bound, strategy == Strategy.LENGTH ? stream.size() : stream.firstNodeId());
+      arguments.set(bound, minId == null ? stream.size() : stream.firstNodeId());
     }
     if (policyArgument > 0) {
       arguments.remove(policyArgument);
