@@ -8,15 +8,9 @@ import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.server.Command;
 
 /** Hides passwords in the command arguments that MONITOR and SLOWLOG show. */
-final class ArgumentRedactor {
+record ArgumentRedactor(Settings settings) {
 
   private static final byte[] REDACTED = "(redacted)".getBytes(ISO_8859_1);
-
-  private final Settings settings;
-
-  ArgumentRedactor(Settings settings) {
-    this.settings = settings;
-  }
 
   /** Returns an argument, or a placeholder if it is secret. */
   byte[] redact(Command command, Args args, int index) {

@@ -1,51 +1,44 @@
 package io.sentinelha.server.observe;
 
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.Map;
 
 /** Computes the {@code instantaneous_*} rates of INFO from the last 16 samples, 100 ms apart. */
 public final class InstantaneousRates {
   private static final int SAMPLES = 16;
 
-  public enum Counter {
-    COMMANDS,
-    BYTES_IN,
-    BYTES_OUT,
-    REPLICATION_BYTES_IN,
-    REPLICATION_BYTES_OUT
-  }
-
-  private static final class Rate {
-    private final double[] perSecond = new double[SAMPLES];
+  /** The rate of one counter. */
+  public static final class Rate {
+    private final double[] samples = new double[SAMPLES];
+    private int slot;
     private long last;
     private double mean;
+
+    private void sample(long value, double seconds) {
+      samples[slot] = seconds > 0 ? Math.max(0, value - last) / seconds : 0;
+      slot = (slot + 1) % SAMPLES;
+      last = value;
+      mean = Arrays.stream(samples).sum() / SAMPLES;
+    }
+
+    public double perSecond() {
+      return mean;
+    }
   }
 
-  private final Map<Counter, Rate> rates = new EnumMap<>(Counter.class);
+  public final Rate commands = new Rate();
+  public final Rate bytesIn = new Rate();
+  public final Rate bytesOut = new Rate();
+  public final Rate replicationBytesIn = new Rate();
+  public final Rate replicationBytesOut = new Rate();
   private long lastMillis;
-  private int slot;
 
   void sample(long nowMillis, DataStats stats) {
     double seconds = (nowMillis - lastMillis) / 1000.0;
     lastMillis = nowMillis;
-    sample(Counter.COMMANDS, stats.commands, seconds);
-    sample(Counter.BYTES_IN, stats.bytesIn, seconds);
-    sample(Counter.BYTES_OUT, stats.bytesOut, seconds);
-    sample(Counter.REPLICATION_BYTES_IN, stats.replicationBytesIn, seconds);
-    sample(Counter.REPLICATION_BYTES_OUT, stats.replicationBytesOut, seconds);
-    slot = (slot + 1) % SAMPLES;
-  }
-
-  private void sample(Counter counter, long value, double seconds) {
-    Rate rate = rates.computeIfAbsent(counter, unused -> new Rate());
-    rate.perSecond[slot] = seconds > 0 ? Math.max(0, value - rate.last) / seconds : 0;
-    rate.last = value;
-    rate.mean = Arrays.stream(rate.perSecond).sum() / SAMPLES;
-  }
-
-  public double perSecond(Counter counter) {
-    Rate rate = rates.get(counter);
-    return rate == null ? 0 : rate.mean;
+    commands.sample(stats.commands, seconds);
+    bytesIn.sample(stats.bytesIn, seconds);
+    bytesOut.sample(stats.bytesOut, seconds);
+    replicationBytesIn.sample(stats.replicationBytesIn, seconds);
+    replicationBytesOut.sample(stats.replicationBytesOut, seconds);
   }
 }

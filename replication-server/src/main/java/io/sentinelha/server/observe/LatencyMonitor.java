@@ -14,7 +14,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Records latency spikes by event name, for the LATENCY command. */
 public final class LatencyMonitor implements SlowCommandObserver {
@@ -87,10 +86,6 @@ public final class LatencyMonitor implements SlowCommandObserver {
 
   public Map<String, Series> events() {
     return new TreeMap<>(events);
-  }
-
-  public @Nullable Series event(String name) {
-    return events.get(name);
   }
 
   /** Removes the named events, or all if none is named. Returns the number removed. */

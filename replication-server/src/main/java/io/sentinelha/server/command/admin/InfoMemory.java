@@ -3,23 +3,17 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.HostUsage;
-import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
 
 /**
  * Writes the Memory section of INFO. The allocator fields describe the arenas and the Java heap:
  * "allocated" is used memory and "active" is committed memory.
  */
-final class InfoMemory implements InfoFieldProvider {
+final class InfoMemory {
 
-  private final DataEngine engine;
+  private InfoMemory() {}
 
-  InfoMemory(DataEngine engine) {
-    this.engine = engine;
-  }
-
-  @Override
-  public void write(InfoText line) {
+  static void write(DataEngine engine, InfoText line) {
     Runtime heap = Runtime.getRuntime();
     long pages = engine.memory().pages().allocatedBytes();
     long active = heap.totalMemory() + pages;

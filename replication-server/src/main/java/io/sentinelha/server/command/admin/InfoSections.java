@@ -26,7 +26,7 @@ final class InfoSections {
     registry
         .info("Server", server(engine, zone))
         .info("Clients", new InfoClients(engine))
-        .info("Memory", new InfoMemory(engine))
+        .info("Memory", line -> InfoMemory.write(engine, line))
         .info("Stats", line -> InfoStats.write(engine.stats(), engine.diagnostics().rates(), line))
         .info("CPU", line -> cpu(engine.diagnostics().hostUsage(), line))
         .info("Commandstats", InfoCommandStats.counts(engine))

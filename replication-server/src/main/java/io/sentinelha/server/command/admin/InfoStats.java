@@ -3,7 +3,7 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.server.observe.DataStats;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.observe.InstantaneousRates;
-import io.sentinelha.server.observe.InstantaneousRates.Counter;
+import io.sentinelha.server.observe.InstantaneousRates.Rate;
 
 /** Writes the Stats section of INFO. */
 final class InfoStats {
@@ -34,16 +34,15 @@ final class InfoStats {
   static void write(DataStats stats, InstantaneousRates rates, InfoText line) {
     line.accept("total_connections_received", stats.connections);
     line.accept("total_commands_processed", stats.commands);
-    line.accept("instantaneous_ops_per_sec", Math.round(rates.perSecond(Counter.COMMANDS)));
+    line.accept("instantaneous_ops_per_sec", Math.round(rates.commands.perSecond()));
     line.accept("total_net_input_bytes", stats.bytesIn);
     line.accept("total_net_output_bytes", stats.bytesOut);
     line.accept("total_net_repl_input_bytes", stats.replicationBytesIn);
     line.accept("total_net_repl_output_bytes", stats.replicationBytesOut);
-    kilobytes(line, "instantaneous_input_kbps", rates.perSecond(Counter.BYTES_IN));
-    kilobytes(line, "instantaneous_output_kbps", rates.perSecond(Counter.BYTES_OUT));
-    kilobytes(line, "instantaneous_input_repl_kbps", rates.perSecond(Counter.REPLICATION_BYTES_IN));
-    kilobytes(
-        line, "instantaneous_output_repl_kbps", rates.perSecond(Counter.REPLICATION_BYTES_OUT));
+    kilobytes(line, "instantaneous_input_kbps", rates.bytesIn);
+    kilobytes(line, "instantaneous_output_kbps", rates.bytesOut);
+    kilobytes(line, "instantaneous_input_repl_kbps", rates.replicationBytesIn);
+    kilobytes(line, "instantaneous_output_repl_kbps", rates.replicationBytesOut);
     line.accept("rejected_connections", stats.rejectedConnections);
     line.accept("sync_full", stats.fullSyncs);
     line.accept("sync_partial_ok", stats.partialSyncs);
@@ -64,7 +63,7 @@ final class InfoStats {
     line.constants(ALWAYS_ZERO);
   }
 
-  private static void kilobytes(InfoText line, String field, double bytes) {
-    line.accept(field, Math.round(100 * bytes / 1024), InfoNumbers::hundredths);
+  private static void kilobytes(InfoText line, String field, Rate bytes) {
+    line.accept(field, Math.round(100 * bytes.perSecond() / 1024), InfoNumbers::hundredths);
   }
 }

@@ -47,7 +47,7 @@ final class LatencyCommands {
   }
 
   private static void history(DataCall call) {
-    Series series = call.engine().diagnostics().latency().event(call.args().text(2));
+    Series series = call.engine().diagnostics().latency().events().get(call.args().text(2));
     List<Sample> samples = series == null ? List.of() : series.samples();
     ReplyBuffer reply = call.reply().array(samples.size());
     samples.forEach(s -> reply.array(2).integer(s.seconds()).integer(s.millis()));
@@ -60,7 +60,7 @@ final class LatencyCommands {
 
   private static void graph(DataCall call) {
     String name = call.args().text(2);
-    Series series = call.engine().diagnostics().latency().event(name);
+    Series series = call.engine().diagnostics().latency().events().get(name);
     if (series == null) {
       throw CommandError.of("ERR No samples available for event '" + name + "'");
     }

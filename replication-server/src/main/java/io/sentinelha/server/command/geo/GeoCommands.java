@@ -80,9 +80,7 @@ public final class GeoCommands implements CommandFamily {
   /** Writes a distance with four decimals. */
   static void distance(ReplyBuffer reply, double value) {
     long scaled = (long) Math.rint(value * 10_000);
-    String digits = String.format(Locale.ROOT, "%05d", scaled);
-    int point = digits.length() - 4;
-    reply.bulk(digits.substring(0, point) + "." + digits.substring(point));
+    reply.bulk(BigDecimal.valueOf(scaled, 4).toPlainString());
   }
 
   static void place(ReplyBuffer reply, double[] place) {

@@ -10,20 +10,10 @@ import java.util.List;
  *
  * @see "Bentley, McIlroy: Engineering a Sort Function (1993)"
  */
-final class PartialSort<T> {
+record PartialSort<T>(List<T> list, Comparator<? super T> order, int last) {
 
   private static final int SMALL = 7;
   private static final int LARGE = 40;
-
-  private final List<T> list;
-  private final Comparator<? super T> order;
-  private final int last;
-
-  private PartialSort(List<T> list, Comparator<? super T> order, int last) {
-    this.list = list;
-    this.order = order;
-    this.last = last;
-  }
 
   /** Moves the {@code count} smallest elements to the front, in order. */
   static <T> void first(List<T> list, Comparator<? super T> order, int count) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.DoubleFormat;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.Databases;
 import io.sentinelha.server.store.HeapEntry;
@@ -20,17 +21,18 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.HexFormat;
 
 /**
- * Computes the checksum of DEBUG DIGEST as Redis does. Servers with the same dataset get the same
- * digest, regardless of iteration order.
+ * Implements DEBUG DIGEST and DIGEST-VALUE as Redis does. Servers with the same dataset get the
+ * same digest, regardless of iteration order.
  *
  * <p>Unordered elements are combined by XOR of their SHA-1. For ordered ones the result is hashed
  * again.
  */
 final class DatasetDigest {
 
-  static final int SIZE = 20;
+  private static final int SIZE = 20;
 
   private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(ISO_8859_1);
   private static final byte[] EXPIRES = "!!expire!!".getBytes(ISO_8859_1);
@@ -38,7 +40,7 @@ final class DatasetDigest {
   private final MessageDigest sha;
   private final byte[] element = new byte[SIZE];
 
-  DatasetDigest() {
+  private DatasetDigest() {
     try {
       sha = MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException e) {
@@ -46,8 +48,26 @@ final class DatasetDigest {
     }
   }
 
-  /** The digest of the whole dataset. */
-  byte[] ofAll(Databases databases) {
+  static void digest(DataCall call) {
+    call.reply()
+        .simple(HexFormat.of().formatHex(new DatasetDigest().ofAll(call.engine().databases())));
+  }
+
+  /** Replies with the digest of each value, without its key. */
+  static void digestValues(DataCall call) {
+    DatasetDigest digest = new DatasetDigest();
+    call.reply().array(call.args().count() - 2);
+    for (int i = 2; i < call.args().count(); i++) {
+      Object item = call.db().find(call.args().bytes(i));
+      byte[] sum = new byte[SIZE];
+      if (item != null) {
+        digest.add(sum, item);
+      }
+      call.reply().simple(HexFormat.of().formatHex(sum));
+    }
+  }
+
+  private byte[] ofAll(Databases databases) {
     byte[] all = new byte[SIZE];
     byte[] one = new byte[SIZE];
     for (Database db : databases) {
@@ -65,13 +85,6 @@ final class DatasetDigest {
               });
     }
     return all;
-  }
-
-  /** The digest of one value, without its key. */
-  byte[] of(Object item) {
-    byte[] one = new byte[SIZE];
-    add(one, item);
-    return one;
   }
 
   private void add(byte[] digest, Object item) {

@@ -40,8 +40,8 @@ public final class KeyCommands implements CommandFamily {
         .on("swapdb", KeyCommands::swap)
         .on("keys", ScanCommands::keys)
         .on("scan", ScanCommands::scan)
-        .debug("digest", DigestCommands::digest)
-        .debug("digest-value", DigestCommands::digestValues)
+        .debug("digest", DatasetDigest::digest)
+        .debug("digest-value", DatasetDigest::digestValues)
         .debug("populate", PopulateCommand::populate);
     new ExpiryCommands().register(registry);
     new ObjectCommands().register(registry);
