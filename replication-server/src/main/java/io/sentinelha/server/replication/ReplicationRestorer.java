@@ -16,25 +16,14 @@ import org.slf4j.LoggerFactory;
  * Preserves the replication ID and offset across a restart by storing them in the RDB file and the
  * AOF, so that both masters and replicas can resume with a partial resync.
  */
-final class ReplicationRestorer implements LoadListener {
+record ReplicationRestorer(
+    ReplicationContext parts,
+    RoleManager upstream,
+    SynchronousWrites synced,
+    MasterDataLossDetector claims)
+    implements LoadListener {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicationRestorer.class);
-
-  private final ReplicationContext parts;
-  private final RoleManager upstream;
-  private final SynchronousWrites synced;
-  private final MasterDataLossDetector claims;
-
-  ReplicationRestorer(
-      ReplicationContext parts,
-      RoleManager upstream,
-      SynchronousWrites synced,
-      MasterDataLossDetector claims) {
-    this.synced = synced;
-    this.claims = claims;
-    this.parts = parts;
-    this.upstream = upstream;
-  }
 
   void register(Persistence persistence) {
     parts.participant().open();

@@ -9,26 +9,14 @@ import java.util.function.Supplier;
  * writes: the view of its lossless group, or its own term if no supervisor manages it. A replica's
  * acknowledgements count only after that. An unmanaged master starts a term only once it could
  * confirm writes, so that a master that never could does not outrank its replicas.
+ *
+ * @param term starts a term if there is none, and returns its text form
  */
-public final class TermAnnouncer {
+public record TermAnnouncer(
+    ReplicationContext parts, SynchronousWrites synced, Supplier<String> term) {
 
   /** Announced in place of a view: the replicas leave the protocol. */
   public static final String DISSOLVED = "dissolved";
-
-  private final ReplicationContext parts;
-  private final SynchronousWrites synced;
-  private final Supplier<String> term;
-
-  /**
-   * Creates the announcer.
-   *
-   * @param term starts a term if there is none, and returns its text form
-   */
-  public TermAnnouncer(ReplicationContext parts, SynchronousWrites synced, Supplier<String> term) {
-    this.parts = parts;
-    this.synced = synced;
-    this.term = term;
-  }
 
   /** Announces if necessary, unless writes are paused: the offset must not advance then. */
   public void endOfIteration() {

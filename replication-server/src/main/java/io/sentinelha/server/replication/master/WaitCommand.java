@@ -1,6 +1,5 @@
 package io.sentinelha.server.replication.master;
 
-import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.Command;
@@ -53,7 +52,7 @@ public final class WaitCommand {
               + " replicas are just local and are not propagated.");
     }
     long wanted = call.args().number(1);
-    long millis = timeout(call.args(), 2);
+    long millis = timeout(call, 2);
     ServerClient client = call.client();
     long offset = client.writeOffset();
     int acknowledged = replicas.countAcknowledged(offset);
@@ -80,7 +79,7 @@ public final class WaitCommand {
   public void waitForFsync(DataCall call) {
     long wantedLocal = CommandArguments.between(0, 1, call.args(), 1);
     long wantedReplicas = CommandArguments.nonNegative(call.args(), 2);
-    long millis = timeout(call.args(), 3);
+    long millis = timeout(call, 3);
     ServerClient client = call.client();
     boolean isFirstTry = awaitingFsync.remove(client) == null;
     if (engine.isReplica()) {
@@ -116,13 +115,9 @@ public final class WaitCommand {
         .integer(replicas.countFsynced(client.writeOffset()));
   }
 
-  private static long timeout(Args args, int index) {
-    long millis =
-        args.number(index, CommandError.of("ERR timeout is not an integer or out of range"));
-    if (millis < 0) {
-      throw CommandError.of("ERR timeout is negative");
-    }
-    return millis;
+  /** Accepts any timeout that is not negative, however late it would end. */
+  private static long timeout(DataCall call, int index) {
+    return CommandArguments.timeoutMillis(call.args(), index, 0);
   }
 
   /** Polls for WAITAOF, because neither the fsync thread nor a replica announces an fsync. */

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Handles REPLICAOF and the REPLICATION subcommands for fencing, and rejects writes and stale reads
  * on a replica.
  */
-final class ReplicaCommands {
+record ReplicaCommands(ReplicationContext parts, RoleManager upstream) {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicaCommands.class);
   private static final CommandError READ_ONLY =
@@ -36,14 +36,6 @@ final class ReplicaCommands {
 
   /** The epoch that a client has set for its next REPLICAOF. */
   private record CommandEpoch(long value) {}
-
-  private final ReplicationContext parts;
-  private final RoleManager upstream;
-
-  ReplicaCommands(ReplicationContext parts, RoleManager upstream) {
-    this.parts = parts;
-    this.upstream = upstream;
-  }
 
   void register(DataCommandRegistry registry) {
     CommandGuard.Switch readOnly =

@@ -12,17 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the settings that a member of a lossless group needs, whatever its configuration says. */
-final class MemberSettings {
+record MemberSettings(DataEngine engine, ReplicationSettings settings) {
 
   private static final Logger log = LoggerFactory.getLogger(MemberSettings.class);
-
-  private final DataEngine engine;
-  private final ReplicationSettings settings;
-
-  MemberSettings(DataEngine engine, ReplicationSettings settings) {
-    this.engine = engine;
-    this.settings = settings;
-  }
 
   /** Turns on the settings without which a master would answer alone. */
   void restore(ServerState state, boolean hadSyncReads) {
