@@ -66,6 +66,27 @@ final class SwitchoverTest {
     assertThat(replies).singleElement().asString().contains("interrupted it");
   }
 
+  @Test
+  void aSwitchoverAvoidsAnEpochInWhichOnlyThePeersHaveVoted() {
+    SimulationRun world = busy(1);
+    SimulatedSupervisor leader = world.supervisor(1);
+    Endpoint master = world.data(1).address;
+    leader.ask(
+        id -> new Event.PauseFailovers(id, MASTER, 1, 1, 1, ""),
+        reply -> {}); // So it refuses its vote.
+    for (SimulatedSupervisor voter : world.supervisors()) {
+      String candidate = voter == leader ? world.supervisor(2).runId() : voter.runId();
+      voter.ask(
+          id -> new Event.IsDownAsked(id, master.host(), master.port(), 1, candidate), reply -> {});
+    }
+    world.run(5_000);
+
+    requestSwitchover(world, Optional.empty());
+    world.run(TIMEOUT_MILLIS);
+
+    assertThat(replies).containsExactly(EngineReply.OK);
+  }
+
   private SimulationRun busy(long seed) {
     SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS);
     for (int i = 0; i < WRITERS; i++) {

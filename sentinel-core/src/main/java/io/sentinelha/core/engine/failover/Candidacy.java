@@ -58,17 +58,18 @@ record Candidacy(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * Chooses an epoch in which this supervisor has not voted for this master. Votes are counted per
-   * master, so an epoch that was started for another master's election can be reused; otherwise
-   * hundreds of simultaneous elections would invalidate each other. A forced failover without votes
-   * always takes a new epoch, since nothing else would keep a peer from using the same one.
+   * Chooses an epoch in which no election for this master is known. Votes are counted per master,
+   * so an epoch that was started for another master's election can be reused; otherwise hundreds of
+   * simultaneous elections would invalidate each other. A forced failover without votes always
+   * takes a new epoch, since nothing else would keep a peer from using the same one.
    */
   Epoch chooseEpoch(boolean forced, List<Effect> effects) {
-    boolean unusedHere =
-        ctx.currentEpoch.isAfter(master.votes.epoch())
-            && ctx.currentEpoch.isAfter(master.configEpoch);
+    Epoch used = master.votes.epoch().max(master.configEpoch).max(master.contestedEpoch);
     boolean isOver = ctx.electorate.filter(e -> !ctx.currentEpoch.isAfter(e.floor())).isPresent();
-    if (!forced && !isOver && unusedHere && ctx.currentEpoch.equals(ctx.electionEpoch)) {
+    if (!forced
+        && !isOver
+        && ctx.currentEpoch.isAfter(used)
+        && ctx.currentEpoch.equals(ctx.electionEpoch)) {
       return ctx.currentEpoch;
     }
     effects.add(master.adopt(ctx.currentEpoch.next()));

@@ -74,9 +74,8 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
     if (asked.isAfter(ctx.currentEpoch)) {
       effects.add(master.adopt(asked));
     }
-    if (asked.isAfter(ctx.electionEpoch)) {
-      ctx.electionEpoch = asked;
-    }
+    ctx.electionEpoch = ctx.electionEpoch.max(asked);
+    master.contestedEpoch = master.contestedEpoch.max(asked);
     // Between Sentinel HA peers, another master's newer epoch does not invalidate this election.
     boolean isSentinelHa = master.peerState(candidate).map(o -> o.peer.isSentinelHa).orElse(false);
     boolean counts = isSentinelHa && asked.isAfter(master.configEpoch);

@@ -47,6 +47,11 @@ public final class MonitoredMaster extends Schedulable {
   /** When this supervisor last voted, possibly for itself. */
   public long votedAt = EngineTime.NEVER;
 
+  /**
+   * The latest epoch in which a peer requested a vote for this master, whether or not it got one.
+   */
+  public Epoch contestedEpoch = Epoch.ZERO;
+
   public final ElectionTimer candidacy = new ElectionTimer();
 
   public final FailoverObserver observer;

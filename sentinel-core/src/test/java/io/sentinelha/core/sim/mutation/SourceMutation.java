@@ -176,9 +176,8 @@ record SourceMutation(
               "retry without a new epoch",
               "each candidacy has an epoch of its own",
               "failover.Candidacy",
-              "boolean unusedHere =\n        ctx.currentEpoch.isAfter(master.votes.epoch())\n"
-                  + "            && ctx.currentEpoch.isAfter(master.configEpoch);",
-              "boolean unusedHere = true;"),
+              "&& ctx.currentEpoch.isAfter(used)",
+              ""),
           engine(
               "candidate does not stand down",
               "nobody leads while the primary is not objectively down",
