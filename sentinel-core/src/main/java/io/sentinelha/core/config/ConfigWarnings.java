@@ -72,7 +72,8 @@ record ConfigWarnings(ParsedConfig result) {
       if (!asked) {
         warn(
             "requirepass",
-            "is overridden by the 'user default' line: delete that line to use this password");
+            "is overridden by the 'user default' line, here or in the state file: set the password"
+                + " with ACL SETUSER, or delete that line");
       }
     }
   }

@@ -10,6 +10,7 @@ import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.server.loop.Transport;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -127,7 +128,7 @@ final class ConfigCommands {
       file.rewrite(call.engine().settings());
     } catch (IOException e) {
       log.warn("CONFIG REWRITE failed: {}", e.toString());
-      throw CommandError.of("ERR Rewriting config file: " + e.getMessage());
+      throw CommandError.of("ERR Rewriting config file: " + IoReason.of(e));
     }
     call.reply().ok();
   }
