@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:the new master accepts writes, and all other nodes replicate from it",
-      "1:rejected or aborted; see standard error. The master is unchanged, unless it has failed",
+      "1:rejected or aborted; see standard error. The master is unchanged, unless it has failed or the group is lossless",
       ClientCommand.NO_SUCH_MASTER,
       "4:the supervisor cannot be reached or disconnected; ask another for the master's address",
       "6:the new master accepts writes, but the old one does not reply; it may hang or"
