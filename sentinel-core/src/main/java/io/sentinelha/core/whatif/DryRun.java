@@ -8,29 +8,28 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.ZoneSettings.NodeZone;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs a copy of the engine through the failure of a master, in simulated time that starts at the
@@ -63,7 +62,7 @@ final class DryRun {
       Stage stage,
       Optional<Epoch> candidacy,
       PrimaryView master,
-      Map<Endpoint, Verdict> verdicts,
+      List<Verdict> verdicts,
       Optional<Restraint> obstacle) {}
 
   private record Planned(long moment, long sequence, Event event) {}
@@ -93,21 +92,14 @@ final class DryRun {
   private final List<Effect.Open> deferredOpens = new ArrayList<>();
   private final PriorityQueue<Planned> queue =
       new PriorityQueue<>(
-          (a, b) ->
-              a.moment != b.moment
-                  ? Long.compare(a.moment, b.moment)
-                  : Long.compare(a.sequence, b.sequence));
+          Comparator.comparingLong(Planned::moment).thenComparingLong(Planned::sequence));
 
   private long now = START;
   private long sequence;
   private boolean connected;
   private Stage stage = Stage.MARKED_DOWN;
-  private Map<Endpoint, Verdict> verdicts = Map.of();
+  private List<Verdict> verdicts = List.of();
   private boolean ended;
-
-  /** The time after which no election can succeed any more. */
-  private long undecided;
-
   private Optional<Restraint> obstacle;
 
   /** Prepares the copy; the {@code lost} nodes and peers fail together with the master. */
@@ -137,13 +129,13 @@ final class DryRun {
                   liveNow);
       nodes.put(replica.address(), actor);
     }
-    master
-        .peers()
-        .forEach(
-            peer ->
-                peers.put(peer.address(), SimulatedPeer.asSeen(peer, master.settings(), liveNow)));
-    peers.replaceAll(
-        (address, peer) -> lost.contains(address) ? new SimulatedPeer(false, false, false) : peer);
+    for (PeerView peer : master.peers()) {
+      peers.put(
+          peer.address(),
+          lost.contains(peer.address())
+              ? new SimulatedPeer(false, false, false)
+              : SimulatedPeer.asSeen(peer, master.settings(), liveNow));
+    }
     perform(engine.step(START, new Event.Retune(0, periods(view))));
     view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
     obstacle =
@@ -214,7 +206,7 @@ final class DryRun {
     now = Math.max(START, downAfter - Math.min(LEAD_MILLIS, downAfter / 2));
     connected = true;
     List.copyOf(deferredOpens).forEach(this::connect);
-    undecided = downAfter + DECIDED_WITHIN_MILLIS;
+    long undecided = downAfter + DECIDED_WITHIN_MILLIS; // No election can succeed after this.
     for (int steps = 0; steps < MAX_STEPS && !ended; steps++) {
       Planned next = queue.peek();
       long moment = next == null ? engine.nextWake() : Math.min(next.moment, engine.nextWake());
@@ -226,7 +218,7 @@ final class DryRun {
     }
     PrimaryView after = after();
     if (verdicts.isEmpty()) {
-      verdicts = rankReplicas();
+      verdicts = engine.rankReplicas(name);
     }
     return new End(stage, candidacy(), after, verdicts, obstacle);
   }
@@ -280,14 +272,15 @@ final class DryRun {
     if (request.kind() != ChannelKind.COMMAND) {
       return; // Hellos are not simulated.
     }
-    Optional<SimulatedParty> actor = actorAt(request);
-    if (actor.isEmpty()) {
+    SimulatedParty actor =
+        (request.audience() == Effect.Audience.PEER ? peers : nodes).get(request.address());
+    if (actor == null) {
       return;
     }
-    actorOf.put(request.link(), actor.get());
-    if (!actor.get().isAlive()) {
-      if (now == START) {
-        replayLastInfo(request, actor.get());
+    actorOf.put(request.link(), actor);
+    if (!actor.isAlive()) {
+      if (now == START && actor instanceof SimulatedNode node) {
+        replayLastInfo(request, node);
       }
     } else if (connected) {
       connect(request);
@@ -296,35 +289,25 @@ final class DryRun {
     }
   }
 
-  private Optional<SimulatedParty> actorAt(Effect.Open request) {
-    return request.audience() == Effect.Audience.PEER
-        ? Optional.ofNullable(peers.get(request.address()))
-        : Optional.ofNullable(nodes.get(request.address()));
-  }
-
   /** Gives the engine an unreachable node's last INFO, then closes the connection. */
-  private void replayLastInfo(Effect.Open request, SimulatedParty actor) {
-    if (actor instanceof SimulatedNode node) {
-      plan(0, new Event.ChannelOpened(request.link(), request.kind(), request.attempt(), ""));
-      Stream.concat(node.earlierInfoReply().stream(), node.lastInfoReply().stream())
-          .forEach(
-              info ->
-                  plan(
-                      0,
-                      new Event.InfoAnswered(
-                          request.link(), request.attempt(), Optional.of(info))));
-      plan(0, new Event.PingAnswered(request.link(), request.attempt(), Event.PingReply.PONG));
-      plan(
-          0,
-          new Event.ChannelClosed(request.link(), request.kind(), request.attempt(), node.end()));
-    }
+  private void replayLastInfo(Effect.Open request, SimulatedNode node) {
+    plan(0, new Event.ChannelOpened(request.link(), request.kind(), request.attempt(), ""));
+    planInfo(request, node.earlierInfoReply());
+    planInfo(request, node.lastInfoReply());
+    plan(0, new Event.PingAnswered(request.link(), request.attempt(), Event.PingReply.PONG));
+    plan(0, new Event.ChannelClosed(request.link(), request.kind(), request.attempt(), node.end()));
   }
 
   private void connect(Effect.Open request) {
     plan(0, new Event.ChannelOpened(request.link(), request.kind(), request.attempt(), ""));
-    if (actorOf.get(request.link()) instanceof SimulatedNode node
-        && node.earlierInfoReply().isPresent()) {
-      plan(0, new Event.InfoAnswered(request.link(), request.attempt(), node.earlierInfoReply()));
+    if (actorOf.get(request.link()) instanceof SimulatedNode node) {
+      planInfo(request, node.earlierInfoReply());
+    }
+  }
+
+  private void planInfo(Effect.Open request, Optional<NodeInfo> info) {
+    if (info.isPresent()) {
+      plan(0, new Event.InfoAnswered(request.link(), request.attempt(), info));
     }
   }
 
@@ -346,7 +329,7 @@ final class DryRun {
         stage = Stage.UNSAFE;
         ended = true;
       }
-      case "+selected-slave" -> verdicts = rankReplicas();
+      case "+selected-slave" -> verdicts = engine.rankReplicas(name);
       case "+promoted-slave" -> {
         stage = Stage.PROMOTED;
         ended = true;
@@ -364,12 +347,5 @@ final class DryRun {
       // Skip the wait, so that the cost does not depend on its length.
       plan(0, continuing(restraint.get()));
     }
-  }
-
-  private Map<Endpoint, Verdict> rankReplicas() {
-    return engine.rankReplicas(name).stream()
-        .collect(
-            Collectors.toMap(
-                Verdict::replica, Function.identity(), (a, b) -> a, LinkedHashMap::new));
   }
 }

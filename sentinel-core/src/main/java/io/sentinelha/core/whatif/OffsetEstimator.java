@@ -1,9 +1,11 @@
 package io.sentinelha.core.whatif;
 
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Estimates a connected replica's offset at the master's failure. Healthy replicas are polled less
@@ -11,41 +13,32 @@ import java.util.List;
  * therefore given the highest offset seen, unless it was behind an earlier sample of another node,
  * which shows that it lags.
  */
-final class OffsetEstimator {
+record OffsetEstimator(List<NodeView> nodes) {
 
   /** Replication delay up to this time does not count as lag. */
   private static final long REPLICATION_DELAY_MILLIS = 1_000;
 
-  private record Sighting(String stream, long moment, long offset) {}
-
-  private final List<Sighting> sightings = new ArrayList<>();
-
-  private OffsetEstimator() {}
-
   static OffsetEstimator among(PrimaryView master) {
-    OffsetEstimator furthest = new OffsetEstimator();
-    furthest.note(master.node());
-    master.replicas().forEach(furthest::note);
-    return furthest;
-  }
-
-  private void note(NodeView node) {
-    node.history()
-        .map(h -> new Sighting(h.id(), node.infoAt(), Math.max(h.offset(), node.offset())))
-        .ifPresent(sightings::add);
+    return new OffsetEstimator(
+        Stream.concat(Stream.of(master.node()), master.replicas().stream()).toList());
   }
 
   /** The expected offset of a replica whose link is up. */
   long of(NodeView replica) {
     long own = replica.offset();
     long most = own;
-    for (Sighting seen : sightings) {
-      boolean same = replica.history().map(h -> h.id().equals(seen.stream)).orElse(false);
-      if (same && seen.offset > own) {
-        if (seen.moment <= replica.infoAt() - REPLICATION_DELAY_MILLIS) {
+    for (NodeView other : nodes) {
+      long seen =
+          other
+              .history()
+              .filter(h -> replica.history().map(History::id).equals(Optional.of(h.id())))
+              .map(h -> Math.max(h.offset(), other.offset()))
+              .orElse(own);
+      if (seen > own) {
+        if (other.infoAt() <= replica.infoAt() - REPLICATION_DELAY_MILLIS) {
           return own;
         }
-        most = Math.max(most, seen.offset);
+        most = Math.max(most, seen);
       }
     }
     return most;

@@ -29,13 +29,13 @@ final class SimulatedNode implements SimulatedParty {
   private static final int REPORTS_EXPECTED_WITHIN = 3;
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  private final boolean alive;
-  private final boolean reports;
   private final Optional<NodeInfo> last;
-  private final long reportAge;
   private final Endpoint dead;
-  private final long connectedOffset;
   private final Event.Cause end;
+  private boolean alive;
+  private boolean reports;
+  private long reportAge;
+  private long connectedOffset;
   private Optional<NodeInfo> earlier = Optional.empty();
   private boolean promoted;
   private Optional<Endpoint> pointedAt = Optional.empty();
@@ -45,28 +45,20 @@ final class SimulatedNode implements SimulatedParty {
   private long fencedIn;
   private boolean leading;
 
-  private SimulatedNode(
-      boolean alive,
-      boolean reports,
-      Optional<NodeInfo> last,
-      long reportAge,
-      Endpoint dead,
-      long connectedOffset,
-      Event.Cause end) {
-    this.alive = alive;
-    this.reports = reports;
-    this.last = last;
-    this.reportAge = reportAge;
+  private SimulatedNode(NodeView node, boolean inFullSync, Endpoint dead, Event.Cause end) {
+    this.last =
+        node.infoAt() < 0
+            ? Optional.empty()
+            : Optional.of(
+                infoOf(node, node.follows(), node.replicationUp(), node.history(), inFullSync));
     this.dead = dead;
-    this.connectedOffset = connectedOffset;
     this.end = end;
   }
 
   /** The master that dies. */
   static SimulatedNode dead(PrimaryView master, Event.Cause end) {
     NodeView node = master.node();
-    SimulatedNode actor =
-        new SimulatedNode(false, false, lastInfo(node, false), 0, node.address(), 0, end);
+    SimulatedNode actor = new SimulatedNode(node, false, node.address(), end);
     // An earlier offset, which only the current replicas have reached, replaces the offset log.
     actor.earlier =
         node.history()
@@ -88,8 +80,7 @@ final class SimulatedNode implements SimulatedParty {
 
   /** A replica that becomes unreachable when the master dies. */
   static SimulatedNode lost(NodeView node, Endpoint master) {
-    return new SimulatedNode(
-        false, false, lastInfo(node, false), 0, master, 0, Event.Cause.UNREACHABLE);
+    return new SimulatedNode(node, false, master, Event.Cause.UNREACHABLE);
   }
 
   /**
@@ -106,30 +97,17 @@ final class SimulatedNode implements SimulatedParty {
       PrimarySettings settings,
       long infoPeriod,
       long liveNow) {
-    boolean alive =
-        SimulatedParty.answers(node.link(), node.isDown(), settings.downAfterMillis(), liveNow);
-    long age = liveNow - node.infoAt();
-    boolean reports = node.infoAt() >= 0 && age <= REPORTS_EXPECTED_WITHIN * infoPeriod;
     SimulatedNode actor =
-        new SimulatedNode(
-            alive,
-            reports,
-            lastInfo(node, eligibility.inFullSync()),
-            age,
-            dead,
-            eligibility.isLagging() ? node.offset() : furthest.of(node),
-            Event.Cause.UNREACHABLE);
-    if (reports && node.hasFollowed() && !node.replicationUp()) {
+        new SimulatedNode(node, eligibility.inFullSync(), dead, Event.Cause.UNREACHABLE);
+    actor.alive =
+        SimulatedParty.answers(node.link(), node.isDown(), settings.downAfterMillis(), liveNow);
+    actor.reportAge = liveNow - node.infoAt();
+    actor.reports = node.infoAt() >= 0 && actor.reportAge <= REPORTS_EXPECTED_WITHIN * infoPeriod;
+    actor.connectedOffset = eligibility.isLagging() ? node.offset() : furthest.of(node);
+    if (actor.reports && node.hasFollowed() && !node.replicationUp()) {
       actor.earlier = Optional.of(infoOf(node, Optional.of(dead), true, node.history(), false));
     }
     return actor;
-  }
-
-  private static Optional<NodeInfo> lastInfo(NodeView node, boolean inFullSync) {
-    return node.infoAt() < 0
-        ? Optional.empty()
-        : Optional.of(
-            infoOf(node, node.follows(), node.replicationUp(), node.history(), inFullSync));
   }
 
   private static NodeInfo infoOf(
@@ -196,24 +174,14 @@ final class SimulatedNode implements SimulatedParty {
   }
 
   @Override
-  public Optional<Event> answer(Effect.Send send, long now) {
-    if (!alive) {
-      return Optional.empty();
-    }
+  public Optional<Event> execute(Effect.Send send, long now) {
     LinkRequest request = send.request();
-    if (request instanceof LinkRequest.Ping) {
-      return Optional.of(new Event.PingAnswered(send.link(), send.attempt(), Event.PingReply.PONG));
-    }
     if (request instanceof LinkRequest.Info) {
       return last.filter(info -> reports || promoted)
           .map(
               info ->
                   new Event.InfoAnswered(
                       send.link(), send.attempt(), Optional.of(report(info, now))));
-    }
-    if (request instanceof LinkRequest.Hello hello) {
-      return Optional.of(
-          new Event.HelloAnswered(send.link(), send.attempt(), hello.masterId(), true));
     }
     if (request instanceof LinkRequest.ChangeRole change) {
       promoted = change.master().isEmpty();

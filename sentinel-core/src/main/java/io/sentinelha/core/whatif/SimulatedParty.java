@@ -2,6 +2,7 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.LinkView;
 import java.util.Optional;
 
@@ -12,7 +13,22 @@ interface SimulatedParty {
   boolean isAlive();
 
   /** The reply to a request; empty if it sends none. */
-  Optional<Event> answer(Effect.Send send, long now);
+  default Optional<Event> answer(Effect.Send send, long now) {
+    if (!isAlive()) {
+      return Optional.empty();
+    }
+    if (send.request() instanceof LinkRequest.Ping) {
+      return Optional.of(new Event.PingAnswered(send.link(), send.attempt(), Event.PingReply.PONG));
+    }
+    if (send.request() instanceof LinkRequest.Hello hello) {
+      return Optional.of(
+          new Event.HelloAnswered(send.link(), send.attempt(), hello.masterId(), true));
+    }
+    return execute(send, now);
+  }
+
+  /** The reply of a live party to a request other than a ping or a hello. */
+  Optional<Event> execute(Effect.Send send, long now);
 
   /**
    * Whether a node or peer in this state is expected to reply. Like the real link, this gives up

@@ -25,20 +25,10 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
   }
 
   @Override
-  public Optional<Event> answer(Effect.Send send, long now) {
-    if (!isAlive) {
-      return Optional.empty();
-    }
-    if (send.request() instanceof LinkRequest.Ping) {
-      return Optional.of(new Event.PingAnswered(send.link(), send.attempt(), Event.PingReply.PONG));
-    }
+  public Optional<Event> execute(Effect.Send send, long now) {
     if (send.request() instanceof LinkRequest.Info) {
       Optional<NodeInfo> info = Optional.of(NodeInfo.parse("sentinelha_version:"));
       return Optional.of(new Event.InfoAnswered(send.link(), send.attempt(), info));
-    }
-    if (send.request() instanceof LinkRequest.Hello hello) {
-      return Optional.of(
-          new Event.HelloAnswered(send.link(), send.attempt(), hello.masterId(), true));
     }
     if (send.request() instanceof LinkRequest.PauseFailovers pause) {
       return Optional.of(

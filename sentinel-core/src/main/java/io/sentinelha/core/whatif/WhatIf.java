@@ -12,15 +12,9 @@ import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.Forecast.PeerForecast;
 import io.sentinelha.core.whatif.Forecast.ReplicaForecast;
 import io.sentinelha.quorum.Ballot;
-import io.sentinelha.quorum.Epoch;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Forecasts what would happen if a master failed now. It duplicates no rule: it runs a copy of the
@@ -51,14 +45,25 @@ public final class WhatIf {
         master.peers().stream()
             .map(p -> new PeerForecast(p.runId(), p.address(), p.saysPrimaryIsDown(), false, ""))
             .toList();
+    int agreeing = 1 + (int) peers.stream().filter(PeerForecast::agrees).count();
+    return withoutDryRun(view, master, Outcome.UNDER_WAY, agreeing, 0, peers);
+  }
+
+  static Forecast withoutDryRun(
+      SupervisorView view,
+      PrimaryView master,
+      Outcome outcome,
+      int agreeing,
+      int votes,
+      List<PeerForecast> peers) {
     return new Forecast(
         master.name(),
         master.address(),
-        Outcome.UNDER_WAY,
-        1 + (int) peers.stream().filter(PeerForecast::agrees).count(),
+        outcome,
+        agreeing,
         master.settings().quorum(),
         view.voters(master),
-        0,
+        votes,
         needed(view, master),
         master.settings().downAfterMillis(),
         master.settings().refusedDownAfterMillis(),
@@ -69,17 +74,9 @@ public final class WhatIf {
   }
 
   static Forecast forecast(SupervisorView view, PrimaryView master, Set<Endpoint> lost, long now) {
-    DryRun dryRun = new DryRun(view, master, lost, now);
-    DryRun.End end = dryRun.run();
-    PrimaryView after = end.master();
-    Map<String, PeerView> peersAfter =
-        after.peers().stream().collect(Collectors.toMap(PeerView::runId, Function.identity()));
+    DryRun.End end = new DryRun(view, master, lost, now).run();
     List<PeerForecast> peers =
-        master.peers().stream()
-            .map(
-                peer ->
-                    peerForecast(view, peer, peersAfter.get(peer.runId()), end.candidacy(), now))
-            .toList();
+        master.peers().stream().map(peer -> peerForecast(view, peer, end, now)).toList();
     int agreeing = 1 + (int) peers.stream().filter(PeerForecast::agrees).count();
     int votes =
         end.candidacy().isPresent()
@@ -120,27 +117,25 @@ public final class WhatIf {
     };
   }
 
-  static int needed(SupervisorView view, PrimaryView master) {
+  private static int needed(SupervisorView view, PrimaryView master) {
     int majority = Ballot.majority(view.voters(master));
     return Math.max(majority, master.settings().quorum());
   }
 
   private static PeerForecast peerForecast(
-      SupervisorView view,
-      PeerView peer,
-      @Nullable PeerView after,
-      Optional<Epoch> candidacy,
-      long now) {
+      SupervisorView view, PeerView peer, DryRun.End end, long now) {
     if (!view.isVoter(peer.runId())) {
       return new PeerForecast(
           peer.runId(), peer.address(), false, false, "not a member of the cluster");
     }
-    boolean agrees = after != null && after.saysPrimaryIsDown();
+    Optional<PeerView> after =
+        end.master().peers().stream().filter(p -> p.runId().equals(peer.runId())).findFirst();
+    boolean agrees = after.filter(PeerView::saysPrimaryIsDown).isPresent();
     boolean votes =
-        after != null
-            && candidacy.isPresent()
-            && after.votedIn().equals(candidacy.get())
-            && after.votedFor().equals(Optional.of(view.myId()));
+        after
+            .filter(p -> end.candidacy().equals(Optional.of(p.votedIn())))
+            .flatMap(PeerView::votedFor)
+            .equals(Optional.of(view.myId()));
     return new PeerForecast(
         peer.runId(), peer.address(), agrees, votes, describe(peer, agrees, now));
   }
@@ -168,34 +163,28 @@ public final class WhatIf {
 
   /** The copy may have discovered the replicas in a different order. */
   private static List<ReplicaForecast> inOrderOf(
-      PrimaryView master, Map<Endpoint, Verdict> verdicts, long now) {
+      PrimaryView master, List<Verdict> verdicts, long now) {
     return master.replicas().stream()
-        .filter(replica -> verdicts.containsKey(replica.address()))
-        .map(
+        .flatMap(
             replica ->
-                replicaForecast(
-                    replica,
-                    DryRun.isOutranked(master, replica)
-                        ? new Verdict(
-                            replica.address(),
-                            master.eligibilityOf(replica).exclusion().isPresent()
-                                ? Verdict.Judgement.EXCLUDED
-                                : Verdict.Judgement.PASSED_OVER,
-                            LeftAlone.UNRELATED.text())
-                        : verdicts.get(replica.address()),
-                    now))
+                verdicts.stream()
+                    .filter(verdict -> verdict.replica().equals(replica.address()))
+                    .limit(1)
+                    .map(verdict -> replicaForecast(master, replica, verdict, now)))
         .toList();
   }
 
   private static ReplicaForecast replicaForecast(
-      NodeView replica, @Nullable Verdict verdict, long now) {
-    Verdict found = Objects.requireNonNull(verdict);
+      PrimaryView master, NodeView replica, Verdict verdict, long now) {
+    Verdict.Judgement judgement = verdict.judgement();
+    String reason = withTrueAges(verdict.reason(), replica, now);
+    if (DryRun.isOutranked(master, replica)) {
+      boolean isExcluded = master.eligibilityOf(replica).exclusion().isPresent();
+      judgement = isExcluded ? Verdict.Judgement.EXCLUDED : Verdict.Judgement.PASSED_OVER;
+      reason = LeftAlone.UNRELATED.text();
+    }
     return new ReplicaForecast(
-        replica.address(),
-        found.judgement(),
-        withTrueAges(found.reason(), replica, now),
-        replica.priority(),
-        replica.offset());
+        replica.address(), judgement, reason, replica.priority(), replica.offset());
   }
 
   /** Replaces ages on the simulated clock by real ones. */

@@ -92,21 +92,8 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
   /** The votes are those that would be left for a later failover. */
   private Forecast withoutFailover(Outcome outcome) {
     int self = !isSelfLost() && view.isVoter(view.myId()) ? 1 : 0;
-    return new Forecast(
-        master.name(),
-        master.address(),
-        outcome,
-        0,
-        master.settings().quorum(),
-        view.voters(master),
-        self + (int) survivingVoters().count(),
-        WhatIf.needed(view, master),
-        master.settings().downAfterMillis(),
-        master.settings().refusedDownAfterMillis(),
-        0,
-        Optional.empty(),
-        List.of(),
-        List.of());
+    int votes = self + (int) survivingVoters().count();
+    return WhatIf.withoutDryRun(view, master, outcome, 0, votes, List.of());
   }
 
   private PeerForecast describe(PeerForecast peer, Optional<PeerView> played, boolean stands) {
