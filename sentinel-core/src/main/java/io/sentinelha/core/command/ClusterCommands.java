@@ -12,6 +12,7 @@ import io.sentinelha.resp.server.DeferredReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** SENTINEL CLUSTER: shows and changes cluster membership. */
@@ -85,8 +86,6 @@ record ClusterCommands(Supplier<Optional<Membership>> membership) {
   }
 
   private static void status(ReplyBuffer reply, ClusterStatus status) {
-    List<ClusterStatus.Row> running =
-        status.members().stream().filter(ClusterStatus.Row::isRunning).toList();
     List<ClusterStatus.Row> stopped =
         status.members().stream().filter(row -> !row.isRunning()).toList();
     reply.map(13);
@@ -97,25 +96,25 @@ record ClusterCommands(Supplier<Optional<Membership>> membership) {
     reply.bulk("version").integer(status.roster().version());
     reply.bulk("quorum").bulk(status.hasMajority() ? "ok" : "lost");
     reply.bulk("members").integer(status.members().size());
-    names(reply.bulk("running_nodes"), running);
-    names(reply.bulk("stopped_nodes"), stopped);
+    names(reply.bulk("running_nodes"), status, ClusterStatus.Row::isRunning);
+    names(reply.bulk("stopped_nodes"), status, row -> !row.isRunning());
     reply.bulk("stopped_for").map(stopped.size());
     stopped.forEach(row -> reply.bulk(row.member().name().toString()).integer(row.silentMillis()));
-    reply.bulk("behind");
     names(
-        reply,
-        status.members().stream()
-            .filter(row -> row.version() != 0 && row.version() < status.roster().version())
-            .toList());
+        reply.bulk("behind"),
+        status,
+        row -> row.version() != 0 && row.version() < status.roster().version());
     reply.bulk("plain_voters").array(status.roster().plain().size());
     status.roster().plain().forEach(reply::bulk);
     boolean isStuck = status.roster().exists() && !status.hasMajority();
     reply.bulk("unsafe").bulk(isStuck ? ClusterStatus.token(status.roster()) : "");
   }
 
-  private static void names(ReplyBuffer reply, List<ClusterStatus.Row> rows) {
-    reply.array(rows.size());
-    rows.stream().map(row -> row.member().name()).sorted().forEach(n -> reply.bulk(n.toString()));
+  private static void names(
+      ReplyBuffer reply, ClusterStatus status, Predicate<ClusterStatus.Row> which) {
+    DiagnosticCommands.write(
+        reply,
+        status.members().stream().filter(which).map(row -> row.member().name()).sorted().toList());
   }
 
   private static String state(ClusterStatus status) {

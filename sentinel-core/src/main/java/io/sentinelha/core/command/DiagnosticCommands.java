@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
@@ -18,10 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
-/** SENTINEL STATUS, CKQUORUM, WHATIF and PRECHECK, whose replies wait for nodes or peers. */
+/** SENTINEL STATUS, CKQUORUM, WHATIF, PRECHECK, HISTORY and EXPLAIN, which query the overview. */
 record DiagnosticCommands(Overview overview) {
 
   private static final int NAME = 2;
+  private static final int DEFAULT_HISTORY = 20;
 
   void status(CommandCall call) {
     int count = call.args().count();
@@ -95,6 +97,30 @@ record DiagnosticCommands(Overview overview) {
         call,
         overview.precheck(InspectionCommands.find(overview.view(), call)),
         (reply, items) -> write(reply, items.stream().map(Precheck.Item::fields).toList()));
+  }
+
+  /** SENTINEL HISTORY name [COUNT n]. */
+  void history(CommandCall call) {
+    Args request = call.args();
+    boolean counted = request.count() == 5 && request.is(3, "count");
+    if (request.count() != 3 && !counted) {
+      throw CommandError.SYNTAX;
+    }
+    long count = counted ? request.integer(4).orElse(0) : DEFAULT_HISTORY;
+    if (count < 1 || count > 1_000) {
+      throw CommandError.of("ERR COUNT must be a number from 1 to 1000");
+    }
+    write(call.reply(), overview.history(name(call), (int) count));
+  }
+
+  /** SENTINEL EXPLAIN name [id]. */
+  void explain(CommandCall call) {
+    Args request = call.args();
+    if (request.count() > 4) {
+      throw CommandError.SYNTAX;
+    }
+    Optional<String> id = request.count() == 4 ? Optional.of(request.text(3)) : Optional.empty();
+    overview.account(name(call), id).ifPresentOrElse(call.reply()::bulk, call.reply()::nil);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // A failure becomes the reply.

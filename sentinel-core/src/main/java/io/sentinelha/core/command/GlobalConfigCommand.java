@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** SENTINEL CONFIG GET and SET: the settings that are not specific to one master. */
@@ -91,22 +92,20 @@ record GlobalConfigCommand(
     }
     // All are checked before any takes effect.
     options.forEach(this::check);
-    Optional.ofNullable(options.get("loglevel")).ifPresent(host::setLogLevel);
+    Function<String, Optional<String>> given = name -> Optional.ofNullable(options.get(name));
+    given.apply("loglevel").ifPresent(host::setLogLevel);
     setCluster(options);
     management.submit(
         call,
         id ->
             new Event.ChangeIdentity(
                 id,
-                Optional.ofNullable(options.get("announce-ip"))
-                    .map(ip -> IpLiteral.canonical(ip).orElse(ip)),
-                Optional.ofNullable(options.get("announce-port")).map(Integer::valueOf),
-                Optional.ofNullable(options.get("sentinel-user")),
-                Optional.ofNullable(options.get("sentinel-pass")),
-                Optional.ofNullable(options.get("resolve-hostnames"))
-                    .map(GlobalConfigCommand::isYes),
-                Optional.ofNullable(options.get("announce-hostnames"))
-                    .map(GlobalConfigCommand::isYes)));
+                given.apply("announce-ip").map(ip -> IpLiteral.canonical(ip).orElse(ip)),
+                given.apply("announce-port").map(Integer::valueOf),
+                given.apply("sentinel-user"),
+                given.apply("sentinel-pass"),
+                given.apply("resolve-hostnames").map(GlobalConfigCommand::isYes),
+                given.apply("announce-hostnames").map(GlobalConfigCommand::isYes)));
   }
 
   private void setCluster(Map<String, String> options) {
@@ -136,19 +135,16 @@ record GlobalConfigCommand(
           case "sentinel-user", "sentinel-pass" -> isClean(value);
           case "resolve-hostnames", "announce-hostnames" -> isYesOrNo(value);
           case "loglevel" -> LOG_LEVELS.contains(value.toLowerCase(Locale.ROOT));
-          default -> false;
+          default ->
+              throw CommandError.of(
+                  "ERR Invalid argument '"
+                      + TextValidator.truncate(name)
+                      + "' to SENTINEL CONFIG SET");
         };
-    if (!values().containsKey(name)) {
-      throw CommandError.of(
-          "ERR Invalid argument '" + TextValidator.truncate(name) + "' to SENTINEL CONFIG SET");
-    }
     if (!valid) {
       throw CommandError.of(
-          "ERR Invalid value '"
-              + TextValidator.truncate(value)
-              + "' to SENTINEL CONFIG SET '"
-              + name
-              + "'");
+          "ERR Invalid value '%s' to SENTINEL CONFIG SET '%s'"
+              .formatted(TextValidator.truncate(value), name));
     }
   }
 

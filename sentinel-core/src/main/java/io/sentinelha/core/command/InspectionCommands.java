@@ -27,9 +27,8 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
   private static final int SCRIPT_FIELDS = 5;
 
   void addressByName(CommandCall call) {
-    Args request = call.args();
     ReplyBuffer reply = call.reply();
-    PrimaryView master = view.get().primaries().get(request.text(NAME));
+    PrimaryView master = view.get().primaries().get(call.args().text(NAME));
     if (master == null) {
       reply.nilArray();
       return;

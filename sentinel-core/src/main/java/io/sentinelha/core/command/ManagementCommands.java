@@ -126,8 +126,7 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
   }
 
   void remove(CommandCall call) {
-    Args request = call.args();
-    String name = request.text(2);
+    String name = call.args().text(2);
     submit(call, id -> new Event.Remove(id, name));
   }
 
@@ -153,8 +152,7 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
   }
 
   void reset(CommandCall call) {
-    Args request = call.args();
-    Glob pattern = Glob.of(request.value(2));
+    Glob pattern = Glob.of(call.args().value(2));
     List<String> names =
         view.get().primaries().keySet().stream()
             .filter(name -> pattern.matches(Bytes.utf8(name)))
@@ -181,11 +179,11 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     long timeout = SWITCHOVER_MILLIS;
     int next = 3;
     if (request.count() >= next + 3 && request.is(next, "to")) {
-      OptionalLong port = request.integer(next + 2);
-      if (port.isEmpty() || port.getAsLong() < 1 || port.getAsLong() > HIGHEST_PORT) {
+      long port = request.integer(next + 2).orElse(0);
+      if (port < 1 || port > HIGHEST_PORT) {
         throw CommandError.of("ERR Invalid port");
       }
-      to = Optional.of(new Endpoint(request.text(next + 1), (int) port.getAsLong()));
+      to = Optional.of(new Endpoint(request.text(next + 1), (int) port));
       next += 3;
     }
     if (request.count() == next + 2 && request.is(next, "timeout")) {
@@ -269,13 +267,11 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     }
     Map<TunablePeriod, Long> changes = new LinkedHashMap<>();
     Optional<String> error = readPeriods(request, changes);
-    if (error.isEmpty()) {
-      submit(call, id -> new Event.Retune(id, changes));
-      return;
-    }
     // Options before an invalid one still apply, as in Redis Sentinel.
-    String text = error.get();
-    submit(call, id -> new Event.Retune(id, changes), (to, done) -> to.error(text));
+    submit(
+        call,
+        id -> new Event.Retune(id, changes),
+        (to, done) -> error.ifPresentOrElse(to::error, () -> write(to, done)));
   }
 
   private static Optional<String> readPeriods(Args request, Map<TunablePeriod, Long> into) {
@@ -291,11 +287,8 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
       OptionalLong millis = request.integer(i + 1);
       if (millis.isEmpty() || millis.getAsLong() <= 0) {
         return Optional.of(
-            "ERR Invalid argument '"
-                + TextValidator.truncate(request.text(i + 1))
-                + "' for SENTINEL DEBUG '"
-                + name
-                + "'");
+            "ERR Invalid argument '%s' for SENTINEL DEBUG '%s'"
+                .formatted(TextValidator.truncate(request.text(i + 1)), name));
       }
       into.put(period.get(), millis.getAsLong());
     }
@@ -312,23 +305,20 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
             .takeWhile(points::contains)
             .toList();
     int end = 2 + given.size();
-    LongFunction<Event> event =
-        id ->
-            new Event.SimulateFailure(
-                id, given.contains(points.get(0)), given.contains(points.get(1)));
-    if (end == request.count()) {
-      submit(call, event);
-      return;
-    }
-    boolean help = request.is(end, "help");
+    boolean isValid = end == request.count();
+    boolean help = !isValid && request.is(end, "help");
     submit(
         call,
-        event,
-        (answer, done) -> {
-          if (help) {
-            DiagnosticCommands.write(answer, points);
+        id ->
+            new Event.SimulateFailure(
+                id, given.contains(points.get(0)), given.contains(points.get(1))),
+        (to, done) -> {
+          if (isValid) {
+            write(to, done);
+          } else if (help) {
+            DiagnosticCommands.write(to, points);
           } else {
-            answer.error("ERR Unknown failure simulation specified");
+            to.error("ERR Unknown failure simulation specified");
           }
         });
   }

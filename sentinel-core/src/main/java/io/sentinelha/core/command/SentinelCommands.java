@@ -34,7 +34,6 @@ public record SentinelCommands(
     DiagnosticCommands diagnostics = new DiagnosticCommands(overview);
     ManagementCommands management = new ManagementCommands(view, engine, host);
     RemovalCommands removals = new RemovalCommands(view, management, membership);
-    HistoryCommands history = new HistoryCommands(overview);
     registry
         .on("sentinel|get-master-addr-by-name", inspection::addressByName)
         .on("sentinel|get-primary-addr-by-name", inspection::addressByName)
@@ -53,8 +52,8 @@ public record SentinelCommands(
         .on("sentinel|pending-scripts", inspection::pendingScripts)
         .on("sentinel|info-cache", inspection::infoCache)
         .on("sentinel|help", SentinelHelp::sentinel)
-        .on("sentinel|history", history::history)
-        .on("sentinel|explain", history::explain)
+        .on("sentinel|history", diagnostics::history)
+        .on("sentinel|explain", diagnostics::explain)
         .on("sentinel|is-master-down-by-addr", management::isDown)
         .on("sentinel|is-primary-down-by-addr", management::isDown)
         .on("sentinel|monitor", management::monitor)
