@@ -4,6 +4,7 @@ import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** A part of the configuration in mutable form, to which directives are applied while loading. */
 abstract class ConfigDraft {
@@ -35,6 +36,15 @@ abstract class ConfigDraft {
     }
     if (renamed.containsKey(old)) {
       throw new InvalidValueException("must not rename a command twice", old);
+    }
+  }
+
+  /** Applies a parser that rejects a value with an {@link IllegalArgumentException}. */
+  static <T> T parse(String value, Function<String, T> parser) throws InvalidValueException {
+    try {
+      return parser.apply(value);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidValueException(String.valueOf(e.getMessage()), value);
     }
   }
 

@@ -8,14 +8,13 @@ import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Computes the new lines of the main file from its old lines and the current state. Does no I/O.
@@ -39,9 +38,27 @@ final class ConfigRewriter {
   private final List<List<String>> lines = new ArrayList<>();
   private final List<String> appended = new ArrayList<>();
   private final Map<Slot, Map<String, Deque<Integer>>> places = new LinkedHashMap<>();
+  private final Input input;
 
-  private ConfigRewriter(List<String> old) {
-    old.forEach(line -> lines.add(List.of(line)));
+  /** The state lines outside the main file, which cannot be rewritten. */
+  private final Set<StateLines.Place> external = new HashSet<>();
+
+  /** The statements of the main file that have no error. */
+  private final List<ConfigStatement> valid = new ArrayList<>();
+
+  private ConfigRewriter(Input input) {
+    this.input = input;
+    input.lines().forEach(line -> lines.add(List.of(line)));
+    for (ConfigStatement statement : input.statements()) {
+      if (statement.isExternal()) {
+        StateLines.place(statement).ifPresent(external::add);
+        continue;
+      }
+      StateLines.place(statement).ifPresent(place -> vacate(place, statement.mainLine()));
+      if (!input.broken().contains(statement.mainLine())) {
+        valid.add(statement);
+      }
+    }
   }
 
   /**
@@ -62,52 +79,20 @@ final class ConfigRewriter {
       Map<String, List<String>> lastGood) {}
 
   static List<String> rewrite(Input input, List<StateLine> wanted) {
-    ConfigRewriter rewriter = new ConfigRewriter(input.lines());
-    ExternalLines elsewhere = ExternalLines.of(input.statements());
-    rewriter.blankStateLines(input.statements());
-    rewriter.commentOutInvalid(input);
-    rewriter.placeStateLines(wanted, elsewhere);
-    rewriter.setServer(input);
+    ConfigRewriter rewriter = new ConfigRewriter(input);
+    rewriter.commentOutInvalid();
+    rewriter.placeStateLines(wanted);
+    input.server().forEach(rewriter::setServer);
     return rewriter.finish();
   }
 
-  /** The state lines outside the main file, which cannot be rewritten. */
-  private record ExternalLines(Set<StateLines.Place> places) {
-
-    static ExternalLines of(List<ConfigStatement> statements) {
-      return new ExternalLines(
-          statements.stream()
-              .filter(ConfigStatement::isExternal)
-              .flatMap(statement -> StateLines.place(statement).stream())
-              .collect(Collectors.toSet()));
-    }
-
-    boolean defines(StateLine line) {
-      return places.contains(
-          new StateLines.Place(new Slot(Directive.MONITOR, line.slot().master()), ""));
-    }
-
-    boolean contains(StateLine line) {
-      return line.isOneOfMany()
-          && places.contains(new StateLines.Place(line.slot(), line.identity()));
-    }
-  }
-
-  /** Blanks all state lines and records their positions. */
-  private void blankStateLines(List<ConfigStatement> statements) {
-    for (ConfigStatement statement : statements) {
-      if (!statement.isExternal()) {
-        StateLines.place(statement)
-            .ifPresent(
-                place -> {
-                  lines.set(statement.mainLine(), List.of(""));
-                  places
-                      .computeIfAbsent(place.slot(), slot -> new LinkedHashMap<>())
-                      .computeIfAbsent(place.identity(), identity -> new ArrayDeque<>())
-                      .add(statement.mainLine());
-                });
-      }
-    }
+  /** Blanks a state line and records its position. */
+  private void vacate(StateLines.Place place, int index) {
+    lines.set(index, List.of(""));
+    places
+        .computeIfAbsent(place.slot(), slot -> new LinkedHashMap<>())
+        .computeIfAbsent(place.identity(), identity -> new ArrayDeque<>())
+        .add(index);
   }
 
   /** The key of a server line: its directive, plus the user name for {@code user}. */
@@ -120,13 +105,9 @@ final class ConfigRewriter {
    * Comments out invalid lines and restores the server lines that are now missing, because an
    * invalid line may have been the only password.
    */
-  private void commentOutInvalid(Input input) {
+  private void commentOutInvalid() {
     Map<String, List<String>> missing = new TreeMap<>(input.lastGood());
-    for (ConfigStatement statement : input.statements()) {
-      if (!statement.isExternal() && !input.broken().contains(statement.mainLine())) {
-        missing.remove(subject(statement));
-      }
-    }
+    valid.forEach(statement -> missing.remove(subject(statement)));
     for (int index : new TreeSet<>(input.broken())) {
       String line = lines.get(index).get(0);
       if (!line.isEmpty()) {
@@ -138,10 +119,10 @@ final class ConfigRewriter {
     }
   }
 
-  private void placeStateLines(List<StateLine> wanted, ExternalLines elsewhere) {
+  private void placeStateLines(List<StateLine> wanted) {
     List<StateLine> displaced = new ArrayList<>();
     for (StateLine line : wanted) {
-      if (isWritten(line, elsewhere) && !takePlace(line, line.identity())) {
+      if (isWritten(line) && !takePlace(line, line.identity())) {
         displaced.add(line);
       }
     }
@@ -159,13 +140,16 @@ final class ConfigRewriter {
     }
   }
 
-  private boolean isWritten(StateLine line, ExternalLines elsewhere) {
-    if (line.slot().directive().equals(Directive.MONITOR) && elsewhere.defines(line)) {
+  private boolean isWritten(StateLine line) {
+    Slot monitor = new Slot(Directive.MONITOR, line.slot().master());
+    boolean isMasterExternal = external.contains(new StateLines.Place(monitor, ""));
+    if (line.slot().equals(monitor) && isMasterExternal) {
       return false; // The external line could not be updated after a failover.
     }
-    boolean existed = places.containsKey(line.slot());
-    boolean mayBeAdded = !line.isDefault() && !line.isExtension() && !elsewhere.defines(line);
-    return !elsewhere.contains(line) && (existed || mayBeAdded);
+    boolean isExternal =
+        line.isOneOfMany() && external.contains(new StateLines.Place(line.slot(), line.identity()));
+    boolean mayBeAdded = !line.isDefault() && !line.isExtension() && !isMasterExternal;
+    return !isExternal && (places.containsKey(line.slot()) || mayBeAdded);
   }
 
   private boolean takePlace(StateLine line, String identity) {
@@ -179,28 +163,17 @@ final class ConfigRewriter {
     return true;
   }
 
-  private void setServer(Input input) {
-    Map<String, List<ConfigStatement>> existing = new HashMap<>();
-    for (ConfigStatement statement : input.statements()) {
-      if (!statement.isExternal() && !input.broken().contains(statement.mainLine())) {
-        existing.computeIfAbsent(statement.name(), name -> new ArrayList<>()).add(statement);
+  private void setServer(String name, List<List<String>> wanted) {
+    List<ConfigStatement> old = valid.stream().filter(line -> line.name().equals(name)).toList();
+    if (name.equals(Directive.USER)) {
+      if (input.statements().stream().noneMatch(ConfigRewriter::isUserElsewhere)) {
+        setUsers(old, wanted);
       }
+    } else if (!old.isEmpty()) {
+      set(old.get(old.size() - 1), wanted.get(0)); // The last one counts.
+    } else if (!isOwn(name) && !StateFileDiff.isDefault(name, wanted)) {
+      appended.add(StateLines.text(name, wanted.get(0)));
     }
-    input
-        .server()
-        .forEach(
-            (name, wanted) -> {
-              List<ConfigStatement> old = existing.getOrDefault(name, List.of());
-              if (name.equals(Directive.USER)) {
-                if (input.statements().stream().noneMatch(ConfigRewriter::isUserElsewhere)) {
-                  setUsers(old, wanted);
-                }
-              } else if (!old.isEmpty()) {
-                set(old.get(old.size() - 1), wanted.get(0)); // The last one counts.
-              } else if (!isOwn(name) && !StateFileDiff.isDefault(name, wanted)) {
-                appended.add(StateLines.text(name, wanted.get(0)));
-              }
-            });
   }
 
   /** Directives that Redis would reject are saved in the state file instead. */

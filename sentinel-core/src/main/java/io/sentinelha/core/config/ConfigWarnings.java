@@ -9,6 +9,7 @@ import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Warns about settings that are valid but probably unintended. */
 record ConfigWarnings(ParsedConfig result) {
@@ -30,24 +31,20 @@ record ConfigWarnings(ParsedConfig result) {
 
   /** Warns about the permissions and location of the main file. */
   static void checkFile(ParsedConfig result, ConfigInputs sources) throws ConfigException {
-    ConfigWarnings checks = new ConfigWarnings(result);
+    Consumer<String> warn = rule -> result.warnings.add(Problem.ofFile(sources.name(), rule));
     try {
       Path file = sources.file();
-      if (checks.hasSecrets() && sources.files().isReadableByAll(file)) {
-        result.warnings.add(Problem.ofFile(sources.name(), ConfigLint.WORLD_READABLE));
+      if (new ConfigWarnings(result).hasSecrets() && sources.files().isReadableByAll(file)) {
+        warn.accept(ConfigLint.WORLD_READABLE);
       }
       if (!sources.isReadOnly() && sources.files().isMountPoint(file)) {
-        result.warnings.add(
-            Problem.ofFile(
-                sources.name(),
-                "is a single-file mount, so it is overwritten in place and a power failure can"
-                    + " corrupt it: mount its directory instead, or use --state-dir"));
+        warn.accept(
+            "is a single-file mount, so it is overwritten in place and a power failure can"
+                + " corrupt it: mount its directory instead, or use --state-dir");
       } else if (!sources.isReadOnly() && !sources.files().isWritable(file.resolveSibling(""))) {
-        result.warnings.add(
-            Problem.ofFile(
-                sources.name(),
-                "is in a read-only directory: saving will fail, because it creates a temporary"
-                    + " file there; make the directory writable or use --state-dir"));
+        warn.accept(
+            "is in a read-only directory: saving will fail, because it creates a temporary"
+                + " file there; make the directory writable or use --state-dir");
       }
     } catch (IOException e) {
       throw ConfigException.ofFile(sources.name(), "cannot be accessed (" + IoReason.of(e) + ")");
@@ -67,14 +64,13 @@ record ConfigWarnings(ParsedConfig result) {
   private void overriddenRequirePass() {
     Optional<DefaultUser> user = result.server.defaultUser;
     Optional<String> password = result.server.requirePass;
-    if (user.isPresent() && password.isPresent()) {
-      boolean asked = !user.get().needsNoPassword() && user.get().accepts(password.get());
-      if (!asked) {
-        warn(
-            "requirepass",
-            "is overridden by the 'user default' line, here or in the state file: set the password"
-                + " with ACL SETUSER, or delete that line");
-      }
+    if (user.isPresent()
+        && password.isPresent()
+        && (user.get().needsNoPassword() || !user.get().accepts(password.get()))) {
+      warn(
+          "requirepass",
+          "is overridden by the 'user default' line, here or in the state file: set the password"
+              + " with ACL SETUSER, or delete that line");
     }
   }
 

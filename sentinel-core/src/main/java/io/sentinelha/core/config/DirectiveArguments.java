@@ -162,27 +162,20 @@ final class DirectiveArguments {
     return value.longValue();
   }
 
+  /** Parses an optionally negative integer without leading zeros, or else a lenient number. */
   private BigInteger number(
       String text, String mustBe, Function<String, Optional<LenientNumber>> loosely)
       throws InvalidValueException {
-    try {
-      return wholeNumber(text, mustBe);
-    } catch (InvalidValueException refusal) {
-      Consumer<InvalidValueException> warnings = numberWarnings.orElseThrow(() -> refusal);
-      LenientNumber loose = loosely.apply(text).orElseThrow(() -> refusal);
-      warnings.accept(InvalidValueException.warning(loose.rule(), text));
-      return loose.value();
+    if (WHOLE_NUMBER.matcher(text).matches()) {
+      return new BigInteger(text);
     }
-  }
-
-  /** Parses an optionally negative integer without leading zeros. */
-  private static BigInteger wholeNumber(String text, String mustBe) throws InvalidValueException {
-    if (!WHOLE_NUMBER.matcher(text).matches()) {
-      String form =
-          text.matches("-?[0-9]+") ? "a whole number without leading zeros" : "a whole number";
-      throw new InvalidValueException(mustBe + form, text);
+    Optional<LenientNumber> loose = numberWarnings.flatMap(any -> loosely.apply(text));
+    if (loose.isEmpty()) {
+      String zeros = text.matches("-?[0-9]+") ? " without leading zeros" : "";
+      throw new InvalidValueException(mustBe + "a whole number" + zeros, text);
     }
-    return new BigInteger(text);
+    numberWarnings.orElseThrow().accept(InvalidValueException.warning(loose.get().rule(), text));
+    return loose.get().value();
   }
 
   /** An integer from {@code min} to 2^31 - 1, the range that Redis accepts. */

@@ -100,7 +100,7 @@ final class MasterDraft extends ConfigDraft {
       case "max-failover-delay" -> settings.withMaxFailoverDelayMillis(args.millis(0, 0));
       case "failover-cooldown" -> settings.withFailoverCooldownMillis(args.millis(0, 0));
       case "write-safety" -> settings.withWriteSafety(writeSafety(value));
-      default -> withZoneOption(directive, value);
+      default -> parse(value, text -> settings.withZones(settings.zones().with(directive, text)));
     };
   }
 
@@ -173,15 +173,6 @@ final class MasterDraft extends ConfigDraft {
             () ->
                 new InvalidValueException(
                     "must be none, guarded, lossless or linearizable", value));
-  }
-
-  private PrimarySettings withZoneOption(String directive, String value)
-      throws InvalidValueException {
-    try {
-      return settings.withZones(settings.zones().with(directive, value));
-    } catch (IllegalArgumentException e) {
-      throw new InvalidValueException(String.valueOf(e.getMessage()), value);
-    }
   }
 
   /** Stores the path even if the script is missing: a running supervisor must be able to save. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The mutable result of applying statements: the drafts, their origins, errors and warnings. */
 final class ParsedConfig {
@@ -86,12 +86,10 @@ final class ParsedConfig {
 
   /** The indexes of the main file's lines that cause errors. */
   Set<Integer> brokenLines() {
-    Set<Integer> lines = new TreeSet<>();
-    faults.stream()
+    return faults.stream()
         .map(ExpandedConfig.Fault::responsibleLine)
         .filter(line -> line >= 0)
-        .forEach(lines::add);
-    return lines;
+        .collect(Collectors.toSet());
   }
 
   /** The configured state, with {@link #NO_ID} if no id is set. */

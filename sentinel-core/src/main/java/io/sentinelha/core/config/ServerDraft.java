@@ -175,7 +175,8 @@ final class ServerDraft extends ConfigDraft {
       case "tls-auth-clients-user" -> tls.put(name, args.choice(0, List.of("off", "cn", "uri")));
       case "tls-protocols", "tls-ciphers", "tls-ciphersuites", "tls-groups" ->
           tls.put(name, args.line(0, ""));
-      case "tls-expected-peer-name" -> tls.put(name, peerNames(args.line(0, "")));
+      case "tls-expected-peer-name" ->
+          tls.put(name, String.join(" ", parse(args.line(0, ""), PeerNames::parse)));
       case "tls-session-caching" -> tls.put(name, args.yesNo(0) ? "yes" : "no");
       case "tls-session-cache-size", "tls-session-cache-timeout" ->
           tls.put(name, Integer.toString(args.intAtLeast(0, 0)));
@@ -185,14 +186,6 @@ final class ServerDraft extends ConfigDraft {
       }
     }
     tls.remove(name, directive.defaultValue());
-  }
-
-  private static String peerNames(String value) throws InvalidValueException {
-    try {
-      return String.join(" ", PeerNames.parse(value));
-    } catch (IllegalArgumentException e) {
-      throw new InvalidValueException(String.valueOf(e.getMessage()), value);
-    }
   }
 
   private void setCluster(String name, DirectiveArguments args) throws InvalidValueException {

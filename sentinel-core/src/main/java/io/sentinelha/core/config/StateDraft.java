@@ -53,7 +53,7 @@ final class StateDraft extends ConfigDraft {
       case "resolve-hostnames" -> resolvesNames = args.yesNo(0);
       case "announce-hostnames" -> announcesNames = args.yesNo(0);
       case "tls-verify-hostnames" -> verifiesHostnames = args.yesNo(0);
-      case "zone" -> zone = zone(args.text(0));
+      case "zone" -> zone = parse(args.text(0), ZoneSettings::checkZone);
       case "known-address" -> addAddress(args.text(0), args.text(1));
       case "state-config-file" ->
           throw new InvalidValueException("is not supported yet: remove the line", args.text(0));
@@ -91,14 +91,6 @@ final class StateDraft extends ConfigDraft {
           "must have a host name and its address", host + " " + address);
     }
     addresses.put(host, address);
-  }
-
-  private static String zone(String zone) throws InvalidValueException {
-    try {
-      return ZoneSettings.checkZone(zone);
-    } catch (IllegalArgumentException e) {
-      throw new InvalidValueException(String.valueOf(e.getMessage()), zone);
-    }
   }
 
   private static String id(String id) throws InvalidValueException {

@@ -88,12 +88,7 @@ final class StateFileJson {
   }
 
   /** Validates the JSON structure while converting it. */
-  private static final class Parser {
-    private final String name;
-
-    Parser(String name) {
-      this.name = name;
-    }
+  private record Parser(String name) {
 
     StateFileContent parse(JsonNode root) throws ConfigException {
       require(root.path("format").asText().equals(FORMAT), "\"format\" is not " + FORMAT);

@@ -56,17 +56,12 @@ public final class ClusterConfigValidator {
   }
 
   private void secret() {
-    boolean isShort =
-        draft
-            .find(ClusterKeys.SECRET)
-            .filter(secret -> secret.text().length() < SHORT_SECRET)
-            .isPresent();
-    if (isShort) {
-      warn(
-          ClusterKeys.SECRET,
-          "should have at least " + SHORT_SECRET + " characters: a short one can be guessed",
-          "");
-    }
+    String rule =
+        "should have at least " + SHORT_SECRET + " characters: a short one can be guessed";
+    draft
+        .find(ClusterKeys.SECRET)
+        .filter(secret -> secret.text().length() < SHORT_SECRET)
+        .ifPresent(secret -> warn(ClusterKeys.SECRET, rule, ""));
   }
 
   private void ports() {
@@ -108,16 +103,12 @@ public final class ClusterConfigValidator {
       if (port.isPresent()) {
         NodeName other = places.putIfAbsent(seed.host() + " " + port.getAsInt(), seed);
         if (other != null && !other.name().equals(seed.name())) {
-          warn(
-              ClusterKeys.SEEDS,
-              "has two members that would listen on port "
-                  + port.getAsInt()
-                  + " of one host, "
-                  + other
-                  + " and "
-                  + seed
-                  + ": end one name with a different number, or specify the port: Name@Host:Port",
-              "");
+          String rule =
+              "has two members that would listen on port %s of one host, %s and %s"
+                  .formatted(port.getAsInt(), other, seed);
+          String remedy =
+              "end one name with a different number, or specify the port: Name@Host:Port";
+          warn(ClusterKeys.SEEDS, rule + ": " + remedy, "");
         }
       }
     }
@@ -125,16 +116,13 @@ public final class ClusterConfigValidator {
 
   private void port(ClusterKey<?> key, NodeName node) {
     if (draft.ports().computed(node).isEmpty()) {
-      error(
-          key,
-          "leads to a port above "
-              + ClusterValueParsers.HIGHEST_PORT
-              + ": the number at the end of the name is added to "
-              + ClusterKeys.BASE_PORT.name()
-              + " ("
-              + draft.ports().base()
-              + "); choose a smaller number, or specify the port: Name@Host:Port",
-          node.toString());
+      String rule =
+          "leads to a port above %s: the number at the end of the name is added to %s (%s)"
+              .formatted(
+                  ClusterValueParsers.HIGHEST_PORT,
+                  ClusterKeys.BASE_PORT.name(),
+                  draft.ports().base());
+      error(key, rule + "; choose a smaller number, or specify the port: Name@Host:Port", node);
     }
   }
 
@@ -143,14 +131,11 @@ public final class ClusterConfigValidator {
     if (draft.isInvalid(ClusterKeys.DISCOVERY)) {
       return;
     }
-    String search = draft.get(ClusterKeys.DISCOVERY).configName();
+    DiscoveryMethod search = draft.get(ClusterKeys.DISCOVERY);
     ClusterKeys.ALL.stream()
-        .filter(
-            key ->
-                draft.isSet(key)
-                    && !key.discoveryMethod().isEmpty()
-                    && !key.discoveryMethod().equals(search))
-        .forEach(key -> warn(key, "has no effect: cluster.discovery is " + search, ""));
+        .filter(key -> draft.isSet(key) && !key.appliesTo(search))
+        .forEach(
+            key -> warn(key, "has no effect: cluster.discovery is " + search.configName(), ""));
   }
 
   private void missing() {

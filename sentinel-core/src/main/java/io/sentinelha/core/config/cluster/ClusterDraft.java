@@ -83,11 +83,7 @@ public final class ClusterDraft {
   List<ClusterKey<?>> missing() {
     DiscoveryMethod search = get(ClusterKeys.DISCOVERY);
     return ClusterKeys.ALL.stream()
-        .filter(key -> !isSet(key) && !isInvalid(key))
-        .filter(
-            key ->
-                key.discoveryMethod().isEmpty()
-                    || key.discoveryMethod().equals(search.configName()))
+        .filter(key -> !isSet(key) && !isInvalid(key) && key.appliesTo(search))
         .filter(
             key ->
                 key.directive().required()

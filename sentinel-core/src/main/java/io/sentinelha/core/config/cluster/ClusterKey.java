@@ -20,6 +20,11 @@ public record ClusterKey<T>(Directive directive, ClusterValueParser<T> parser) {
     return name().equals(other.name());
   }
 
+  /** Whether it has an effect with this discovery method. */
+  boolean appliesTo(DiscoveryMethod method) {
+    return discoveryMethod().isEmpty() || discoveryMethod().equals(method.configName());
+  }
+
   /** The discovery method that it belongs to, which is the middle part of its name; or empty. */
   String discoveryMethod() {
     String[] parts = name().split("\\.", -1);

@@ -42,7 +42,13 @@ public final class ClusterSettingsFactory {
     return switch (draft.get(ClusterKeys.DISCOVERY)) {
       case MANUAL -> new Discovery.Manual();
       case STATIC -> new Discovery.Static(draft.find(ClusterKeys.SEEDS).orElse(List.of()));
-      case MCAST -> multicast(draft);
+      case MCAST ->
+          new Discovery.Multicast(
+              draft.get(ClusterKeys.MCAST_GROUP),
+              draft.get(ClusterKeys.MCAST_PORTS),
+              draft.get(ClusterKeys.MCAST_IFACE),
+              draft.get(ClusterKeys.MCAST_TTL),
+              draft.get(ClusterKeys.MCAST_LOOP));
       case DNS ->
           new Discovery.Dns(
               draft.get(ClusterKeys.DNS_NAME),
@@ -51,15 +57,6 @@ public final class ClusterSettingsFactory {
       case ETCD -> etcd(draft, directory);
       case K8S -> kubernetes(draft, directory);
     };
-  }
-
-  private static Discovery multicast(ClusterDraft draft) {
-    return new Discovery.Multicast(
-        draft.get(ClusterKeys.MCAST_GROUP),
-        draft.get(ClusterKeys.MCAST_PORTS),
-        draft.get(ClusterKeys.MCAST_IFACE),
-        draft.get(ClusterKeys.MCAST_TTL),
-        draft.get(ClusterKeys.MCAST_LOOP));
   }
 
   private static Discovery etcd(ClusterDraft draft, Path directory) {

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Parses the values of the directives that configure the supervisors' own cluster. */
@@ -24,34 +23,31 @@ final class ClusterValueParsers {
   static final int HIGHEST_PORT = 65_535;
 
   private static final String TIME = "a time such as 500ms, 5s, 1m30s or 24h";
-  private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,254}");
-  private static final Pattern SIZE = Pattern.compile("(?i)[0-9]{1,9}(?:b|kb?|mb?)?");
-  private static final Pattern GROUP = Pattern.compile("2(?:2[4-9]|3[0-9])\\..*|[fF]{2}.*:.*");
 
   private ClusterValueParsers() {}
 
-  /** A name that is safe to use in a path or URL. */
-  static String word(String text) throws InvalidValueException {
-    if (!WORD.matcher(text).matches()) {
-      throw new InvalidValueException("must be made of letters, digits, '.', '_' and '-'", text);
+  private static String require(boolean holds, String rule, String text)
+      throws InvalidValueException {
+    if (!holds) {
+      throw new InvalidValueException(rule, text);
     }
     return text;
+  }
+
+  /** A name that is safe to use in a path or URL. */
+  static String word(String text) throws InvalidValueException {
+    boolean isWord = text.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,254}");
+    return require(isWord, "must be made of letters, digits, '.', '_' and '-'", text);
   }
 
   /** The part of a node's name before the {@code @}. */
   static String app(String text) throws InvalidValueException {
-    if (!text.matches("[A-Za-z0-9_-]{1,255}")) {
-      throw new InvalidValueException(
-          "must be the part of names before '@': letters, digits, '_' and '-'", text);
-    }
-    return text;
+    String rule = "must be the part of names before '@': letters, digits, '_' and '-'";
+    return require(text.matches("[A-Za-z0-9_-]{1,255}"), rule, text);
   }
 
   static String host(String text) throws InvalidValueException {
-    if (!HostName.isName(text)) {
-      throw new InvalidValueException("must be a host name", text);
-    }
-    return text;
+    return require(HostName.isName(text), "must be a host name", text);
   }
 
   /** A domain suffix; a leading dot is ignored. */
@@ -66,11 +62,8 @@ final class ClusterValueParsers {
     } catch (IllegalArgumentException e) {
       throw new InvalidValueException("is not a valid node name: " + e.getMessage());
     }
-    boolean isAddress = node.host().indexOf(':') >= 0;
-    if (!isAddress && HostName.canonical(node.host()).isEmpty()) {
-      throw new InvalidValueException(
-          "must have an IP address or a full host name after the '@'", text);
-    }
+    boolean isHost = node.host().indexOf(':') >= 0 || HostName.canonical(node.host()).isPresent();
+    require(isHost, "must have an IP address or a full host name after the '@'", text);
     return node;
   }
 
@@ -89,11 +82,7 @@ final class ClusterValueParsers {
   }
 
   static boolean onOff(String text) throws InvalidValueException {
-    boolean on = isOn(text);
-    if (!on && !isOff(text)) {
-      throw new InvalidValueException("must be on or off", text);
-    }
-    return on;
+    return isOn(require(isOn(text) || isOff(text), "must be on or off", text));
   }
 
   private static boolean isOn(String text) {
@@ -109,9 +98,7 @@ final class ClusterValueParsers {
       Duration time =
           DurationParser.read(text)
               .orElseThrow(() -> new InvalidValueException("must be " + TIME, text));
-      if (time.compareTo(min) < 0) {
-        throw new InvalidValueException("must be at least " + min.toMillis() + "ms", text);
-      }
+      require(time.compareTo(min) >= 0, "must be at least " + min.toMillis() + "ms", text);
       return time;
     };
   }
@@ -165,19 +152,15 @@ final class ClusterValueParsers {
   }
 
   static String group(String text) throws InvalidValueException {
-    if (!GROUP.matcher(address(text)).matches()) {
-      throw new InvalidValueException(
-          "must be a multicast address: 224.0.0.0 to 239.255.255.255", text);
-    }
+    boolean isGroup = address(text).matches("2(?:2[4-9]|3[0-9])\\..*|[fF]{2}.*:.*");
+    require(isGroup, "must be a multicast address: 224.0.0.0 to 239.255.255.255", text);
     return address(text);
   }
 
   /** A memory size. Only the syntax is checked, because the value is unused. */
   static String size(String text) throws InvalidValueException {
-    if (!SIZE.matcher(text).matches()) {
-      throw new InvalidValueException("must be a size such as 16KB", text);
-    }
-    return text;
+    return require(
+        text.matches("(?i)[0-9]{1,9}(?:b|kb?|mb?)?"), "must be a size such as 16KB", text);
   }
 
   /** An HTTP or HTTPS URL. One with credentials is rejected without being echoed. */
@@ -190,9 +173,7 @@ final class ClusterValueParsers {
       URI url = new URI(text);
       boolean http = "http".equalsIgnoreCase(url.getScheme());
       boolean isServer = http || "https".equalsIgnoreCase(url.getScheme());
-      if (!isServer || url.getHost() == null || url.getPort() > HIGHEST_PORT) {
-        throw new InvalidValueException(example, text);
-      }
+      require(isServer && url.getHost() != null && url.getPort() <= HIGHEST_PORT, example, text);
       return url;
     } catch (URISyntaxException e) {
       throw new InvalidValueException(example, text);

@@ -38,20 +38,14 @@ record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterConfigValidat
   private void checkAgainstDns() {
     startsWith(ClusterKeys.DNS_APP);
     RecordType type = draft.get(ClusterKeys.DNS_TYPE);
-    boolean matches =
-        switch (type) {
-          case A -> isAddress() && !isV6();
-          case AAAA -> isV6();
-          case SRV -> !isAddress();
-        };
-    if (!matches && !draft.isInvalid(ClusterKeys.DNS_TYPE)) {
-      String host =
-          switch (type) {
-            case A -> "its IPv4 address";
-            case AAAA -> "its IPv6 address";
-            case SRV -> "the host name of its SRV record";
-          };
-      requireHost(host, ClusterKeys.DNS_TYPE.name() + " " + type.name().toLowerCase(Locale.ROOT));
+    if (draft.isInvalid(ClusterKeys.DNS_TYPE)) {
+      return;
+    }
+    String typed = ClusterKeys.DNS_TYPE.name() + " " + type.name().toLowerCase(Locale.ROOT);
+    switch (type) {
+      case A -> requireHost(isAddress() && !isV6(), "its IPv4 address", typed);
+      case AAAA -> requireHost(isV6(), "its IPv6 address", typed);
+      case SRV -> requireHost(!isAddress(), "the host name of its SRV record", typed);
     }
   }
 
@@ -63,9 +57,7 @@ record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterConfigValidat
       return;
     }
     if (type == AddressType.IP) {
-      if (!isAddress()) {
-        requireHost("the pod's address", typed);
-      }
+      requireHost(isAddress(), "the pod's address", typed);
       return;
     }
     Optional<String> suffix = draft.find(ClusterKeys.K8S_SUFFIX);
@@ -81,9 +73,8 @@ record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterConfigValidat
     } else if (type == AddressType.DNS || draft.isSet(ClusterKeys.K8S_SERVICE)) {
       String service = type == AddressType.DNS ? "" : draft.get(ClusterKeys.K8S_SERVICE) + ".";
       String end = "." + service + draft.get(ClusterKeys.K8S_NAMESPACE) + "." + suffix.get();
-      if (!self.host().endsWith(end.toLowerCase(Locale.ROOT))) {
-        requireHost("a host name that ends in " + end, typed);
-      }
+      boolean matches = self.host().endsWith(end.toLowerCase(Locale.ROOT));
+      requireHost(matches, "a host name that ends in " + end, typed);
     }
   }
 
@@ -95,8 +86,10 @@ record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterConfigValidat
     }
   }
 
-  private void requireHost(String host, String reason) {
-    error("must have " + host + " after the '@': peers derive its name from '" + reason + "'");
+  private void requireHost(boolean matches, String host, String reason) {
+    if (!matches) {
+      error("must have " + host + " after the '@': peers derive its name from '" + reason + "'");
+    }
   }
 
   private void error(String rule) {
