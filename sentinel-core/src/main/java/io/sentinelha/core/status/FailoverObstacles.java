@@ -18,36 +18,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the first reason why an automatic failover of a master would not work. */
-final class FailoverObstacles {
+record FailoverObstacles(
+    MasterFacts facts, SupervisorView view, PrimaryView master, RemedyCommands commands) {
 
   private static final int MAX_LISTED = 5;
 
-  private final MasterFacts facts;
-  private final SupervisorView view;
-  private final PrimaryView master;
-  private final RemedyCommands commands;
-
-  private FailoverObstacles(MasterFacts facts) {
-    this.facts = facts;
-    this.view = facts.view();
-    this.master = facts.master();
-    this.commands = facts.commands();
+  static Optional<Finding> first(MasterFacts facts) {
+    return new FailoverObstacles(facts, facts.view(), facts.master(), facts.commands()).find();
   }
 
-  static Optional<Finding> first(MasterFacts facts) {
-    FailoverObstacles obstacles = new FailoverObstacles(facts);
-    return obstacles
-        .votes()
-        .or(obstacles::replicas)
-        .or(() -> LosslessFindings.obstacle(facts.master()))
-        .or(obstacles::permission)
-        .or(
-            () ->
-                facts
-                    .master()
-                    .restraint()
-                    .filter(r -> r.until() > facts.now())
-                    .map(obstacles::blocked))
+  private Optional<Finding> find() {
+    return votes()
+        .or(this::replicas)
+        .or(() -> LosslessFindings.obstacle(master))
+        .or(this::permission)
+        .or(() -> master.restraint().filter(r -> r.until() > facts.now()).map(this::blocked))
         .map(finding -> finding.causing(Impact.FAILOVER));
   }
 
@@ -64,19 +49,16 @@ final class FailoverObstacles {
       return cluster.map(c -> c.escalated("no-majority", "this supervisor " + c.text(), ""));
     }
     String usable = "only " + check.usable() + " of the supervisors could lead a failover, ";
-    if (check.majority()
-        && (view.tiltSince() >= 0 || master.peers().stream().anyMatch(PeerView::isInTilt))) {
-      String text = usable + "and the quorum is " + master.settings().quorum() + nonVoters();
-      return Optional.of(Finding.critical("no-quorum", text, "wait until tilt mode ends"));
-    }
     if (check.majority()) {
+      String text = usable + "and the quorum is " + master.settings().quorum() + nonVoters();
+      boolean isTilt =
+          view.tiltSince() >= 0 || master.peers().stream().anyMatch(PeerView::isInTilt);
       int quorum = Math.min(check.usable(), Ballot.majority(view.voters(master)));
       return Optional.of(
-          Finding.critical(
-                  "no-quorum",
-                  usable + "and the quorum is " + master.settings().quorum() + nonVoters(),
-                  "start more supervisors, or lower the quorum")
-              .withCommand(commands.set("quorum", quorum)));
+          isTilt
+              ? Finding.critical("no-quorum", text, "wait until tilt mode ends")
+              : Finding.critical("no-quorum", text, "start more supervisors, or lower the quorum")
+                  .withCommand(commands.set("quorum", quorum)));
     }
     boolean isAnyAbstaining =
         view.savingFails() || master.peers().stream().anyMatch(p -> !p.isDown() && !p.votes());

@@ -152,13 +152,13 @@ final class LosslessFindings {
               "a restart of " + node.address() + " counts as a loss of its data",
               "set appendonly yes and appendfsync always there"));
     }
-    return Optional.of(node)
-        .filter(any -> node.infoText().contains("replication_durability:process"))
-        .map(
-            any ->
-                Finding.advice(
-                    "persistence-weak",
-                    "a reboot of " + node.address() + " counts as a loss of its data",
-                    "if several machines can lose power at once, set appendfsync always there"));
+    if (node.infoText().contains("replication_durability:process")) {
+      return Optional.of(
+          Finding.advice(
+              "persistence-weak",
+              "a reboot of " + node.address() + " counts as a loss of its data",
+              "if several machines can lose power at once, set appendfsync always there"));
+    }
+    return Optional.empty();
   }
 }

@@ -1,5 +1,7 @@
 package io.sentinelha.core.status;
 
+import static java.util.stream.Collectors.joining;
+
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.resp.net.CertificateNames;
@@ -101,6 +103,12 @@ public final class Precheck {
             remedy));
   }
 
+  private void cannotConnect(
+      String code, NodeConfig node, NodeConfig master, String why, String remedy) {
+    String text = node.address + " cannot replicate from " + master.address + ": " + why;
+    cannotReplicate(code, node, master, text, remedy);
+  }
+
   private void dumpFormat(NodeConfig node, NodeConfig master) {
     if (node.version.isEmpty() || master.version.isEmpty()) {
       return;
@@ -165,12 +173,7 @@ public final class Precheck {
     } else {
       return;
     }
-    cannotReplicate(
-        "replication-login",
-        node,
-        master,
-        node.address + " cannot replicate from " + master.address + ": " + why,
-        remedy);
+    cannotConnect("replication-login", node, master, why, remedy);
   }
 
   /** Whether the node's certificate decides its login, and not the password of a user. */
@@ -189,17 +192,13 @@ public final class Precheck {
         CertificateNames.users(node.clientCertificate.get(), master.certificateField.get()).stream()
             .filter(isEnabled)
             .findFirst();
-    named
-        .filter(mayReplicate.negate())
-        .ifPresent(
-            name ->
-                cannotReplicate(
-                    "replication-login",
-                    node,
-                    master,
-                    "%s cannot replicate from %s: the user '%s' that its certificate names may not run PSYNC and REPLCONF there"
-                        .formatted(node.address, master.address, name),
-                    change(master, "ACL SETUSER " + RemedyCommands.quote(name) + TO_REPLICATE)));
+    if (named.isPresent() && !mayReplicate.test(named.get())) {
+      String why =
+          "the user '%s' that its certificate names may not run PSYNC and REPLCONF there"
+              .formatted(named.get());
+      String grant = "ACL SETUSER " + RemedyCommands.quote(named.get()) + TO_REPLICATE;
+      cannotConnect("replication-login", node, master, why, change(master, grant));
+    }
     return named.isPresent();
   }
 
@@ -212,15 +211,9 @@ public final class Precheck {
     if (node.usesTls.isPresent()
         && candidate.usesTls.isPresent()
         && !node.usesTls.equals(candidate.usesTls)) {
-      cannotReplicate(
-          "replication-tls",
-          node,
-          candidate,
-          node.address
-              + " cannot replicate from "
-              + candidate.address
-              + ": tls-replication differs",
-          change(node, "CONFIG SET tls-replication " + (candidate.usesTls.get() ? "yes" : "no")));
+      String command = "CONFIG SET tls-replication " + (candidate.usesTls.get() ? "yes" : "no");
+      cannotConnect(
+          "replication-tls", node, candidate, "tls-replication differs", change(node, command));
     }
   }
 
@@ -252,24 +245,23 @@ public final class Precheck {
         harmless.add("'" + name + "' has an additional password");
       }
     }
-    if (!blocking.isEmpty() || !harmless.isEmpty()) {
-      found.add(
-          new Item(
-              "acl-users",
-              Optional.of(candidate.address),
-              Optional.of(candidate.address),
-              !blocking.isEmpty(),
-              "ACL users on %s differ from those on the master %s: %s"
-                  .formatted(
-                      candidate.address,
-                      master.address,
-                      String.join(
-                          ", ", Stream.concat(blocking.stream(), harmless.stream()).toList())),
-              "correct them with ACL SETUSER. To compare them: %s; %s"
-                  .formatted(
-                      commands.redis(master.address, "ACL LIST"),
-                      commands.redis(candidate.address, "ACL LIST"))));
+    String all = Stream.concat(blocking.stream(), harmless.stream()).collect(joining(", "));
+    if (!all.isEmpty()) {
+      usersDiffer(
+          candidate,
+          !blocking.isEmpty(),
+          "ACL users on %s differ from those on the master %s: %s"
+              .formatted(candidate.address, master.address, all),
+          "correct them with ACL SETUSER. To compare them: %s; %s"
+              .formatted(
+                  commands.redis(master.address, "ACL LIST"),
+                  commands.redis(candidate.address, "ACL LIST")));
     }
+  }
+
+  private void usersDiffer(NodeConfig candidate, boolean blocks, String text, String remedy) {
+    Optional<Endpoint> at = Optional.of(candidate.address);
+    found.add(new Item("acl-users", at, at, blocks, text, remedy));
   }
 
   private void certificateLogins(NodeConfig master, NodeConfig candidate) {
@@ -277,15 +269,12 @@ public final class Precheck {
     if (master.certificateField.isPresent()
         && candidate.masterAuth.isPresent()
         && !master.certificateField.equals(candidate.certificateField)) {
-      found.add(
-          new Item(
-              "acl-users",
-              Optional.of(candidate.address),
-              Optional.of(candidate.address),
-              true,
-              "%s would not log clients in by their certificates, as the master %s does"
-                  .formatted(candidate.address, master.address),
-              "give it the master's tls-auth-clients and tls-auth-clients-user"));
+      usersDiffer(
+          candidate,
+          true,
+          "%s would not log clients in by their certificates, as the master %s does"
+              .formatted(candidate.address, master.address),
+          "give it the master's tls-auth-clients and tls-auth-clients-user");
     }
   }
 

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * Finds why clients cannot write to a master that is not marked as down. It relies on the master's
  * INFO, configuration and errors, and never tries a write.
  */
-final class WriteFindings {
+record WriteFindings(
+    MasterFacts facts, PrimaryView master, NodeView node, RemedyCommands commands) {
 
   /** A new client's buffers count towards maxmemory, so writes fail slightly below it. */
   private static final long CLIENT_BUFFER_BYTES = 64 * 1024;
@@ -27,16 +28,8 @@ final class WriteFindings {
   private static final Pattern EXPIRING_KEYS =
       Pattern.compile("(?m)^db\\d+:keys=\\d+,expires=[1-9]");
 
-  private final MasterFacts facts;
-  private final PrimaryView master;
-  private final NodeView node;
-  private final RemedyCommands commands;
-
   private WriteFindings(MasterFacts facts) {
-    this.facts = facts;
-    this.master = facts.master();
-    this.node = master.node();
-    this.commands = facts.commands();
+    this(facts, facts.master(), facts.master().node(), facts.commands());
   }
 
   /** The causes in the order in which to fix them. */
@@ -104,14 +97,11 @@ final class WriteFindings {
   }
 
   private Optional<Finding> loading() {
-    return Optional.of(node)
-        .filter(NodeView::isLoading)
-        .map(
-            any ->
-                Finding.critical(
-                    "loading",
-                    "the master refuses writes: it is loading its data from disk",
-                    "wait; INFO persistence shows the progress"));
+    String text = "the master refuses writes: it is loading its data from disk";
+    return node.isLoading()
+        ? Optional.of(
+            Finding.critical("loading", text, "wait; INFO persistence shows the progress"))
+        : Optional.empty();
   }
 
   private Optional<Finding> demoted() {

@@ -42,16 +42,8 @@ final class ZoneFindings {
           // A zone with one voter is left to the findings about the quorum and the group's size.
           if (count > 1 && voters - count < needed) {
             String text =
-                "zone "
-                    + zone
-                    + " holds "
-                    + count
-                    + " of "
-                    + voters
-                    + " supervisors: without it, "
-                    + "the others lack the "
-                    + needed
-                    + " votes that a failover needs";
+                "zone %s holds %s of %s supervisors: without it, the others lack the %s votes that a failover needs"
+                    .formatted(zone, count, voters, needed);
             String remedy = "spread the supervisors evenly over at least three zones";
             found.add(Finding.advice("zone-majority", text, remedy).about(zone));
           }
