@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The HTTP API: routes that report a supervisor's state, and routes that control failovers. */
-public final class HttpApi {
+public record HttpApi(Overview overview, Controls controls, HttpAuthorizer access) {
 
   private static final long SWITCHOVER_MILLIS = 10_000;
 
@@ -44,16 +44,6 @@ public final class HttpApi {
   private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+?)]?:([1-9]\\d{0,4})");
   private static final EndpointResponse NO_SUCH_MASTER =
       EndpointResponse.text(404, "no master with that name is monitored; see /status\n");
-
-  private final Overview overview;
-  private final Controls controls;
-  private final HttpAuthorizer access;
-
-  public HttpApi(Overview overview, Controls controls, HttpAuthorizer access) {
-    this.overview = overview;
-    this.controls = controls;
-    this.access = access;
-  }
 
   /**
    * Ready once every master has replied to INFO or is marked as down. A lost quorum does not

@@ -18,18 +18,12 @@ import java.util.function.Consumer;
 
 /** Streams server-sent events to one client until it disconnects or falls behind. */
 @SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the channel.
-final class HttpEventStream implements Consumer<EventFeed.Item> {
+record HttpEventStream(Channel channel) implements Consumer<EventFeed.Item> {
 
   /** Keeps proxies from closing an idle stream. */
   private static final long HEARTBEAT_SECONDS = 15;
 
   private static final int MAX_UNSENT_BYTES = 256 << 10;
-
-  private final Channel channel;
-
-  private HttpEventStream(Channel channel) {
-    this.channel = channel;
-  }
 
   /** Call on the channel's event loop. Returns false if too many streams are open. */
   static boolean open(Channel channel, EventFeed feed) {

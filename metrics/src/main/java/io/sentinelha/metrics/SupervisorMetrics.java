@@ -76,38 +76,29 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final Map<String, Timer> commands = new ConcurrentHashMap<>();
   private final Map<String, Timer> failedCommands = new ConcurrentHashMap<>();
-  private final Timer saves;
-  private final Counter failedSaves;
-  private final Timer batches;
-  private final Counter recorded;
-  private final Counter unrecorded;
+  private final Timer saves =
+      timer(
+          "sentinelha.config.write.duration",
+          "Time to save the state, including fsync",
+          SAVE_BUCKETS);
+  private final Counter failedSaves =
+      counter("sentinelha.config.write.failures", "Failed attempts to save the state");
+  private final Timer batches =
+      timer(
+          "sentinelha.engine.batch.duration",
+          "Time the engine took to process one batch of events",
+          COMMAND_BUCKETS);
+  private final Counter recorded =
+      Counter.builder("sentinelha.recorder.written")
+          .baseUnit("bytes")
+          .description("Bytes written by the flight recorder")
+          .register(registry);
+  private final Counter unrecorded =
+      counter("sentinelha.recorder.dropped.events", "Events dropped from the recording");
   private final AtomicInteger runningScripts = new AtomicInteger();
   private final AtomicInteger knownScripts = new AtomicInteger();
 
   public SupervisorMetrics() {
-    saves =
-        Timer.builder("sentinelha.config.write.duration")
-            .description("Time to save the state, including fsync")
-            .serviceLevelObjectives(SAVE_BUCKETS)
-            .register(registry);
-    failedSaves =
-        Counter.builder("sentinelha.config.write.failures")
-            .description("Failed attempts to save the state")
-            .register(registry);
-    batches =
-        Timer.builder("sentinelha.engine.batch.duration")
-            .description("Time the engine took to process one batch of events")
-            .serviceLevelObjectives(COMMAND_BUCKETS)
-            .register(registry);
-    recorded =
-        Counter.builder("sentinelha.recorder.written")
-            .baseUnit("bytes")
-            .description("Bytes written by the flight recorder")
-            .register(registry);
-    unrecorded =
-        Counter.builder("sentinelha.recorder.dropped.events")
-            .description("Events dropped from the recording")
-            .register(registry);
     Gauge.builder("redis.sentinel.running.scripts", runningScripts, AtomicInteger::get)
         .description("Running scripts")
         .register(registry);
@@ -194,9 +185,18 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   }
 
   private Counter events(String event) {
-    return Counter.builder("sentinelha.events")
-        .description("Published events by name")
-        .tag("event", event)
+    return counter("sentinelha.events", "Published events by name", "event", event);
+  }
+
+  private Counter counter(String name, String help, String... tags) {
+    return Counter.builder(name).description(help).tags(tags).register(registry);
+  }
+
+  private Timer timer(String name, String help, Duration[] buckets, String... tags) {
+    return Timer.builder(name)
+        .description(help)
+        .tags(tags)
+        .serviceLevelObjectives(buckets)
         .register(registry);
   }
 
@@ -216,21 +216,15 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   }
 
   private Timer duration(String command, String result) {
-    return Timer.builder("sentinelha.command.duration")
-        .description("Time from the start of processing a command to its reply")
-        .tag("command", command)
-        .tag("result", result)
-        .serviceLevelObjectives(COMMAND_BUCKETS)
-        .register(registry);
+    String help = "Time from the start of processing a command to its reply";
+    return timer(
+        "sentinelha.command.duration", help, COMMAND_BUCKETS, "command", command, "result", result);
   }
 
   @Override
   public void onRejected(String reason) {
-    Counter.builder("sentinelha.rejected.connections")
-        .description("Rejected client connections by reason")
-        .tag("reason", reason)
-        .register(registry)
-        .increment();
+    String help = "Rejected client connections by reason";
+    counter("sentinelha.rejected.connections", help, "reason", reason).increment();
   }
 
   @Override
