@@ -34,6 +34,13 @@ public final class LuaError extends RuntimeException {
     return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
   }
 
+  /** Raises an error at the position in the running function unless the condition holds. */
+  public static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new LuaError(otherwise);
+    }
+  }
+
   void unwindThrough(String chunk, int line) {
     if (origin.isEmpty()) {
       origin = chunk + ":" + line;

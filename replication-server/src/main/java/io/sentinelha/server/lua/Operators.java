@@ -5,22 +5,12 @@ import static io.sentinelha.server.lua.LuaValues.NIL;
 import java.util.function.DoubleBinaryOperator;
 
 /** Builds the expressions for Lua's operators and defines their precedence. */
-final class Operators {
+record Operators(Expression left, Expression right, int line) {
 
   static final int UNARY_PRIORITY = 7;
 
   private interface Operation {
     Object apply(LuaState lua, Object a, Object b);
-  }
-
-  private final Expression left;
-  private final Expression right;
-  private final int line;
-
-  private Operators(Expression left, Expression right, int line) {
-    this.left = left;
-    this.right = right;
-    this.line = line;
   }
 
   /** Returns 0 if the symbol is not a binary operator. */

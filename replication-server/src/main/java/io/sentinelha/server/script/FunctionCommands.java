@@ -13,7 +13,6 @@ import io.sentinelha.server.rdb.DumpPayload;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Implements FCALL and FUNCTION. Libraries from the master or the AOF are not validated again. */
 final class FunctionCommands {
@@ -86,7 +85,7 @@ final class FunctionCommands {
       throw CommandError.of("ERR Library name was not given");
     }
     if (last == 2 && libraries(call).has(name)) {
-      throw exists(name);
+      throw CommandError.latin("ERR Library '" + name + "' already exists");
     }
     if (isNew) {
       functions.check(List.of(source), false);
@@ -94,10 +93,6 @@ final class FunctionCommands {
     libraries(call).put(source);
     call.changed();
     call.reply().bulk(name.getBytes(ISO_8859_1));
-  }
-
-  private static CommandError exists(String name) {
-    return CommandError.latin("ERR Library '" + name + "' already exists");
   }
 
   /** FUNCTION RESTORE payload [FLUSH | APPEND | REPLACE]. */
@@ -113,9 +108,10 @@ final class FunctionCommands {
     }
     FunctionSources restored = restored(args);
     FunctionSources existing = libraries(call);
-    String duplicate = flush || replace ? null : inBoth(restored, existing);
-    if (duplicate != null) {
-      throw CommandError.latin("ERR Library " + duplicate + " already exists");
+    for (String name : restored.names()) {
+      if (!flush && !replace && existing.has(name)) {
+        throw CommandError.latin("ERR Library " + name + " already exists");
+      }
     }
     if (!LinkRole.isReplaying(call.client())) {
       functions.check(restored.sources(), flush);
@@ -143,10 +139,6 @@ final class FunctionCommands {
       throw CommandError.of("ERR failed loading the given functions payload");
     }
     return restored;
-  }
-
-  private static @Nullable String inBoth(FunctionSources some, FunctionSources others) {
-    return some.names().stream().filter(others::has).findFirst().orElse(null);
   }
 
   /** FUNCTION DELETE name. */

@@ -29,18 +29,12 @@ import org.slf4j.event.Level;
 /**
  * The {@code redis} table that Lua scripts see: {@code redis.call}, {@code redis.log} and so on.
  */
-final class RedisApi {
+record RedisApi(LuaScriptRunner runner) {
 
   private static final Logger log = LoggerFactory.getLogger(RedisApi.class);
   private static final List<Level> LEVELS =
       List.of(Level.TRACE, Level.DEBUG, Level.INFO, Level.WARN);
   private static final double REPL_ALL = 3;
-
-  private final LuaScriptRunner runner;
-
-  private RedisApi(LuaScriptRunner runner) {
-    this.runner = runner;
-  }
 
   /** Creates a Lua state with all libraries and read-only globals. */
   static LuaState newState(LuaScriptRunner runner, Runnable watchdog) {

@@ -1,5 +1,6 @@
 package io.sentinelha.server.script;
 
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.server.Command;
@@ -175,11 +176,9 @@ public final class ScriptCommands {
 
   /** Validates the SYNC or ASYNC option of SCRIPT FLUSH and FUNCTION FLUSH. */
   static void checkFlush(DataCall call, String container) {
-    boolean cache =
-        call.args().count() == 2
-            || (call.args().count() == 3
-                && (call.args().is(2, "SYNC") || call.args().is(2, "ASYNC")));
-    if (!cache) {
+    Args args = call.args();
+    boolean isMode = args.count() == 3 && (args.is(2, "SYNC") || args.is(2, "ASYNC"));
+    if (args.count() != 2 && !isMode) {
       String verb = container.equals("SCRIPT") ? " FLUSH only support" : " FLUSH only supports";
       throw CommandError.of("ERR " + container + verb + " SYNC|ASYNC option");
     }

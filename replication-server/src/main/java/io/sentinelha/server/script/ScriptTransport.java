@@ -59,9 +59,7 @@ final class ScriptTransport extends NullTransport {
       reply = parts.size() == 1 ? parts.get(0) : String.join("", parts);
       return reply.isEmpty() ? false : value();
     } finally {
-      parts.clear();
-      replyBytes = 0;
-      overflow = null;
+      retract(replyBytes);
       reply = "";
       at = 0;
     }

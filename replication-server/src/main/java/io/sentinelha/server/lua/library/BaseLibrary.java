@@ -145,9 +145,7 @@ public final class BaseLibrary {
     LuaTable table = a.table(1);
     int from = a.integer(2, 1);
     int to = a.integer(3, table.length());
-    if (1L + to - from >= LuaArguments.MAX_RESULTS) {
-      throw new LuaError("too many results to unpack");
-    }
+    LuaError.require(1L + to - from < LuaArguments.MAX_RESULTS, "too many results to unpack");
     return IntStream.rangeClosed(from, to).mapToObj(table::at).toArray();
   }
 
@@ -160,9 +158,8 @@ public final class BaseLibrary {
     LuaTable table = a.table(1);
     a.require(
         a.count() >= 2 && (!a.has(2) || a.get(2) instanceof LuaTable), 2, "nil or table expected");
-    if (lua.metamethod(table, "__metatable") != NIL) {
-      throw new LuaError("cannot change a protected metatable");
-    }
+    LuaError.require(
+        lua.metamethod(table, "__metatable") == NIL, "cannot change a protected metatable");
     table.metatable(a.has(2) ? a.table(2) : null);
     return table;
   }

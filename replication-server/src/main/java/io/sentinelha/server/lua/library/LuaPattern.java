@@ -1,5 +1,7 @@
 package io.sentinelha.server.lua.library;
 
+import static io.sentinelha.server.lua.LuaError.require;
+
 import io.sentinelha.server.codec.FloatParser;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaState;
@@ -115,12 +117,6 @@ final class LuaPattern {
   private char take(String otherwise) {
     require(read < pattern.length(), otherwise);
     return pattern.charAt(read++);
-  }
-
-  private static void require(boolean condition, String otherwise) {
-    if (!condition) {
-      throw new LuaError(otherwise);
-    }
   }
 
   /** As in Lua, a malformed item raises an error only when matching reaches it. */

@@ -21,9 +21,7 @@ public final class LuaRandom {
     if (a.count() == 0) {
       return share;
     }
-    if (a.count() > 2) {
-      throw new LuaError("wrong number of arguments");
-    }
+    LuaError.require(a.count() <= 2, "wrong number of arguments");
     int least = a.count() == 2 ? a.integer(1) : 1;
     int most = a.integer(a.count());
     a.require(least <= most, a.count(), "interval is empty");

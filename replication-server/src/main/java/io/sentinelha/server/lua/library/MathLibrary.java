@@ -5,7 +5,6 @@ import static io.sentinelha.server.lua.library.LuaArguments.define;
 
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.LuaValues;
-import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntBinaryOperator;
@@ -18,48 +17,24 @@ final class MathLibrary {
 
   static LuaTable math(LuaRandom random) {
     LuaTable math = LuaTable.of("pi", Math.PI).set("huge", Double.POSITIVE_INFINITY);
-    unary(
-        math,
-        Map.of(
-            "abs",
-            Math::abs,
-            "ceil",
-            Math::ceil,
-            "floor",
-            Math::floor,
-            "sqrt",
-            Math::sqrt,
-            "exp",
-            Math::exp,
-            "log",
-            Math::log,
-            "log10",
-            Math::log10,
-            "deg",
-            Math::toDegrees,
-            "rad",
-            Math::toRadians));
-    unary(
-        math,
-        Map.of(
-            "sin",
-            Math::sin,
-            "cos",
-            Math::cos,
-            "tan",
-            Math::tan,
-            "asin",
-            Math::asin,
-            "acos",
-            Math::acos,
-            "atan",
-            Math::atan,
-            "sinh",
-            Math::sinh,
-            "cosh",
-            Math::cosh,
-            "tanh",
-            Math::tanh));
+    unary(math, "abs", Math::abs);
+    unary(math, "ceil", Math::ceil);
+    unary(math, "floor", Math::floor);
+    unary(math, "sqrt", Math::sqrt);
+    unary(math, "exp", Math::exp);
+    unary(math, "log", Math::log);
+    unary(math, "log10", Math::log10);
+    unary(math, "deg", Math::toDegrees);
+    unary(math, "rad", Math::toRadians);
+    unary(math, "sin", Math::sin);
+    unary(math, "cos", Math::cos);
+    unary(math, "tan", Math::tan);
+    unary(math, "asin", Math::asin);
+    unary(math, "acos", Math::acos);
+    unary(math, "atan", Math::atan);
+    unary(math, "sinh", Math::sinh);
+    unary(math, "cosh", Math::cosh);
+    unary(math, "tanh", Math::tanh);
     define(math, "atan2", a -> Math.atan2(a.number(1), a.number(2)));
     define(math, "pow", a -> LuaValues.power(a.number(1), a.number(2)));
     define(math, "fmod", a -> a.number(1) % a.number(2));
@@ -76,15 +51,9 @@ final class MathLibrary {
 
   static LuaTable bit() {
     LuaTable bit = new LuaTable();
-    unary(
-        bit,
-        Map.of(
-            "tobit",
-            x -> bits(x),
-            "bnot",
-            x -> ~bits(x),
-            "bswap",
-            x -> Integer.reverseBytes(bits(x))));
+    unary(bit, "tobit", x -> bits(x));
+    unary(bit, "bnot", x -> ~bits(x));
+    unary(bit, "bswap", x -> Integer.reverseBytes(bits(x)));
     folding(bit, "band", (x, y) -> x & y);
     folding(bit, "bor", (x, y) -> x | y);
     folding(bit, "bxor", (x, y) -> x ^ y);
@@ -117,8 +86,8 @@ final class MathLibrary {
     return (int) Double.doubleToRawLongBits(number + 0x1.8p52);
   }
 
-  private static void unary(LuaTable library, Map<String, DoubleUnaryOperator> functions) {
-    functions.forEach((name, f) -> define(library, name, a -> f.applyAsDouble(a.number(1))));
+  private static void unary(LuaTable library, String name, DoubleUnaryOperator f) {
+    define(library, name, a -> f.applyAsDouble(a.number(1)));
   }
 
   private static double fold(LuaArguments a, DoubleBinaryOperator f) {

@@ -49,9 +49,9 @@ final class MessagePackReader {
   Object[] values(int limit) {
     List<Object> values = new ArrayList<>();
     while (at < data.length() && values.size() < limit) {
-      if (values.size() == LuaArguments.MAX_RESULTS) {
-        throw new LuaError("too many values at once; use unpack_one or unpack_limit");
-      }
+      LuaError.require(
+          values.size() < LuaArguments.MAX_RESULTS,
+          "too many values at once; use unpack_one or unpack_limit");
       values.add(read(0));
     }
     return values.toArray();
@@ -80,9 +80,7 @@ final class MessagePackReader {
   }
 
   private LuaTable table(long size, boolean isMap, int depth) {
-    if (depth == MAX_DEPTH) {
-      throw new LuaError("stack overflow (MessagePack data is nested too deeply)");
-    }
+    LuaError.require(depth < MAX_DEPTH, "stack overflow (MessagePack data is nested too deeply)");
     // Presized, so that a nil element does not end the array.
     int items =
         isMap ? 0 : (int) Math.min(size, Math.max(0, data.length() - at - expectedElements));
@@ -97,9 +95,7 @@ final class MessagePackReader {
   }
 
   private String take(long count) {
-    if (count > data.length() - at) {
-      throw new LuaError("Missing bytes in input.");
-    }
+    LuaError.require(count <= data.length() - at, "Missing bytes in input.");
     ScriptHeapGuard.reserve(count);
     at += (int) count;
     return data.substring(at - (int) count, at);

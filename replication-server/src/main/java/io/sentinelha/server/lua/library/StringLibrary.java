@@ -12,15 +12,9 @@ import io.sentinelha.server.lua.LuaValues;
 import io.sentinelha.server.lua.ScriptHeapGuard;
 
 /** The Lua library {@code string}. Each character of a string represents one byte. */
-final class StringLibrary {
+record StringLibrary(LuaState lua) {
 
   private static final int SHORT_SEARCH = 32;
-
-  private final LuaState lua;
-
-  private StringLibrary(LuaState lua) {
-    this.lua = lua;
-  }
 
   static LuaTable of(LuaState lua) {
     StringLibrary strings = new StringLibrary(lua);
@@ -75,9 +69,8 @@ final class StringLibrary {
 
   private static Object codes(LuaArguments a) {
     String part = part(a.text(1), a.integer(2, 1), a.integer(3, a.integer(2, 1)));
-    if (part.length() >= LuaArguments.MAX_RESULTS) {
-      throw new LuaError("stack overflow (string slice too long)");
-    }
+    LuaError.require(
+        part.length() < LuaArguments.MAX_RESULTS, "stack overflow (string slice too long)");
     return part.chars().asDoubleStream().boxed().toArray();
   }
 
@@ -157,9 +150,7 @@ final class StringLibrary {
       char next = template.charAt(isEscaped ? ++i : i);
       if (isEscaped && next >= '0' && next <= '9') {
         Object capture = next == '0' ? match.whole() : LuaValues.at(match.results(), next - '1');
-        if (capture == NIL) {
-          throw new LuaError("invalid capture index");
-        }
+        LuaError.require(capture != NIL, "invalid capture index");
         ScriptHeapGuard.append(result, LuaValues.show(capture));
       } else {
         result.append(next);

@@ -138,9 +138,7 @@ final class StructLibrary {
   private void measure(String data, int at, List<Object> values) {
     if (option == 's') {
       size = data.indexOf('\0', at) + 1 - at;
-      if (size <= 0) {
-        throw new LuaError("unfinished string in data");
-      }
+      LuaError.require(size > 0, "unfinished string in data");
     } else if (option == 'c' && size == 0) {
       Double length = values.isEmpty() ? null : LuaValues.number(values.remove(values.size() - 1));
       if (length == null) {

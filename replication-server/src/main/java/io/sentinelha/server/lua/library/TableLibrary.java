@@ -15,13 +15,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** The Lua library {@code table}: insert, remove, concat, sort and their older relatives. */
-final class TableLibrary {
-
-  private final LuaState lua;
-
-  private TableLibrary(LuaState lua) {
-    this.lua = lua;
-  }
+record TableLibrary(LuaState lua) {
 
   static LuaTable of(LuaState lua) {
     TableLibrary tables = new TableLibrary(lua);
@@ -51,9 +45,7 @@ final class TableLibrary {
 
   private Object insert(LuaArguments a) {
     LuaTable table = a.table(1);
-    if (a.count() != 2 && a.count() != 3) {
-      throw new LuaError("wrong number of arguments to 'insert'");
-    }
+    LuaError.require(a.count() == 2 || a.count() == 3, "wrong number of arguments to 'insert'");
     int end = table.length() + 1;
     int position = a.count() == 2 ? end : a.integer(2);
     for (int i = end; i > position; i--) {
@@ -84,14 +76,12 @@ final class TableLibrary {
     int last = a.integer(4, table.length());
     StringBuilder all = new StringBuilder();
     for (long i = a.integer(3, 1); i <= last; i++) {
-      String text = LuaValues.text(table.at((int) i));
+      Object item = table.at((int) i);
+      String text = LuaValues.text(item);
       if (text == null) {
         throw new LuaError(
-            "invalid value ("
-                + LuaValues.type(table.at((int) i))
-                + ") at index "
-                + i
-                + " in table for 'concat'");
+            "invalid value (%s) at index %s in table for 'concat'"
+                .formatted(LuaValues.type(item), i));
       }
       ScriptHeapGuard.append(all, text);
       ScriptHeapGuard.append(all, i < last ? separator : "");
