@@ -130,13 +130,8 @@ public final class BlockedClients {
   }
 
   private void timeOut(ServerClient client) {
-    BlockedRequest wait = DataSession.of(client).wait;
-    if (wait != null) {
-      server.updateTime();
-      release(client);
-      replyToTimeout(client, wait);
-      resumeClient(client);
-    }
+    server.updateTime();
+    unblock(client, null);
   }
 
   /** A timeout on keys reveals that they are empty, so it counts as a read. WAIT's does not. */

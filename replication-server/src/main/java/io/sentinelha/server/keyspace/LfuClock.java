@@ -9,21 +9,12 @@ import java.util.random.RandomGenerator;
  *
  * @see "redis: src/evict.c, LFULogIncr"
  */
-final class LfuClock implements AccessClock {
+record LfuClock(RandomGenerator random, LongSetting logFactor, LongSetting decayMinutes)
+    implements AccessClock {
 
   private static final int INITIAL_COUNTER = 5;
   private static final int MAX_COUNTER = 255;
   private static final int MINUTES = 0xffff;
-
-  private final RandomGenerator random;
-  private final LongSetting logFactor;
-  private final LongSetting decayMinutes;
-
-  LfuClock(RandomGenerator random, LongSetting logFactor, LongSetting decayMinutes) {
-    this.random = random;
-    this.logFactor = logFactor;
-    this.decayMinutes = decayMinutes;
-  }
 
   private static int minutes(long nowMillis) {
     return (int) (nowMillis / 60_000) & MINUTES;

@@ -52,11 +52,7 @@ public final class MemoryAccounting {
 
   /** Bytes of keys and values without the tables. */
   public long data() {
-    long data = 0;
-    for (int i = 0; i < databases.size(); i++) {
-      data += databases.get(i).bytes();
-    }
-    return data;
+    return databases.stream().mapToLong(Database::bytes).sum();
   }
 
   /** The highest value of {@link #used}, sampled ten times a second. */

@@ -61,9 +61,7 @@ public final class Transactions {
       return;
     }
     client.addNameMemory(key.length());
-    Object item = db.find(key.toArray());
-    boolean expired = item != null && keys.isExpired(item);
-    session.watched.add(new Watched(db, key, expired));
+    session.watched.add(new Watched(db, key, isExpired(db, key)));
     db.watchers.computeIfAbsent(key, k -> new LinkedHashSet<>()).add(client);
   }
 
@@ -104,10 +102,11 @@ public final class Transactions {
 
   /** Whether a watched key has expired since WATCH without having been removed yet. */
   private boolean hasExpired(Watched watched) {
-    if (watched.wasExpired()) {
-      return false;
-    }
-    Object item = watched.db().find(watched.key().toArray());
+    return !watched.wasExpired() && isExpired(watched.db(), watched.key());
+  }
+
+  private boolean isExpired(Database db, Bytes key) {
+    Object item = db.find(key.toArray());
     return item != null && keys.isExpired(item);
   }
 }

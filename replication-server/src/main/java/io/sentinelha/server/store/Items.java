@@ -91,15 +91,11 @@ public final class Items {
   }
 
   public static Object withExpireAt(Object item, long expireAt) {
-    if (item instanceof byte[] record) {
-      Slice key = new Slice(record, RecordFormat.keyStart(record), RecordFormat.keyLength(record));
-      Object changed = string(key, text(item), expireAt, isRaw(item));
-      access(changed, access(item));
-      return changed;
-    }
-    HeapEntry entry = (HeapEntry) item;
-    HeapEntry changed = new HeapEntry(entry.key(), entry.value(), expireAt);
-    changed.access = entry.access;
+    Object changed =
+        item instanceof HeapEntry entry
+            ? new HeapEntry(entry.key(), entry.value(), expireAt)
+            : withKey(item, keySlice(item), expireAt);
+    access(changed, access(item));
     return changed;
   }
 

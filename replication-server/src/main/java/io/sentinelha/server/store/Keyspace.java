@@ -42,14 +42,9 @@ public final class Keyspace extends BucketTable {
     return bytes + expiringHashes.memory();
   }
 
-  /** Accounts for the change in {@link Items#memory} of a value modified in place. */
-  public void resized(long difference) {
-    bytes += difference;
-  }
-
   /** Accounts for a value modified in place, given its {@link Items#memory} before the change. */
   public void modified(HeapEntry entry, long bytesBefore) {
-    resized(Items.memory(entry) - bytesBefore);
+    bytes += Items.memory(entry) - bytesBefore;
     int indexed = expiringHashes.size();
     expiringHashes.update(entry);
     if (expiringHashes.size() < indexed && find(entry.key, 0, entry.key.length) == entry) {

@@ -160,20 +160,17 @@ final class MutableListpack {
     insert(end, text, from, length);
   }
 
-  /** Inserts a string before the entry at an offset; returns the new entry's offset. */
-  int insert(int at, byte[] text, int from, int length) {
+  /** Inserts a string before the entry at an offset. */
+  void insert(int at, byte[] text, int from, int length) {
     int size = ListpackEntry.size(text, from, length);
     int offset = resize(at, 0, size);
     ListpackEntry.write(bytes, offset, text, from, length);
     count++;
-    return offset;
   }
 
-  /** Replaces an entry; returns its offset, which may have changed. */
-  int replace(int at, byte[] text, int from, int length) {
+  void replace(int at, byte[] text, int from, int length) {
     int offset = resize(at, next(at) - at, ListpackEntry.size(text, from, length));
     ListpackEntry.write(bytes, offset, text, from, length);
-    return offset;
   }
 
   /** Removes entries; returns the offset of the following one. */

@@ -37,8 +37,8 @@ final class PackedZset {
     return scores[index];
   }
 
-  /** Adds a new member; returns its rank. */
-  int add(double score, byte[] member, int from, int length, ElementView scratch) {
+  /** Adds a new member. */
+  void add(double score, byte[] member, int from, int length, ElementView scratch) {
     int size = size();
     int at = (int) below(score, false);
     int offset = members.at(at);
@@ -56,7 +56,6 @@ final class PackedZset {
     }
     System.arraycopy(scores, at, scores, at + 1, size - at);
     scores[at] = score + 0.0; // Turns -0 into 0, as Redis's listpacks do.
-    return at;
   }
 
   void remove(int index) {
