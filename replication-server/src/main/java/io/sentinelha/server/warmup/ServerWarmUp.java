@@ -1,8 +1,6 @@
 package io.sentinelha.server.warmup;
 
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -47,9 +45,11 @@ public final class ServerWarmUp {
           List.of("EXEC"));
 
   private final String socket;
-  private final PipeliningClient server;
+  private final WarmUpConnection server;
+  private final WarmUpRequests requests = new WarmUpRequests();
+  private int marks;
 
-  private ServerWarmUp(String socket, PipeliningClient server) {
+  private ServerWarmUp(String socket, WarmUpConnection server) {
     this.socket = socket;
     this.server = server;
   }
@@ -64,8 +64,8 @@ public final class ServerWarmUp {
     Thread end = new Thread(ServerWarmUp::haltOnTimeout, "end");
     end.setDaemon(true);
     end.start();
-    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(args[0]))) {
-      new ServerWarmUp(args[0], new PipeliningClient(channel)).run();
+    try (WarmUpConnection server = WarmUpConnection.to(args[0])) {
+      new ServerWarmUp(args[0], server).run();
     } finally {
       end.interrupt();
     }
@@ -86,25 +86,25 @@ public final class ServerWarmUp {
     for (int i = 0; i < BATCHES; i++) {
       batch(BATCH);
       if (i % (BATCHES / DUMPS) == BATCHES / DUMPS / 2) {
-        server.requests().add("BGSAVE");
+        requests.add("BGSAVE");
       }
     }
     for (int i = 0; i < SINGLE; i++) {
       batch(1);
       if (i % (SINGLE / DUMPS) == 0) {
-        server.requests().add("BGSAVE");
+        requests.add("BGSAVE");
         runAdminCommands();
       }
     }
     byte[] dump = new byte[0];
-    server.requests().add("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+    requests.add("CONFIG", "SET", "repl-diskless-sync-delay", "0");
     for (int i = 0; i < SYNCS; i++) {
       dump = actAsMaster();
     }
     for (int i = 0; i < SYNCS; i++) {
       actAsReplica(Integer.toString(i).repeat(40), dump);
     }
-    server.requests().add("HELLO", "3");
+    requests.add("HELLO", "3");
     runAdminCommands();
   }
 
@@ -133,26 +133,34 @@ public final class ServerWarmUp {
   /** Exercises the replica role, then promotes the server again. */
   private void actAsReplica(String replicationId, byte[] dump) throws IOException {
     try (WarmUpMaster master = new WarmUpMaster(replicationId, dump)) {
-      server.requests().add("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
-      server.exchange();
+      requests.add("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
+      exchange();
       master.serveReplica();
       runAdminCommands();
-      server.requests().add("REPLICAOF", "NO", "ONE");
-      server.exchange();
+      requests.add("REPLICAOF", "NO", "ONE");
+      exchange();
     }
   }
 
   private void runAdminCommands() throws IOException {
     for (List<String> each : ADMIN_COMMANDS) {
-      server.requests().add(each.toArray(String[]::new));
+      requests.add(each.toArray(String[]::new));
     }
-    server.exchange();
+    exchange();
   }
 
   private void batch(int size) throws IOException {
     for (int i = 0; i < size; i++) {
-      server.requests().addAny();
+      requests.addAny();
     }
-    server.exchange();
+    exchange();
+  }
+
+  /** Sends the pending requests and discards the replies up to the last one. */
+  private void exchange() throws IOException {
+    String mark = "mark:" + marks++;
+    requests.add("ECHO", mark);
+    server.out().write(requests.take());
+    server.upTo("$" + mark.length() + "\r\n" + mark + "\r\n");
   }
 }

@@ -2,9 +2,7 @@ package io.sentinelha.server.warmup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -57,11 +55,11 @@ final class WarmUpMaster implements AutoCloseable {
     try (Socket socket = listening.accept()) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.setTcpNoDelay(true);
-      InputStream in = new BufferedInputStream(socket.getInputStream());
       OutputStream out = socket.getOutputStream();
+      WarmUpConnection replica = new WarmUpConnection(socket.getInputStream(), out);
       String command = "";
       while (!command.equals("PSYNC")) {
-        command = request(in)[0];
+        command = request(replica)[0];
         String reply =
             switch (command) {
               case "PING" -> "+PONG";
@@ -75,7 +73,7 @@ final class WarmUpMaster implements AutoCloseable {
         out.write(dump);
         out.write(MARK.getBytes(US_ASCII));
       }
-      awaitAck(in, offset);
+      awaitAck(replica, offset);
       for (int i = 0; i < BATCHES; i++) {
         for (int j = 0; j < BATCH; j++) {
           requests.addWrite();
@@ -86,7 +84,7 @@ final class WarmUpMaster implements AutoCloseable {
       long asked = offset;
       requests.add("REPLCONF", "GETACK", "*");
       stream(out);
-      awaitAck(in, asked);
+      awaitAck(replica, asked);
     }
   }
 
@@ -96,43 +94,22 @@ final class WarmUpMaster implements AutoCloseable {
     out.write(bytes);
   }
 
-  private static void awaitAck(InputStream in, long minOffset) throws IOException {
-    String[] arguments = request(in);
+  private static void awaitAck(WarmUpConnection replica, long minOffset) throws IOException {
+    String[] arguments = request(replica);
     while (arguments.length < 3
         || !arguments[1].equals("ACK")
         || Long.parseLong(arguments[2]) < minOffset) {
-      arguments = request(in);
+      arguments = request(replica);
     }
   }
 
-  private static String[] request(InputStream in) throws IOException {
-    String line = line(in);
-    while (line.isEmpty()) { // A loading replica sends newlines as keep-alives.
-      line = line(in);
-    }
-    String[] arguments = new String[Integer.parseInt(line.substring(1))];
+  private static String[] request(WarmUpConnection replica) throws IOException {
+    String[] arguments = new String[Integer.parseInt(replica.line().substring(1))];
     for (int i = 0; i < arguments.length; i++) {
-      int length = Integer.parseInt(line(in).substring(1));
-      arguments[i] = new String(in.readNBytes(length), US_ASCII);
-      line(in);
+      replica.line(); // The length.
+      arguments[i] = replica.upTo("\r\n");
     }
     return arguments;
-  }
-
-  static String line(InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (char next = next(in); next != '\n'; next = next(in)) {
-      line.append(next);
-    }
-    return line.toString().strip();
-  }
-
-  static char next(InputStream in) throws IOException {
-    int next = in.read();
-    if (next < 0) {
-      throw new IOException("the server closed the connection");
-    }
-    return (char) next;
   }
 
   @Override

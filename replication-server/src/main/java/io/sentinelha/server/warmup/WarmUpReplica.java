@@ -2,12 +2,7 @@ package io.sentinelha.server.warmup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,15 +19,14 @@ final class WarmUpReplica implements AutoCloseable {
   /** A replication ID and offset. */
   record Position(String replicationId, long offset) {}
 
-  private final SocketChannel channel;
-  private final InputStream in;
+  private final WarmUpConnection master;
+  private final WarmUpRequests requests = new WarmUpRequests();
   private final Thread reader = new Thread(this::replicate, "following replica");
   private final CompletableFuture<byte[]> dump = new CompletableFuture<>();
   private Position position;
 
-  private WarmUpReplica(SocketChannel channel, Position from) {
-    this.channel = channel;
-    this.in = new BufferedInputStream(Channels.newInputStream(channel));
+  private WarmUpReplica(WarmUpConnection master, Position from) {
+    this.master = master;
     this.position = from;
     reader.setDaemon(true);
   }
@@ -44,8 +38,7 @@ final class WarmUpReplica implements AutoCloseable {
 
   /** Connects and requests a partial sync from the given position. */
   static WarmUpReplica resuming(String socket, Position from) throws IOException {
-    SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-    WarmUpReplica replica = new WarmUpReplica(channel, from);
+    WarmUpReplica replica = new WarmUpReplica(WarmUpConnection.to(socket), from);
     replica.reader.start();
     return replica;
   }
@@ -68,30 +61,29 @@ final class WarmUpReplica implements AutoCloseable {
 
   private void replicate() {
     try {
-      WarmUpRequests requests = new WarmUpRequests();
       requests.add("REPLCONF", "listening-port", "1");
       requests.add("REPLCONF", "capa", "eof", "capa", "psync2");
-      send(requests);
-      line();
-      line();
+      master.out().write(requests.take());
+      master.line();
+      master.line();
       requests.add("PSYNC", position.replicationId, Long.toString(position.offset + 1));
-      send(requests);
-      String[] answer = line().split(" ");
+      master.out().write(requests.take());
+      String[] answer = master.line().split(" ");
       if (answer[0].equals("+FULLRESYNC")) {
         position = new Position(answer[1], Long.parseLong(answer[2]));
-        dump.complete(upTo(line().substring("$EOF:".length())));
+        dump.complete(master.upTo(master.line().substring("$EOF:".length())).getBytes(ISO_8859_1));
       } else if (answer[0].equals("+CONTINUE")) {
         dump.complete(new byte[0]);
       } else {
         throw new IOException("unexpected: " + answer[0]);
       }
-      stream(requests);
+      stream();
     } catch (IOException e) {
       dump.completeExceptionally(e); // No effect once the RDB has arrived.
     }
   }
 
-  private void stream(WarmUpRequests requests) throws IOException {
+  private void stream() throws IOException {
     byte[] bytes = new byte[64 << 10];
     long acknowledged = System.nanoTime() - ACK_NANOS;
     int got = 0;
@@ -100,28 +92,10 @@ final class WarmUpReplica implements AutoCloseable {
       if (System.nanoTime() - acknowledged >= ACK_NANOS) {
         acknowledged = System.nanoTime();
         requests.add("REPLCONF", "ACK", Long.toString(position.offset));
-        send(requests);
+        master.out().write(requests.take());
       }
-      got = in.read(bytes);
+      got = master.in().read(bytes);
     }
-  }
-
-  private void send(WarmUpRequests requests) throws IOException {
-    Channels.newOutputStream(channel).write(requests.take());
-  }
-
-  /** Reads the next line, skipping the empty keep-alive lines. */
-  private String line() throws IOException {
-    String line = WarmUpMaster.line(in);
-    return line.isEmpty() ? line() : line;
-  }
-
-  private byte[] upTo(String end) throws IOException {
-    StringBuilder all = new StringBuilder();
-    while (all.indexOf(end, all.length() - end.length()) < 0) {
-      all.append(WarmUpMaster.next(in));
-    }
-    return all.substring(0, all.length() - end.length()).getBytes(ISO_8859_1);
   }
 
   /** Disconnects, and returns the position from which to resume. */
@@ -137,6 +111,6 @@ final class WarmUpReplica implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    master.close();
   }
 }
