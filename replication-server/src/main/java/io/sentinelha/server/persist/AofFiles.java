@@ -1,5 +1,6 @@
 package io.sentinelha.server.persist;
 
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.server.persist.file.AofManifest;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.file.StaleTempFiles;
@@ -53,24 +54,23 @@ final class AofFiles {
       if (!Files.exists(target)) {
         Files.createLink(target, old);
       }
-      AtomicFileOutput.syncDirectory(settings.appendDirectory());
+      FileOps.DISK.syncDirectory(settings.appendDirectory());
       write(upgraded);
       Files.delete(old);
-      AtomicFileOutput.syncDirectory(settings.directory());
+      FileOps.DISK.syncDirectory(settings.directory());
     }
   }
 
   void createDirectory() throws IOException {
     if (!Files.isDirectory(settings.appendDirectory())) {
       Files.createDirectory(settings.appendDirectory());
-      AtomicFileOutput.syncDirectory(settings.directory());
+      FileOps.DISK.syncDirectory(settings.directory());
     }
   }
 
   /** Replaces the manifest atomically. */
   void write(AofManifest next) throws IOException {
-    String name = settings.appendName.value() + ".manifest";
-    AtomicFileOutput.write(path("temp-" + name), manifestFile(), next.bytes());
+    AtomicFileOutput.write(manifestFile(), next.bytes());
     manifest = next;
   }
 
@@ -117,10 +117,7 @@ final class AofFiles {
   /** The total size of the base and incremental files. */
   long size() throws IOException {
     long size = 0;
-    if (manifest.base() != null) {
-      size += size(manifest.base().name());
-    }
-    for (AofManifest.Part part : manifest.increments()) {
+    for (AofManifest.Part part : manifest.parts()) {
       size += size(part.name());
     }
     return size;

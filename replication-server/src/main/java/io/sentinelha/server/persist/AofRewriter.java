@@ -1,6 +1,7 @@
 package io.sentinelha.server.persist;
 
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoText;
@@ -93,10 +94,10 @@ final class AofRewriter {
     } else {
       last = increments.get(increments.size() - 1);
     }
-    IncrementalAofFile file = IncrementalAofFile.open(files.path(last.name()));
+    IncrementalAofFile file = new IncrementalAofFile(files.path(last.name()));
     if (manifest.equals(files.manifest())) {
       // If the last process was killed before it synced the manifest, a power loss would undo it.
-      AtomicFileOutput.syncDirectory(settings.appendDirectory());
+      FileOps.DISK.syncDirectory(settings.appendDirectory());
     } else {
       files.write(manifest);
     }
@@ -127,7 +128,7 @@ final class AofRewriter {
   private void openFirstIncrement() throws IOException {
     files.read();
     files.createDirectory();
-    IncrementalAofFile file = IncrementalAofFile.open(files.temporaryIncrement());
+    IncrementalAofFile file = new IncrementalAofFile(files.temporaryIncrement());
     file.truncate();
     aof.switchTo(file);
     isInitialRewrite = true;
@@ -178,10 +179,6 @@ final class AofRewriter {
     } catch (IOException e) {
       log.error("the append-only file could not be written: {}", e.toString());
     }
-  }
-
-  void pause(boolean on) {
-    aof.pause(on);
   }
 
   /** Whether a restart would still load the old files, without the commands appended now. */
@@ -254,9 +251,9 @@ final class AofRewriter {
     } else {
       aof.writeAndSync();
     }
-    IncrementalAofFile next = IncrementalAofFile.open(files.path(increment.name()));
+    IncrementalAofFile next = new IncrementalAofFile(files.path(increment.name()));
     next.truncate();
-    AtomicFileOutput.syncDirectory(settings.appendDirectory());
+    FileOps.DISK.syncDirectory(settings.appendDirectory());
     files.write(files.manifest().withIncrement(increment));
     aof.switchTo(next);
     if (before != null) {
@@ -304,7 +301,7 @@ final class AofRewriter {
       AofManifest.Part first = files.nextIncrement();
       aof.writeAndSync();
       Files.move(file.path(), files.path(first.name()), StandardCopyOption.ATOMIC_MOVE);
-      AtomicFileOutput.syncDirectory(settings.appendDirectory());
+      FileOps.DISK.syncDirectory(settings.appendDirectory());
       file.moved(files.path(first.name()));
       next = next.withIncrement(first).withBase(base, List.of(first));
     } else if (increment != null) {

@@ -7,7 +7,6 @@ import io.sentinelha.resp.server.loop.NullTransport;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AofManifest;
 import io.sentinelha.server.persist.file.AofPositionMarks;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
@@ -19,15 +18,12 @@ import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.LoadSequence;
 import io.sentinelha.server.persist.load.RdbFileLoader;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
-import io.sentinelha.server.rdb.RdbInput;
-import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
@@ -47,7 +43,7 @@ final class DataFileLoader {
   private final DataEngine engine;
   private final PersistenceSettings settings;
   private final Executor helper;
-  private final SnapshotEncoderFactory encoders;
+  private final AofWriter aof;
   private final AofFiles files;
   private final AofRewriter rewrites;
   private final RdbSaver saves;
@@ -71,14 +67,14 @@ final class DataFileLoader {
       DataEngine engine,
       PersistenceSettings settings,
       Executor helper,
-      SnapshotEncoderFactory encoders,
+      AofWriter aof,
       AofFiles files,
       AofRewriter rewrites,
       RdbSaver saves) {
     this.engine = engine;
     this.settings = settings;
     this.helper = helper;
-    this.encoders = encoders;
+    this.aof = aof;
     this.files = files;
     this.rewrites = rewrites;
     this.saves = saves;
@@ -170,7 +166,7 @@ final class DataFileLoader {
   void load() {
     Deque<LoadSequence.Source> sources =
         settings.appendOnly.value() ? openAof() : only(this::startingDump);
-    new LoadSequence(engine, sources, this::started).slice();
+    new LoadSequence(engine, sources).slice(this::started);
   }
 
   private void started(@Nullable IOException failure) {
@@ -210,10 +206,8 @@ final class DataFileLoader {
     return dump(settings.rdbFile(), starting);
   }
 
-  private IncrementalFileLoader dump(Path path, RdbKeyInserter loader) throws IOException {
-    InputStream in = Files.newInputStream(path);
-    RdbInput input = RdbInput.of(in, Files.size(path), RdbLimits.FILE);
-    return new RdbFileLoader(engine, helper, in, input, loader, progress);
+  private RdbFileLoader dump(Path path, RdbKeyInserter loader) throws IOException {
+    return new RdbFileLoader(engine, helper, path, loader, progress);
   }
 
   private RdbKeyInserter loader(RdbKeyInserter.Mode mode, LoadListener loadListener) {
@@ -223,7 +217,7 @@ final class DataFileLoader {
         progress,
         mode,
         engine::now,
-        encoders.functions,
+        engine.databases().libraries(),
         loadListener);
   }
 
@@ -235,11 +229,7 @@ final class DataFileLoader {
     Deque<LoadSequence.Source> sources = new ArrayDeque<>();
     ServerClient client = replayer();
     marks = new AofPositionMarks.Reader();
-    AofManifest manifest = files.manifest();
-    List<AofManifest.Part> parts = new ArrayList<>(manifest.increments());
-    if (manifest.base() != null) {
-      parts.add(0, manifest.base());
-    }
+    List<AofManifest.Part> parts = files.manifest().parts();
     for (int i = 0; i < parts.size(); i++) {
       Path path = files.path(parts.get(i).name());
       boolean isLast = i == parts.size() - 1;
@@ -267,16 +257,16 @@ final class DataFileLoader {
     if (!isRdb(path)) {
       return new AofCommandLoader(engine, client, path, 0, mayTruncate, progress, marks);
     }
-    InputStream in = Files.newInputStream(path);
-    RdbInput input = RdbInput.of(in, Files.size(path), RdbLimits.FILE);
+
     RdbKeyInserter loader = loader(RdbKeyInserter.Mode.AOF_BASE, LoadListener.NONE);
+    RdbFileLoader preamble = dump(path, loader);
     following.addFirst( // Commands may follow the RDB preamble.
         () -> {
           marks.base(SavedReplicationPosition.of(loader.auxFields()));
           return new AofCommandLoader(
-              engine, client, path, input.offset(), mayTruncate, progress, marks);
+              engine, client, path, preamble.end(), mayTruncate, progress, marks);
         });
-    return new RdbFileLoader(engine, helper, in, input, loader, progress);
+    return preamble;
   }
 
   private static boolean isRdb(Path path) throws IOException {
@@ -306,8 +296,7 @@ final class DataFileLoader {
       throw CommandError.of("ERR");
     }
     if (!options.contains(ReloadOption.NOFLUSH)) {
-      engine.keys().clear(engine.databases().all());
-      encoders.functions.clear();
+      clearData();
     }
     RdbKeyInserter.Mode mode =
         options.contains(ReloadOption.MERGE)
@@ -322,32 +311,27 @@ final class DataFileLoader {
   /** DEBUG LOADAOF. */
   void loadAof(DataCall call) {
     rewrites.flushForLoading();
-    engine.keys().clear(engine.databases().all());
-    encoders.functions.clear();
+    clearData();
     loadNow(openAof(), "ERR Error trying to load the AOF files, check server logs.");
     call.reply().ok();
   }
 
-  private void loadNow(Deque<LoadSequence.Source> sources, String errorReply) {
-    begin(0);
-    rewrites.pause(true);
-    CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
-    try {
-      new LoadSequence(engine, sources, result::complete).runNow();
-    } finally {
-      rewrites.pause(false);
-      end();
-    }
-    IOException failure = result.join();
-    if (failure != null) {
-      log.error("loading failed: {}", failure.getMessage());
-      throw CommandError.of(errorReply);
-    }
+  private void clearData() {
+    engine.keys().clear(engine.databases().all());
+    engine.databases().libraries().clear();
   }
 
-  void info(InfoText line) {
-    if (isLoading()) {
-      progress.info(line, engine.clock().millis());
+  private void loadNow(Deque<LoadSequence.Source> sources, String errorReply) {
+    begin(0);
+    aof.pause(true);
+    try {
+      new LoadSequence(engine, sources).runNow();
+    } catch (IOException e) {
+      log.error("loading failed: {}", e.getMessage());
+      throw CommandError.of(errorReply);
+    } finally {
+      aof.pause(false);
+      end();
     }
   }
 }

@@ -73,6 +73,7 @@ public final class Persistence implements CommandFamily {
   private final DataFileLoader loader;
   private @Nullable LoadProgress syncProgress;
   private long spools;
+  private boolean replicaSnapshotRunning;
 
   /** The file of the most recent full sync. */
   private @Nullable RdbSpoolStream installed;
@@ -91,7 +92,7 @@ public final class Persistence implements CommandFamily {
     aof = new AofWriter(engine, settings, snapshots, syncHelper);
     AofFiles files = new AofFiles(settings, snapshotHelper);
     rewrites = new AofRewriter(engine, settings, snapshots, encoders, aof, files);
-    loader = new DataFileLoader(engine, settings, snapshotHelper, encoders, files, rewrites, saves);
+    loader = new DataFileLoader(engine, settings, snapshotHelper, aof, files, rewrites, saves);
   }
 
   @Override
@@ -147,8 +148,7 @@ public final class Persistence implements CommandFamily {
 
   /** Replaces a small file as a whole; it is on disk when this returns. */
   public static void writeFile(Path path, byte[] content) throws IOException {
-    Path temporary = path.resolveSibling("temp-" + path.getFileName());
-    AtomicFileOutput.write(temporary, path, content);
+    AtomicFileOutput.write(path, content);
   }
 
   /**
@@ -188,8 +188,8 @@ public final class Persistence implements CommandFamily {
     }
     adoptHistory.run();
     engine.replace(load.databases());
-    encoders.functions.clear();
-    encoders.functions.addAll(load.functions());
+    engine.databases().libraries().clear();
+    engine.databases().libraries().addAll(load.functions());
     if (appends) {
       rewrites.restart();
     }
@@ -343,21 +343,21 @@ public final class Persistence implements CommandFamily {
     if (!maySnapshot()) {
       throw new IOException("another snapshot is in progress");
     }
-    saves.replicaSnapshotRunning(true);
+    replicaSnapshotRunning = true;
     snapshots.begin(
         encoders.rdbEncoder(encoders.auxFields(false), version),
         output,
         failure -> {
-          saves.replicaSnapshotRunning(false);
+          replicaSnapshotRunning = false;
           onEnd.ended(failure);
         });
   }
 
   /** Cancels the snapshot started by {@link #snapshot}, if it is still running. */
   public void cancelSnapshot() {
-    if (saves.replicaSnapshotRunning()) {
+    if (replicaSnapshotRunning) {
       snapshots.cancel();
-      saves.replicaSnapshotRunning(false);
+      replicaSnapshotRunning = false;
     }
   }
 
@@ -440,14 +440,16 @@ public final class Persistence implements CommandFamily {
         """);
     line.accept("current_save_keys_processed", snapshots.keysWritten());
     line.accept("current_save_keys_total", snapshots.keysTotal());
-    saves.info(line);
+    saves.info(line, replicaSnapshotRunning);
     line.accept("rdb_last_load_keys_expired", progress.keysExpired());
     line.accept("rdb_last_load_keys_loaded", progress.keysLoaded());
     rewrites.info(line);
     line.accept("module_fork_in_progress", 0);
     line.accept("module_fork_last_cow_size", 0);
     rewrites.infoWhenEnabled(line);
-    loader.info(line);
+    if (loader.isLoading()) {
+      progress.info(line, engine.clock().millis());
+    }
     if (running != null && isAsyncLoading) {
       running.info(line, engine.clock().millis());
     }

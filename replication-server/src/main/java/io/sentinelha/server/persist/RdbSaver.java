@@ -37,7 +37,7 @@ final class RdbSaver {
   private long files;
   private boolean running;
   private boolean scheduled;
-  private boolean replicaSnapshotRunning;
+
   private boolean failed;
   private boolean diskFailed;
   private Runnable onChange = () -> {};
@@ -182,15 +182,6 @@ final class RdbSaver {
     }
   }
 
-  /** Records that a snapshot for replicas is running. As in Redis, INFO shows it as a BGSAVE. */
-  void replicaSnapshotRunning(boolean on) {
-    replicaSnapshotRunning = on;
-  }
-
-  boolean replicaSnapshotRunning() {
-    return replicaSnapshotRunning;
-  }
-
   /** Starts a scheduled or automatic save when it is due. Runs every 100 ms. */
   void cron() {
     if (snapshots.isActive() || engine.keys().isLoading()) {
@@ -248,7 +239,8 @@ final class RdbSaver {
     onChange = listener;
   }
 
-  void info(InfoText line) {
+  /** As in Redis, a snapshot for replicas is shown as a BGSAVE. */
+  void info(InfoText line, boolean replicaSnapshotRunning) {
     line.accept("rdb_changes_since_last_save", engine.changes());
     line.accept("rdb_bgsave_in_progress", running || replicaSnapshotRunning ? 1 : 0);
     line.accept("rdb_last_save_time", lastSaveMillis / 1000);

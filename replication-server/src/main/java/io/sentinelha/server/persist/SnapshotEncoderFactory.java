@@ -2,18 +2,14 @@ package io.sentinelha.server.persist;
 
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.keyspace.AccessClock;
-import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.persist.snapshot.CommandSnapshotEncoder;
 import io.sentinelha.server.persist.snapshot.RdbSnapshotEncoder;
-import io.sentinelha.server.persist.snapshot.SnapshotDatabase;
 import io.sentinelha.server.persist.snapshot.SnapshotEncoder;
 import io.sentinelha.server.rdb.RdbOutput;
 import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.rdb.RdbWriter;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,15 +21,12 @@ final class SnapshotEncoderFactory {
   private final DataEngine engine;
   private final PersistenceSettings settings;
 
-  final FunctionSources functions;
-
   /** Supplies the current replication position. */
   Supplier<@Nullable SavedReplicationPosition> position = () -> null;
 
   SnapshotEncoderFactory(DataEngine engine, PersistenceSettings settings) {
     this.engine = engine;
     this.settings = settings;
-    this.functions = engine.databases().libraries();
   }
 
   /** The auxiliary fields for an RDB file that starts now. */
@@ -65,26 +58,20 @@ final class SnapshotEncoderFactory {
 
   Function<RdbOutput.Sink, SnapshotEncoder> rdbEncoder(
       Map<String, String> auxFields, RdbVersion version) {
-    List<SnapshotDatabase> databases = SnapshotDatabase.of(engine.databases());
-    List<byte[]> sources = functions.sources();
-    boolean compresses = settings.compression.value();
-    boolean sums = settings.checksum.value();
-    AccessClock access = writesAccess() ? engine.accessClock() : null;
-    long now = engine.now();
     return sink ->
         new RdbSnapshotEncoder(
-            new RdbWriter(new RdbOutput(sink, compresses, sums), version),
+            new RdbWriter(
+                new RdbOutput(sink, settings.compression.value(), settings.checksum.value()),
+                version),
             auxFields,
-            sources,
-            databases,
-            access,
-            now);
+            engine.databases(),
+            writesAccess() ? engine.accessClock() : null,
+            engine.now());
   }
 
   /** Returns a factory for an encoder that writes the data as commands. */
   Function<RdbOutput.Sink, SnapshotEncoder> commandEncoder() {
-    List<byte[]> sources = functions.sources();
-    return sink -> new CommandSnapshotEncoder(sink, sources);
+    return sink -> new CommandSnapshotEncoder(sink, engine.databases().libraries().sources());
   }
 
   /** As in Redis, LRU/LFU data is saved only if the eviction policy uses it. */

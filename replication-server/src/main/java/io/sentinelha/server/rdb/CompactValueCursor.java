@@ -1,9 +1,5 @@
 package io.sentinelha.server.rdb;
 
-import static io.sentinelha.server.store.packed.LittleEndian.INTS;
-import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
-import static io.sentinelha.server.store.packed.LittleEndian.SHORTS;
-
 import io.sentinelha.resp.DecimalLongs;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
@@ -103,27 +99,16 @@ abstract class CompactValueCursor {
     return bytes[index] & 0xff;
   }
 
-  final short i16(int index) {
-    return (short) SHORTS.get(bytes, index);
-  }
-
-  final int u16(int index) {
-    return i16(index) & 0xffff;
-  }
-
-  final int i24(int index) {
-    return u8(index) | u8(index + 1) << 8 | bytes[index + 2] << 16;
-  }
-
-  final int i32(int index) {
-    return (int) INTS.get(bytes, index);
+  /** Reads a little-endian integer of 1 to 8 bytes. */
+  final long signed(int index, int width) {
+    long value = bytes[index + width - 1];
+    for (int i = width - 2; i >= 0; i--) {
+      value = value << 8 | u8(index + i);
+    }
+    return value;
   }
 
   final long u32(int index) {
-    return Integer.toUnsignedLong(i32(index));
-  }
-
-  final long i64(int index) {
-    return (long) LONGS.get(bytes, index);
+    return signed(index, 4) & 0xffffffffL;
   }
 }

@@ -131,8 +131,7 @@ public final class DumpPayload {
    * @throws RdbException if the payload is corrupt
    */
   public static List<byte[]> libraries(Slice payload) throws IOException {
-    RdbInput in =
-        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, RdbLimits.DEFAULT);
+    RdbInput in = RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER);
     List<byte[]> sources = new ArrayList<>();
     while (in.remaining() > 0) {
       if (in.u8() != RdbTypes.FUNCTION) {
@@ -151,8 +150,7 @@ public final class DumpPayload {
    */
   public static @Nullable Object item(
       Slice payload, Slice key, long expireAt, EncodingLimits limits) throws IOException {
-    RdbInput in =
-        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, RdbLimits.DEFAULT);
+    RdbInput in = RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER);
     int type = in.u8();
     Object item;
     if (type == RdbTypes.STRING) {

@@ -8,13 +8,7 @@ import java.io.IOException;
 import java.util.function.Function;
 
 /** Decodes hashes. Expired fields are kept, so that a master later propagates their removal. */
-final class RdbHashReader {
-
-  private final EncodingLimits limits;
-
-  RdbHashReader(EncodingLimits limits) {
-    this.limits = limits;
-  }
+record RdbHashReader(EncodingLimits limits) {
 
   HashValue plain(RdbInput in) throws IOException {
     HashValue hash = new HashValue(limits);

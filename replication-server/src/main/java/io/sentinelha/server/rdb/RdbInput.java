@@ -23,8 +23,13 @@ public final class RdbInput {
   /** Tolerance in the check of the compression ratio: one maximal LZF run. */
   private static final int MAX_SLACK = 264;
 
+  /** The longest string in a file or full sync: the highest {@code proto-max-bulk-len}. */
+  private static final int MAX_FILE_STRING = 1 << 30;
+
+  private static final int MAX_PAYLOAD_STRING = 512 << 20;
+
   private final InputStream in;
-  private final RdbLimits limits;
+  private final int maxString;
 
   /** The total input size, or {@link Long#MAX_VALUE} if unknown. */
   private final long size;
@@ -41,7 +46,7 @@ public final class RdbInput {
   /** The buffer index up to which the checksum is computed. */
   private int summed;
 
-  private RdbInput(InputStream in, byte[] buffer, int at, int end, long size, RdbLimits limits) {
+  private RdbInput(InputStream in, byte[] buffer, int at, int end, long size, int maxString) {
     this.in = in;
     this.buffer = buffer;
     this.at = at;
@@ -49,16 +54,18 @@ public final class RdbInput {
     this.summed = at;
     this.offset = -at;
     this.size = size;
-    this.limits = limits;
+    this.maxString = maxString;
   }
 
   /** Reads a stream of {@code size} bytes; {@link Long#MAX_VALUE} means unknown. */
-  public static RdbInput of(InputStream in, long size, RdbLimits limits) {
-    return new RdbInput(in, new byte[BUFFER], 0, 0, size, limits);
+  public static RdbInput of(InputStream in, long size) {
+    return new RdbInput(in, new byte[BUFFER], 0, 0, size, MAX_FILE_STRING);
   }
 
-  public static RdbInput of(byte[] bytes, int from, int length, RdbLimits limits) {
-    return new RdbInput(InputStream.nullInputStream(), bytes, from, from + length, length, limits);
+  /** Reads a payload that a client has sent. */
+  static RdbInput of(byte[] bytes, int from, int length) {
+    return new RdbInput(
+        InputStream.nullInputStream(), bytes, from, from + length, length, MAX_PAYLOAD_STRING);
   }
 
   /** The number of bytes consumed. */
@@ -140,7 +147,7 @@ public final class RdbInput {
   }
 
   private void checkLength(long length) throws RdbException {
-    if (length < 0 || length > limits.maxStringLength()) {
+    if (length < 0 || length > maxString) {
       throw corrupt("a string of " + Long.toUnsignedString(length) + " bytes is too long");
     }
   }

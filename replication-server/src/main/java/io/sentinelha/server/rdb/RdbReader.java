@@ -2,7 +2,6 @@ package io.sentinelha.server.rdb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
@@ -101,7 +100,7 @@ public final class RdbReader {
     if (type == RdbTypes.STRING) {
       in.string(keyText);
       in.string(text);
-      add(text.toItem(new Slice(keyText.array(), 0, keyText.length()), expireAt));
+      add(text.toItem(keyText.slice(), expireAt));
     } else {
       byte[] key = in.string();
       Value value = values.read(type, version, in);
@@ -154,12 +153,7 @@ public final class RdbReader {
     long computed = in.checksum();
     long stored = in.i64();
     if (stored != 0 && stored != computed) {
-      throw in.corrupt(
-          "wrong checksum: "
-              + Long.toHexString(stored)
-              + " where "
-              + Long.toHexString(computed)
-              + " was computed");
+      throw in.corrupt("wrong checksum: %x where %x was computed".formatted(stored, computed));
     }
   }
 }

@@ -6,9 +6,7 @@ import io.sentinelha.server.store.stream.PendingEntry;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -19,8 +17,6 @@ final class RdbStreamReader {
 
   private static final Logger log = LoggerFactory.getLogger(RdbStreamReader.class);
   private static final int ID = 16;
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final int type;
   private final RdbInput in;
@@ -82,7 +78,8 @@ final class RdbStreamReader {
   }
 
   private static StreamId id(byte[] bytes) {
-    return new StreamId((long) LONGS.get(bytes, 0), (long) LONGS.get(bytes, 8));
+    ByteBuffer both = ByteBuffer.wrap(bytes);
+    return new StreamId(both.getLong(), both.getLong());
   }
 
   /** Reads an ID that is encoded as two lengths. */

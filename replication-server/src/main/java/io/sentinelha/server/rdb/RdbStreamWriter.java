@@ -8,13 +8,7 @@ import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 
 /** Writes a stream value in the encoding of RDB version 10. */
-final class RdbStreamWriter {
-
-  private final RdbOutput out;
-
-  RdbStreamWriter(RdbOutput out) {
-    this.out = out;
-  }
+record RdbStreamWriter(RdbOutput out) {
 
   void write(StreamValue stream) throws IOException {
     out.length(stream.nodeCount());

@@ -14,12 +14,8 @@ final class RdbStringBuffer {
   private byte[] array = reused;
   private int length;
 
-  byte[] array() {
-    return array;
-  }
-
-  int length() {
-    return length;
+  Slice slice() {
+    return new Slice(array, 0, length);
   }
 
   /** Sets the length and returns an array to fill with that many bytes. */
@@ -32,7 +28,7 @@ final class RdbStringBuffer {
   /** Makes a string item of the content. A long string is not copied. */
   Object toItem(Slice key, long expireAt) {
     return array == reused
-        ? Items.string(key, new Slice(array, 0, length), expireAt, false)
+        ? Items.string(key, slice(), expireAt, false)
         : Items.adoptString(key, array, expireAt, false);
   }
 

@@ -14,21 +14,13 @@ import java.io.IOException;
  * Encodes collection values as in RDB version 10, except for hashes with expiring fields. Compact
  * encodings are written as they are stored.
  */
-final class RdbValueWriter {
+record RdbValueWriter(RdbOutput out, RdbVersion version) {
 
   /** A value's RDB type, and the code that writes what follows the key. */
   record Encoded(int type, Body body) {}
 
   interface Body {
     void write() throws IOException;
-  }
-
-  private final RdbOutput out;
-  private final RdbVersion version;
-
-  RdbValueWriter(RdbOutput out, RdbVersion version) {
-    this.version = version;
-    this.out = out;
   }
 
   Encoded encoding(Value value) {

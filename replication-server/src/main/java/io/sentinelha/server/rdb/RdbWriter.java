@@ -7,10 +7,10 @@ import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
-/**
- * Writes an RDB file: {@link #begin}, auxiliary fields, databases with their keys, {@link #end}.
- */
+/** Writes an RDB file: {@link #begin}, databases with their keys, {@link #end}. */
 public final class RdbWriter {
 
   private final RdbOutput out;
@@ -23,21 +23,19 @@ public final class RdbWriter {
     this.values = new RdbValueWriter(out, version);
   }
 
-  public void begin() throws IOException {
+  /** Writes the header, the auxiliary fields and the sources of the function libraries. */
+  public void begin(Map<String, String> auxFields, List<byte[]> functions) throws IOException {
     byte[] magic = version.header();
     out.raw(magic, 0, magic.length);
-  }
-
-  /** Writes an auxiliary field. */
-  public void aux(String name, String value) throws IOException {
-    out.u8(RdbTypes.AUX);
-    out.string(name.getBytes(UTF_8));
-    out.string(value.getBytes(UTF_8));
-  }
-
-  public void function(byte[] source) throws IOException {
-    out.u8(RdbTypes.FUNCTION);
-    out.string(source);
+    for (Map.Entry<String, String> field : auxFields.entrySet()) {
+      out.u8(RdbTypes.AUX);
+      out.string(field.getKey().getBytes(UTF_8));
+      out.string(field.getValue().getBytes(UTF_8));
+    }
+    for (byte[] source : functions) {
+      out.u8(RdbTypes.FUNCTION);
+      out.string(source);
+    }
   }
 
   /** Selects the database of the following keys. */

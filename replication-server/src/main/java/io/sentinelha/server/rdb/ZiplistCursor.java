@@ -24,7 +24,7 @@ final class ZiplistCursor extends CompactValueCursor {
     if (bytes.length < HEADER + 1 || u32(0) != bytes.length || u8(bytes.length - 1) != END) {
       throw corrupt("wrong length or missing terminator");
     }
-    count = u16(8);
+    count = (int) signed(8, 2) & 0xffff;
     at = HEADER;
     last = HEADER;
   }
@@ -52,7 +52,7 @@ final class ZiplistCursor extends CompactValueCursor {
       }
       case 2 -> {
         requireBytes(5);
-        text(5, Integer.toUnsignedLong(Integer.reverseBytes(i32(at + 1))));
+        text(5, Integer.toUnsignedLong(Integer.reverseBytes((int) u32(at + 1))));
       }
       default -> number(first);
     }
@@ -96,16 +96,7 @@ final class ZiplistCursor extends CompactValueCursor {
       throw corrupt("unknown kind of element: " + first);
     }
     requireBytes(1L + width);
-    int value = at + 1;
-    setCurrent(
-        switch (width) {
-          case 1 -> bytes[value];
-          case 2 -> i16(value);
-          case 3 -> i24(value);
-          case 4 -> i32(value);
-          case 8 -> i64(value);
-          default -> first - 0xf1;
-        });
+    setCurrent(width == 0 ? first - 0xf1 : signed(at + 1, width));
     at += 1 + width;
   }
 }

@@ -8,7 +8,6 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.Crc64;
 import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.server.rdb.RdbInput;
-import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.testkit.Slow;
@@ -70,7 +69,7 @@ final class DamageTest {
       byte[] bad = damaged(good);
       boolean known = random.nextBoolean();
       InputStream stream = new ByteArrayInputStream(bad);
-      RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE, RdbLimits.DEFAULT);
+      RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE);
       try {
         new RdbReader(in, forms).read(batch -> {});
         loaded++;

@@ -99,7 +99,7 @@ final class CompactValueCursorTest {
   private static RdbInput input(byte[] content, int offset) throws IOException {
     ByteBuffer dump = ByteBuffer.allocate(offset + 5 + content.length);
     dump.position(offset).put((byte) 0x80).putInt(content.length).put(content);
-    RdbInput in = RdbInput.of(dump.array(), 0, dump.capacity(), RdbLimits.DEFAULT);
+    RdbInput in = RdbInput.of(dump.array(), 0, dump.capacity());
     in.bytes(offset);
     return in;
   }

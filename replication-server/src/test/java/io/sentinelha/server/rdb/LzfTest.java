@@ -55,8 +55,7 @@ final class LzfTest {
       long checksum = out.checksum();
       assertThat(file.size() < text.length).isEqualTo(compresses);
       for (long size : new long[] {file.size(), Long.MAX_VALUE}) {
-        RdbInput in =
-            RdbInput.of(new ByteArrayInputStream(file.toByteArray()), size, RdbLimits.FILE);
+        RdbInput in = RdbInput.of(new ByteArrayInputStream(file.toByteArray()), size);
         assertThat(Arrays.mismatch(in.string(), text)).isEqualTo(-1);
         assertThat(in.checksum()).isEqualTo(checksum);
       }

@@ -35,7 +35,7 @@ final class ModuleDataTest {
     logger.addAppender(lines);
 
     new RdbReader(
-            RdbInput.of(new ByteArrayInputStream(file), file.length, RdbLimits.DEFAULT),
+            RdbInput.of(new ByteArrayInputStream(file), file.length),
             new EncodingLimits(new SplittableRandom(1)))
         .read(batch -> {});
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.rdb.RdbInput;
-import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.ByteArrayInputStream;
@@ -81,9 +80,7 @@ final class NewerDumpTest {
   }
 
   private static void read(InputStream dump) throws IOException {
-    new RdbReader(
-            RdbInput.of(dump, Long.MAX_VALUE, RdbLimits.DEFAULT),
-            new EncodingLimits(new SplittableRandom(1)))
+    new RdbReader(RdbInput.of(dump, Long.MAX_VALUE), new EncodingLimits(new SplittableRandom(1)))
         .read(batch -> {});
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +170,11 @@ public record AofManifest(
 
   public AofManifest withoutHistory() {
     return new AofManifest(base, List.of(), increments, baseSequence, incrementSequence);
+  }
+
+  /** The files to load, in order. */
+  public List<Part> parts() {
+    return Stream.concat(Stream.ofNullable(base), increments.stream()).toList();
   }
 
   /** Whether there is nothing to load. */

@@ -1,7 +1,6 @@
 package io.sentinelha.server.persist.file;
 
 import io.sentinelha.resp.file.AtomicFile;
-import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,7 +50,8 @@ public final class AtomicFileOutput implements SnapshotOutput {
   }
 
   /** Writes and commits a small file in one call. */
-  public static void write(Path temporary, Path target, byte[] content) throws IOException {
+  public static void write(Path target, byte[] content) throws IOException {
+    Path temporary = target.resolveSibling("temp-" + target.getFileName());
     AtomicFileOutput file = open(temporary, target, false);
     boolean done = false;
     try {
@@ -118,10 +118,5 @@ public final class AtomicFileOutput implements SnapshotOutput {
     } catch (IOException e) {
       log.warn("{} cannot be removed: {}", temporary, e.toString());
     }
-  }
-
-  /** Makes the renames and new files in a directory durable. */
-  public static void syncDirectory(Path directory) throws IOException {
-    FileOps.DISK.syncDirectory(directory);
   }
 }

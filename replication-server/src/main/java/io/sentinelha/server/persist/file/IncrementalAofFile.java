@@ -29,20 +29,13 @@ public final class IncrementalAofFile implements Closeable {
   private long size;
   private volatile long synced;
 
-  private IncrementalAofFile(Path path, FileChannel channel, long size) {
-    this.path = path;
-    this.channel = channel;
-    this.size = size;
-    this.synced = size;
-  }
-
   /** Opens a file for appending, and creates it if necessary. */
-  public static IncrementalAofFile open(Path path) throws IOException {
-    FileChannel channel =
-        FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    long size = channel.size();
+  public IncrementalAofFile(Path path) throws IOException {
+    this.path = path;
+    channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    size = channel.size();
+    synced = size;
     channel.position(size);
-    return new IncrementalAofFile(path, channel, size);
   }
 
   public Path path() {

@@ -150,12 +150,8 @@ public final class AofCommandLoader implements IncrementalFileLoader {
 
   private IOException corrupt(String what) {
     return new IOException(
-        path
-            + ": bad file format at offset "
-            + (offset + at)
-            + ": "
-            + what
-            + ". Make a backup, then use redis-check-aof --fix");
+        "%s: bad file format at offset %s: %s. Make a backup, then use redis-check-aof --fix"
+            .formatted(path, offset + at, what));
   }
 
   private boolean fill() throws IOException {

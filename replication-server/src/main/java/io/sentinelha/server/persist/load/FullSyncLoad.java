@@ -5,7 +5,6 @@ import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.file.CpuYielder;
 import io.sentinelha.server.rdb.RdbInput;
-import io.sentinelha.server.rdb.RdbLimits;
 import io.sentinelha.server.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +62,7 @@ public final class FullSyncLoad {
     this.spool = file == null ? null : new RdbSpoolStream(in, file);
     InputStream source = spool == null ? in : spool;
     // Do not allocate memory on the strength of the size that the master announced.
-    RdbInput input = RdbInput.of(source, Long.MAX_VALUE, RdbLimits.FILE);
+    RdbInput input = RdbInput.of(source, Long.MAX_VALUE);
     long now = engine.now();
     loader =
         new RdbKeyInserter(
@@ -83,8 +82,7 @@ public final class FullSyncLoad {
   // --- The helper thread ---
 
   private void read(InputStream in, RdbInput input, RdbReader reader) {
-    CpuYielder yielder =
-        new CpuYielder(); // The load is a single task, so it must yield on its own.
+    CpuYielder yielder = new CpuYielder(); // A single task must yield on its own.
     yielder.begin();
     RdbReader.BatchSink sink =
         batch -> {
@@ -98,7 +96,7 @@ public final class FullSyncLoad {
         };
 
     try (in) {
-      LoadMemory.FULL_SYNC.watch(() -> reader.read(sink));
+      LoadMemory.FULL_SYNC.read(reader, sink);
       complete = true;
     } catch (IOException e) {
       failure = e;

@@ -2,6 +2,7 @@ package io.sentinelha.server.persist.load;
 
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
+import io.sentinelha.server.rdb.RdbReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -12,11 +13,6 @@ enum LoadMemory {
   FULL_SYNC(
       "it does not fit in memory beside the current data. Restart this replica with more memory,"
           + " or without its data if the master has all of it");
-
-  /** Work that reports its allocations. */
-  interface Load {
-    void run() throws IOException;
-  }
 
   private final String message;
 
@@ -30,8 +26,8 @@ enum LoadMemory {
     }
   }
 
-  /** Checks each allocation that the load reports. Only for a helper thread. */
-  void watch(Load load) throws IOException {
+  /** Reads an RDB file, and checks each allocation that it reports. Only for a helper thread. */
+  void read(RdbReader reader, RdbReader.BatchSink sink) throws IOException {
     Allocations.listen(
         bytes -> {
           try {
@@ -41,7 +37,7 @@ enum LoadMemory {
           }
         });
     try {
-      load.run();
+      reader.read(sink);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } finally {

@@ -3,6 +3,7 @@ package io.sentinelha.server.persist.load;
 import io.sentinelha.server.engine.DataEngine;
 import java.io.IOException;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Loads a sequence of files, either in time slices between client requests or all at once. */
@@ -13,11 +14,6 @@ public final class LoadSequence {
 
   private static final long IDLE_MILLIS = 1;
 
-  /** Is notified once, when loading succeeds or fails. */
-  public interface Listener {
-    void ended(@Nullable IOException failure);
-  }
-
   /** Opens one file when its turn comes. */
   public interface Source {
     IncrementalFileLoader open() throws IOException;
@@ -25,18 +21,17 @@ public final class LoadSequence {
 
   private final DataEngine engine;
   private final Deque<Source> sources;
-  private final Listener listener;
+
   private @Nullable IncrementalFileLoader stage;
 
   /** Takes the sources from the head of the queue. Opening one may put another at the head. */
-  public LoadSequence(DataEngine engine, Deque<Source> sources, Listener listener) {
+  public LoadSequence(DataEngine engine, Deque<Source> sources) {
     this.engine = engine;
     this.sources = sources;
-    this.listener = listener;
   }
 
-  /** Loads for one time slice, and schedules the next. */
-  public void slice() {
+  /** Loads for one time slice, and schedules the next. {@code onEnd} gets null on success. */
+  public void slice(Consumer<@Nullable IOException> onEnd) {
     engine.updateTime();
     IOException failure = null;
     boolean finished = true;
@@ -49,24 +44,22 @@ public final class LoadSequence {
     }
     if (finished) {
       cancel();
-      listener.ended(failure);
+      onEnd.accept(failure);
     } else {
-      engine.scheduler().after(IDLE_MILLIS, this::slice);
+      engine.scheduler().after(IDLE_MILLIS, () -> slice(onEnd));
     }
   }
 
   /** Loads everything synchronously. */
-  public void runNow() {
-    IOException failure = null;
+  public void runNow() throws IOException {
     try {
       while (!step(Long.MAX_VALUE)) {
         Thread.onSpinWait(); // The helper thread has not decoded the next batch yet.
       }
     } catch (IOException e) {
-      failure = e;
+      cancel();
+      throw e;
     }
-    cancel();
-    listener.ended(failure);
   }
 
   private void cancel() {

@@ -6,6 +6,8 @@ import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -21,24 +23,19 @@ public final class RdbFileLoader implements IncrementalFileLoader {
   private static final int BATCHES = 32;
 
   private final ServerClock clock;
+  private final RdbInput input;
   private final RdbKeyInserter loader;
   private final BlockingQueue<List<Object>> queue = new ArrayBlockingQueue<>(BATCHES);
   private volatile boolean cancelled;
   private volatile boolean complete;
   private volatile @Nullable Throwable failure;
 
-  /**
-   * Starts reading.
-   *
-   * @param in the stream behind {@code input}; closed when reading ends
-   */
+  /** Opens the file and starts reading. */
   public RdbFileLoader(
-      DataEngine engine,
-      Executor helper,
-      InputStream in,
-      RdbInput input,
-      RdbKeyInserter loader,
-      LoadProgress progress) {
+      DataEngine engine, Executor helper, Path path, RdbKeyInserter loader, LoadProgress progress)
+      throws IOException {
+    InputStream in = Files.newInputStream(path);
+    this.input = RdbInput.of(in, Files.size(path));
     this.clock = engine.clock();
     this.loader = loader;
     RdbReader reader = new RdbReader(input, engine.encodingLimits());
@@ -50,9 +47,14 @@ public final class RdbFileLoader implements IncrementalFileLoader {
     helper.execute(() -> read(in, reader, sink));
   }
 
+  /** The file offset after the RDB data, once that is loaded. */
+  public long end() {
+    return input.offset();
+  }
+
   private void read(InputStream in, RdbReader reader, RdbReader.BatchSink sink) {
     try (in) {
-      LoadMemory.FILES.watch(() -> reader.read(sink));
+      LoadMemory.FILES.read(reader, sink);
       complete = true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = e;

@@ -220,7 +220,7 @@ final class BackgroundSnapshot {
     for (Collector collector : collectors) {
       Arrays.fill(collector.batch, null);
     }
-    databases.forEach(cut -> cut.keys().endSnapshot());
+    close();
     scanIndex = databases.size();
     helper.execute(
         () -> {

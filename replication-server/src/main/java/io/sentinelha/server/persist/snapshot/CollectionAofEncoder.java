@@ -20,17 +20,9 @@ import java.io.IOException;
 import java.util.List;
 
 /** Encodes a collection as the commands that recreate it, with up to 64 elements per command. */
-final class CollectionAofEncoder {
+record CollectionAofEncoder(CommandOutput out, Slice key) {
 
   private static final long MAX_ELEMENTS = 64;
-
-  private final CommandOutput out;
-  private final Slice key;
-
-  CollectionAofEncoder(CommandOutput out, Slice key) {
-    this.out = out;
-    this.key = key;
-  }
 
   private static Slice ascii(String text) {
     return Slice.of(text.getBytes(ISO_8859_1));

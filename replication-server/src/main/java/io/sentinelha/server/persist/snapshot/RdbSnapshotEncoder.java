@@ -1,6 +1,7 @@
 package io.sentinelha.server.persist.snapshot;
 
 import io.sentinelha.server.keyspace.AccessClock;
+import io.sentinelha.server.keyspace.Databases;
 import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.rdb.RdbWriter;
 import io.sentinelha.server.store.Items;
@@ -21,7 +22,7 @@ public final class RdbSnapshotEncoder implements SnapshotEncoder {
   private final Map<Integer, SnapshotDatabase> sizes = new HashMap<>();
 
   /**
-   * Creates an encoder.
+   * Creates an encoder for the current data.
    *
    * @param auxFields the auxiliary fields, in order
    * @param access decodes the LRU/LFU data of items; null to omit that data
@@ -29,27 +30,20 @@ public final class RdbSnapshotEncoder implements SnapshotEncoder {
   public RdbSnapshotEncoder(
       RdbWriter writer,
       Map<String, String> auxFields,
-      List<byte[]> functions,
-      List<SnapshotDatabase> databases,
+      Databases databases,
       @Nullable AccessClock access,
       long nowMillis) {
     this.writer = writer;
     this.access = access;
     this.nowMillis = nowMillis;
     this.auxFields = auxFields;
-    this.functions = functions;
-    databases.forEach(captured -> sizes.put(captured.index(), captured));
+    this.functions = databases.libraries().sources();
+    SnapshotDatabase.of(databases).forEach(captured -> sizes.put(captured.index(), captured));
   }
 
   @Override
   public void begin() throws IOException {
-    writer.begin();
-    for (Map.Entry<String, String> note : auxFields.entrySet()) {
-      writer.aux(note.getKey(), note.getValue());
-    }
-    for (byte[] source : functions) {
-      writer.function(source);
-    }
+    writer.begin(auxFields, functions);
   }
 
   @Override

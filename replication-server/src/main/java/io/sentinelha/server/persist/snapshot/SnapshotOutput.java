@@ -1,15 +1,13 @@
 package io.sentinelha.server.persist.snapshot;
 
+import io.sentinelha.server.rdb.RdbOutput;
 import java.io.IOException;
 
 /**
  * The destination of a snapshot: a file or replica sockets. Called on the encoding thread, which it
  * may block.
  */
-public interface SnapshotOutput {
-
-  /** Writes the next bytes. The array is valid only during the call. */
-  void write(byte[] bytes, int from, int length) throws IOException;
+public interface SnapshotOutput extends RdbOutput.Sink {
 
   /** Does the slow part of completion, such as fsync. The snapshot can still be aborted. */
   default void prepare() throws IOException {}

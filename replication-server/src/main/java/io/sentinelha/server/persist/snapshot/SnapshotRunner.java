@@ -53,7 +53,7 @@ public final class SnapshotRunner {
     if (active != null) {
       throw new IllegalStateException("a snapshot is in progress");
     }
-    active = new BackgroundSnapshot(engine, helper, encoder.apply(out::write), out);
+    active = new BackgroundSnapshot(engine, helper, encoder.apply(out), out);
     listener = onEnd;
     schedule();
   }
@@ -104,7 +104,7 @@ public final class SnapshotRunner {
       throws IOException {
     boolean done = false;
     try {
-      SnapshotEncoder now = encoder.apply(output::write);
+      SnapshotEncoder now = encoder.apply(output);
       now.begin();
       for (SnapshotDatabase database : SnapshotDatabase.of(engine.databases())) {
         now.database(database.index());
