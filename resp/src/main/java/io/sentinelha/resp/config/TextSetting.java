@@ -41,6 +41,24 @@ public final class TextSetting extends Setting {
     return new TextSetting(name, value, text -> text, Form.WORD);
   }
 
+  /** File permissions from 0 to 777 in octal. As in Redis, an empty value is 0. */
+  public static TextSetting fileMode(String name) {
+    return new TextSetting(name, "0", TextSetting::checkedMode, Form.WORD);
+  }
+
+  private static String checkedMode(String text) {
+    long mode;
+    try {
+      mode = text.isEmpty() ? 0 : Long.parseLong(text, 8);
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException("argument couldn't be parsed as an octal number", e);
+    }
+    if (mode < 0 || mode > 0777) {
+      throw new IllegalArgumentException("argument must be between 0 and 777 inclusive");
+    }
+    return Long.toOctalString(mode);
+  }
+
   /** One of the given keywords, ignoring case. */
   public static TextSetting oneOf(String name, String value, String... words) {
     return oneOf(name, value, List.of(words), List.of());

@@ -11,7 +11,7 @@ public final class NetworkSettings {
   final LongSetting port = LongSetting.of("port", 6379, 0, 65535);
   final TextSetting bind = TextSetting.words("bind", "127.0.0.1 -::1", text -> text);
   final TextSetting unixSocket = TextSetting.of("unixsocket", "");
-  final TextSetting unixMode = TextSetting.of("unixsocketperm", "0");
+  final TextSetting unixMode = TextSetting.fileMode("unixsocketperm");
   final TextSetting unixGroup = TextSetting.of("unixsocketgroup", "");
   final LongSetting backlog = LongSetting.of("tcp-backlog", 511, 0, Integer.MAX_VALUE);
   final LongSetting maxClients = LongSetting.of("maxclients", 10_000, 1, 0xffff_ffffL);

@@ -88,7 +88,11 @@ final class OutputLimits extends Setting {
       try {
         long hard = LongSetting.bytes(words[i + 1]);
         long soft = LongSetting.bytes(words[i + 2]);
-        changed.put(kind, new Limit(hard, soft, Long.parseLong(words[i + 3])));
+        long seconds = Long.parseLong(words[i + 3]);
+        if (hard < 0 || soft < 0 || seconds < 0) {
+          throw new NumberFormatException("negative limit");
+        }
+        changed.put(kind, new Limit(hard, soft, seconds));
       } catch (NumberFormatException e) {
         throw new IllegalArgumentException(
             "Error in hard, soft or soft_seconds setting in buffer limit configuration.", e);
