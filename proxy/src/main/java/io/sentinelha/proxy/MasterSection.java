@@ -28,8 +28,7 @@ final class MasterSection {
   final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
   final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
   final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
-  final TextSetting unixMode =
-      settings.add(TextSetting.phrase("unixsocketperm", "0", MasterSection::checkedMode));
+  final TextSetting unixMode = settings.add(TextSetting.fileMode("unixsocketperm"));
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
@@ -53,13 +52,6 @@ final class MasterSection {
 
   private LongSetting millis(String directive, long value, long min) {
     return settings.add(LongSetting.time(directive, value, min, DAY_MILLIS, TimeUnit.MILLISECONDS));
-  }
-
-  private static String checkedMode(String mode) {
-    if (!mode.matches("0*[0-7]{1,3}")) {
-      throw new IllegalArgumentException("argument must be an octal mode from 0 to 777");
-    }
-    return mode;
   }
 
   private static String checked(String addresses) {
