@@ -7,6 +7,7 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.server.AccessControl;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandCall;
@@ -261,16 +262,12 @@ public final class Acl implements AccessControl {
   public List<List<String>> definitions() {
     return lines().stream()
         .map(line -> line.substring("user ".length()).split(" ", -1))
-        .map(words -> Arrays.stream(words).map(Acl::text).toList())
+        .map(words -> Arrays.stream(words).map(ConfigTokens::toAnyText).toList())
         .toList();
   }
 
-  private static String text(String latin) {
-    return ByteText.of(latin.getBytes(ISO_8859_1));
-  }
-
   private String line(ServerUser user) {
-    return "user " + AclValidator.latin(user.name()) + " " + user.rules(rules.selectors());
+    return "user " + ConfigTokens.toBytes(user.name()) + " " + user.rules(rules.selectors());
   }
 
   /** Writes the reply to ACL GETUSER. */
@@ -311,7 +308,7 @@ public final class Acl implements AccessControl {
   void password(String text) {
     ServerUser user = defaultUser.copy();
     rules.apply(user, "resetpass");
-    rules.apply(user, text.isEmpty() ? "nopass" : ">" + AclValidator.latin(text));
+    rules.apply(user, text.isEmpty() ? "nopass" : ">" + ConfigTokens.toBytes(text));
     put(user);
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.resp.acl;
 
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.server.CommandRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ public final class AclSettings {
     }
     for (List<String> words : users.defined()) {
       try {
-        acl.define(words.get(0), words.stream().skip(1).map(AclValidator::latin).toList());
+        acl.define(words.get(0), words.stream().skip(1).map(ConfigTokens::toBytes).toList());
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("user " + words.get(0) + ": " + e.getMessage(), e);
       }
@@ -92,7 +93,7 @@ public final class AclSettings {
   }
 
   /** Rejects {@code user} directives next to {@code aclfile}, unless CONFIG REWRITE wrote them. */
-  static void rejectUserDirectives(Collection<String> names) {
+  public static void rejectUserDirectives(Collection<String> names) {
     if (!names.isEmpty() && !names.contains("default")) {
       throw new IllegalArgumentException(
           "users must come from user directives or from aclfile, not from both: remove one");

@@ -1,11 +1,9 @@
 package io.sentinelha.resp.acl;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.sentinelha.resp.ByteText;
+import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.server.CommandTable;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -48,7 +46,7 @@ public final class AclValidator {
    * @throws IllegalArgumentException with Redis's message if a rule is invalid
    */
   public Login read(String name, List<String> words) {
-    ServerUser user = rules.user(name, words.stream().map(AclValidator::latin).toList());
+    ServerUser user = rules.user(name, words.stream().map(ConfigTokens::toBytes).toList());
     return new Login(user.enabled, user.noPassword, user.hashes);
   }
 
@@ -59,19 +57,5 @@ public final class AclValidator {
    */
   public void read(Path file) {
     var unused = AclFileParser.read(rules, AclFile.read(file), file.toString());
-  }
-
-  /**
-   * Checks the names from {@code user} directives of a configuration that also sets {@code
-   * aclfile}.
-   *
-   * @throws IllegalArgumentException as {@link #read(Path)}
-   */
-  public static void requireNoneBesideFile(Collection<String> names) {
-    AclSettings.rejectUserDirectives(names);
-  }
-
-  static String latin(String text) {
-    return new String(ByteText.toBytes(text), ISO_8859_1);
   }
 }

@@ -52,24 +52,17 @@ final class SelectorRuleParser {
         selector.allChannels = false;
         selector.channels.clear();
       }
-      case "allcommands", "+@all" -> allCommands(selector);
-      case "nocommands", "-@all" -> noCommands(selector);
+      case "allcommands", "+@all" -> setAllCommands(selector, true);
+      case "nocommands", "-@all" -> setAllCommands(selector, false);
       case "alldbs" -> {} // Valkey 9.1 writes this for users without database limits.
       default -> other(selector, rule);
     }
   }
 
-  private void allCommands(AclSelector selector) {
-    selector.commands.set(0, table.count());
-    selector.allCommands = true;
-    selector.futureCommands = true;
-    selector.firstArguments.clear();
-  }
-
-  private static void noCommands(AclSelector selector) {
-    selector.commands.clear();
-    selector.allCommands = false;
-    selector.futureCommands = false;
+  private void setAllCommands(AclSelector selector, boolean allow) {
+    selector.commands.set(0, table.count(), allow);
+    selector.allCommands = allow;
+    selector.futureCommands = allow;
     selector.firstArguments.clear();
   }
 

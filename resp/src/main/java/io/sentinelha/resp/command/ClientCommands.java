@@ -51,7 +51,7 @@ final class ClientCommands {
       listed.removeIf(client -> !wanted.contains(client.id()));
     } else if (args.count() == 4 && args.is(2, "TYPE")) {
       ClientType type = ClientType.named(args.text(3));
-      listed.removeIf(client -> !type.includes(client));
+      listed.removeIf(client -> ClientType.of(client) != type);
     } else if (args.count() != 2) {
       throw CommandError.SYNTAX;
     }

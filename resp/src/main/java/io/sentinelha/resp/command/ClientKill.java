@@ -55,7 +55,7 @@ final class ClientKill {
     }
     if (args.is(at, "TYPE")) {
       ClientType type = ClientType.named(text);
-      return type::includes;
+      return client -> ClientType.of(client) == type;
     }
     if (args.is(at, "ADDR")) {
       return client -> client.transport().remote().equals(text);

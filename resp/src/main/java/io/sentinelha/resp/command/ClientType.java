@@ -29,8 +29,4 @@ enum ClientType {
     }
     return client.subscriptions() > 0 ? PUBSUB : NORMAL;
   }
-
-  boolean includes(ServerClient client) {
-    return of(client) == this;
-  }
 }

@@ -18,9 +18,9 @@ final class CommandDescription {
   static void info(Command command, ReplyBuffer reply) {
     reply.array(10);
     reply.bulk(command.fullName()).integer(command.arity());
-    List<CommandFlag> flags = command.flags().stream().filter(CommandFlag::isShown).toList();
-    reply.set(flags.size());
-    flags.forEach(flag -> reply.simple(flag.word()));
+    flags(
+        command.flags().stream().filter(CommandFlag::isShown).map(CommandFlag::word).toList(),
+        reply);
     command.legacyKeys().forEach(reply::integer);
     reply.set(command.categories().size());
     command.categories().forEach(category -> reply.simple("@" + category.word()));

@@ -4,6 +4,7 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.CommandRegistry;
+import java.util.stream.Stream;
 
 /** The directives for listeners, connection limits and client buffers. */
 public final class NetworkSettings {
@@ -58,18 +59,9 @@ public final class NetworkSettings {
 
   public void register(CommandRegistry registry) {
     tls.register(registry);
-    registry.setting(port.fixed());
-    registry.setting(bind.fixed());
-    registry.setting(unixSocket.fixed());
-    registry.setting(unixMode.fixed());
-    registry.setting(unixGroup.fixed());
-    registry.setting(backlog.fixed());
-    registry.setting(maxClients);
-    registry.setting(timeout);
-    registry.setting(keepAlive);
-    registry.setting(maxBulk);
-    registry.setting(queryBuffer);
-    registry.setting(outputLimits);
-    registry.setting(protectedMode);
+    Stream.of(port, bind, unixSocket, unixMode, unixGroup, backlog)
+        .forEach(setting -> registry.setting(setting.fixed()));
+    Stream.of(maxClients, timeout, keepAlive, maxBulk, queryBuffer, outputLimits, protectedMode)
+        .forEach(registry::setting);
   }
 }

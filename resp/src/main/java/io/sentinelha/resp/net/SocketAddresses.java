@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.NetUtil;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -34,11 +33,8 @@ public final class SocketAddresses {
       return true;
     }
     return channel.remoteAddress() instanceof InetSocketAddress inet
-        && isLoopback(inet.getAddress());
-  }
-
-  private static boolean isLoopback(@Nullable InetAddress address) {
-    return address != null && address.isLoopbackAddress();
+        && inet.getAddress() != null
+        && inet.getAddress().isLoopbackAddress();
   }
 
   /** The file descriptor; -1 where it cannot be known. */

@@ -59,9 +59,6 @@ public final class ClientPause {
   }
 
   boolean holds(ServerClient client, boolean writes) {
-    if (!isActive() || client.attachment(LinkRole.class) != null) {
-      return false;
-    }
-    return all || writes;
+    return isActive() && client.attachment(LinkRole.class) == null && (all || writes);
   }
 }

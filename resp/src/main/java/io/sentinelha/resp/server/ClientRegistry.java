@@ -34,8 +34,8 @@ public final class ClientRegistry {
 
   /** Registers a newly connected client. */
   public ServerClient open(Transport transport) {
-    ServerClient client = new ServerClient(++lastId, transport, server.now(), buffers);
-    client.session(server.newSession());
+    ServerClient client =
+        new ServerClient(++lastId, transport, server.newSession(), server.now(), buffers);
     client.authenticate(server.access().isOpen(), "default");
     all.put(client.id(), client);
     server.stats().connections++;
@@ -44,8 +44,8 @@ public final class ClientRegistry {
 
   /** Creates an internal client that runs commands as a user and is not in CLIENT LIST. */
   public ServerClient createInternal(Transport transport, String user) {
-    ServerClient client = new ServerClient(0, transport, server.now(), buffers);
-    client.session(server.newSession());
+    ServerClient client =
+        new ServerClient(0, transport, server.newSession(), server.now(), buffers);
     client.authenticate(true, user);
     return client;
   }

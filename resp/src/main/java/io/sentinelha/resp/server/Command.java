@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,26 +56,20 @@ public final class Command {
     nameBytes = name.getBytes(ISO_8859_1);
     container = blank < 0 ? null : columns[0].substring(0, blank);
     arity = Integer.parseInt(columns[1]);
-    flags =
-        words(
-            columns[2],
-            word -> CommandFlag.valueOf(word.toUpperCase(Locale.ROOT)),
-            EnumSet.noneOf(CommandFlag.class));
-    legacyKeys =
-        Arrays.stream(columns[3].split(" ")).map(Integer::valueOf).collect(Collectors.toList());
+    flags = EnumSet.noneOf(CommandFlag.class);
+    words(columns[2])
+        .forEach(word -> flags.add(CommandFlag.valueOf(word.toUpperCase(Locale.ROOT))));
+    legacyKeys = Arrays.stream(columns[3].split(" ")).map(Integer::valueOf).toList();
     keys =
         columns[4].isEmpty()
             ? List.of()
             : Arrays.stream(columns[4].split("; ")).map(KeySpec::parse).toList();
     accessesValues = keys.stream().anyMatch(key -> key.flags().contains("access"));
-    Set<AclCategory> all =
-        words(
-            columns[5],
-            word -> AclCategory.named(word).orElseThrow(),
-            EnumSet.noneOf(AclCategory.class));
+    Set<AclCategory> all = EnumSet.noneOf(AclCategory.class);
+    words(columns[5]).forEach(word -> all.add(AclCategory.named(word).orElseThrow()));
     all.addAll(implied(all.contains(AclCategory.SCRIPTING)));
     categories = Collections.unmodifiableSet(all);
-    tips = columns[6].isEmpty() ? List.of() : List.of(columns[6].split(" "));
+    tips = words(columns[6]);
     docs = CommandDocs.of(Arrays.asList(columns).subList(7, columns.length));
   }
 
@@ -96,10 +88,8 @@ public final class Command {
     return new Command(columns);
   }
 
-  private static <E extends Enum<E>> Set<E> words(
-      String column, Function<String, E> reader, Set<E> into) {
-    Arrays.stream(column.split(" ")).filter(w -> !w.isEmpty()).map(reader).forEach(into::add);
-    return into;
+  private static List<String> words(String column) {
+    return Arrays.stream(column.split(" ")).filter(word -> !word.isEmpty()).toList();
   }
 
   /** The ACL categories that the flags imply. A read-only script is not in {@code @read}. */
@@ -168,7 +158,7 @@ public final class Command {
   }
 
   public List<Integer> legacyKeys() {
-    return Collections.unmodifiableList(legacyKeys);
+    return legacyKeys;
   }
 
   public List<KeySpec> keys() {

@@ -35,7 +35,7 @@ public final class ServerClient {
   private final ReplyBuffer reply;
   private final long createdMillis;
   private final Map<Class<?>, Object> attachments = new LinkedHashMap<>();
-  private ClientSession session = ClientSession.NONE;
+  private final ClientSession session;
   private String name = "";
   private String user = "default";
   private int protocol = 2;
@@ -62,9 +62,11 @@ public final class ServerClient {
   final Set<Bytes> patterns = new LinkedHashSet<>();
   final Set<Bytes> shardChannels = new LinkedHashSet<>();
 
-  ServerClient(long id, Transport transport, long nowMillis, BufferPool buffers) {
+  ServerClient(
+      long id, Transport transport, ClientSession session, long nowMillis, BufferPool buffers) {
     this.id = id;
     this.transport = transport;
+    this.session = session;
     this.reply = new ReplyBuffer(this::send, buffers);
     this.createdMillis = nowMillis;
     this.lastMillis = nowMillis;
@@ -85,10 +87,6 @@ public final class ServerClient {
   /** The state specific to this kind of server. */
   public ClientSession session() {
     return session;
-  }
-
-  void session(ClientSession other) {
-    session = other;
   }
 
   /** Empty if it has none. */

@@ -42,8 +42,4 @@ final class PeerSendQueue {
     }
     return message;
   }
-
-  synchronized boolean isEmpty() {
-    return messages.isEmpty();
-  }
 }

@@ -4,7 +4,7 @@ import io.sentinelha.core.config.cluster.ClusterConfigProblem;
 import io.sentinelha.core.config.cluster.ClusterConfigValidator;
 import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.core.config.directives.Directive;
-import io.sentinelha.resp.acl.AclValidator;
+import io.sentinelha.resp.acl.AclSettings;
 import io.sentinelha.resp.lines.DataServerDirectives;
 import io.sentinelha.resp.net.TlsFiles;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class StartupChecks {
     ServerDraft server = result.server;
     try {
       if (server.aclFile.isPresent()) {
-        AclValidator.requireNoneBesideFile(server.users.keySet());
+        AclSettings.rejectUserDirectives(server.users.keySet());
         if (isLocal) {
           ServerDraft.aclReader().read(server.directory.resolve(server.aclFile.get()));
         }

@@ -31,11 +31,6 @@ record HttpTlsFiles(
     Optional<Secret> passphrase,
     boolean insecure) {
 
-  HttpTlsFiles(
-      Optional<Path> authority, Optional<Path> certificate, Optional<Path> key, boolean insecure) {
-    this(authority, certificate, key, Optional.empty(), insecure);
-  }
-
   record Contents(String authority, String certificate, String key) {}
 
   Contents read() throws IOException {

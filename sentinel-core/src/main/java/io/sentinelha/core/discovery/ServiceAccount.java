@@ -16,7 +16,8 @@ record ServiceAccount(Path directory) {
   JsonHttpClient client(boolean insecure, Duration timeout) {
     Optional<Path> authority = Optional.of(directory.resolve("ca.crt"));
     return new JsonHttpClient(
-        new HttpTlsFiles(authority, Optional.empty(), Optional.empty(), insecure), timeout);
+        new HttpTlsFiles(authority, Optional.empty(), Optional.empty(), Optional.empty(), insecure),
+        timeout);
   }
 
   /** Reads the token each time, because Kubernetes rotates it. */

@@ -36,15 +36,11 @@ final class RecordCodec {
   void write(RecordOutput out, Object value) {
     Object allowed = out.redaction().apply(value);
     for (int i = 0; i < accessors.length; i++) {
-      shapes.get(i).write(out, component(allowed, i));
-    }
-  }
-
-  private Object component(Object value, int index) {
-    try {
-      return accessors[index].invoke(value);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot read " + accessors[index], e);
+      try {
+        shapes.get(i).write(out, accessors[i].invoke(allowed));
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot read " + accessors[i], e);
+      }
     }
   }
 

@@ -105,7 +105,8 @@ final class EtcdFinderTest {
 
   private EtcdClient client(Optional<EtcdLogin> login) {
     HttpTlsFiles plain =
-        new HttpTlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), false);
+        new HttpTlsFiles(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
     return new EtcdClient(
         List.of(URI.create(address())), new JsonHttpClient(plain, PATIENCE), login);
   }
