@@ -40,7 +40,10 @@ public final class Timings {
   /** All turns together. */
   public static final long LONGEST_STAGGER = 16 * TURN;
 
-  /** The wait for a connected peer's vote. It doubles with each failure, for slow disks. */
+  /**
+   * The wait for a peer that has refused its vote, or is down but connected. It doubles with each
+   * failure.
+   */
   public static final long VOTE_TIMEOUT = 4 * TURN;
 
   /** The first delay after a failed attempt. */

@@ -29,6 +29,32 @@ final class SlowDisksTest {
   }
 
   @Test
+  void aCandidateWaitsForTheAnswersOfPeersThatAreUp() {
+    SimulationRun world =
+        SimulationRun.of(1, 3, 2, PrimarySettings.defaults(2).withDownAfterMillis(5_000));
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    world.run(11_000);
+    world.data(1).kill();
+    world.runUntil(
+        "an election begins",
+        () -> world.supervisors().stream().anyMatch(SlowDisksTest::isCandidate),
+        10_000);
+    SimulatedSupervisor candidate =
+        world.supervisors().stream().filter(SlowDisksTest::isCandidate).findFirst().orElseThrow();
+
+    world.supervisors().stream().filter(s -> s != candidate).forEach(SimulatedHost::pause);
+    world.run(1_600); // Too short for tilt mode.
+    world.supervisors().stream().filter(s -> s != candidate).forEach(SimulatedHost::resume);
+    world.run(100);
+
+    assertThat(candidate.notices).noneMatch(n -> n.event().equals("-failover-abort-not-elected"));
+  }
+
+  private static boolean isCandidate(SimulatedSupervisor supervisor) {
+    return supervisor.master(SimulationRun.MASTER).isFailingOver();
+  }
+
+  @Test
   void aSwitchoverWaitsForVotesThatAreSlowToSave() {
     LosslessGroup group = LosslessGroup.of(3).start();
     group.world.supervisors().stream().skip(1).forEach(voter -> voter.delayDisk(1_200));

@@ -128,12 +128,14 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
     int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
     long voteTimeout = ctx.throttle.stretchTimeout(Timings.VOTE_TIMEOUT << doublings);
     boolean isOverdue = ctx.isDue(electing.asking() + voteTimeout);
-    // A switchover is not retried, and has a timeout of its own.
-    boolean isSwitchover = electing.switchover().isPresent();
+
     int expected = 0;
     for (PeerState peerState : master.peerStates()) {
       boolean voted = electing.ballot().votes().containsKey(peerState.peer.runId);
-      boolean isAwaited = !isOverdue || (isSwitchover && !peerState.isDown());
+      // A new epoch would only void a slow peer's vote. A switchover is not retried at all.
+      boolean mayYetVote =
+          !peerState.hasAnsweredIn(electing.epoch()) || electing.switchover().isPresent();
+      boolean isAwaited = !isOverdue || (mayYetVote && !peerState.isDown());
       if (!voted
           && isAwaited
           && ctx.isVoter(peerState.peer.runId)

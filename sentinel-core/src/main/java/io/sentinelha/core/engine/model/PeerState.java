@@ -33,6 +33,7 @@ public final class PeerState {
   private boolean queryIsStale;
 
   private long voteAskedIn = -1;
+  private long voteAnsweredIn = -1;
   public final HelloSchedule hello = new HelloSchedule();
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
@@ -94,7 +95,13 @@ public final class PeerState {
     return isAboutPresent;
   }
 
+  /** Whether the request for a vote in this epoch has ended, with or without one. */
+  public boolean hasAnsweredIn(Epoch epoch) {
+    return voteAnsweredIn == epoch.value();
+  }
+
   public void queryEnded() {
+    voteAnsweredIn = voteAskedIn;
     queryInFlight = false;
     queryIsStale = false;
   }
