@@ -84,7 +84,7 @@ record SourceMutation(
               "a learner is a member before that is agreed on",
               "one list for each version",
               "JoinProtocol",
-              "proposer.submit(new RosterChange.Add(who), 0, Optional.of(who));",
+              "proposer.submit(new RosterChange.Add(who), 0);",
               "ctx.send(who.name(), new ClusterMessage.Install("
                   + "ctx.roster().with(new RosterChange.Add(who), ctx.supervisor.voted())));"),
           roster(
