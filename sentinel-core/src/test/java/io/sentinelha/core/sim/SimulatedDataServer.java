@@ -63,6 +63,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   private int crons;
   private boolean wasSynchronous;
   public boolean refusesTransactions;
+  boolean refusesInfo;
 
   /** It stays a redis-server, and sync-replicas stands for clients that send WAIT. */
   boolean isAlwaysRedis;
@@ -435,7 +436,9 @@ public final class SimulatedDataServer extends SimulatedHost {
       reply = cannotSave ? PingReply.OTHER : reply;
       from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
     } else if (request instanceof LinkRequest.Info) {
-      from.toClient(new Event.InfoAnswered(from.link(), attempt, Optional.of(info())));
+      from.toClient(
+          new Event.InfoAnswered(
+              from.link(), attempt, refusesInfo ? Optional.empty() : Optional.of(info())));
     } else if (request instanceof LinkRequest.Hello hello) {
       publish(hello.payload());
       from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));

@@ -87,6 +87,21 @@ final class SwitchoverTest {
     assertThat(replies).containsExactly(EngineReply.OK);
   }
 
+  @Test
+  void aSwitchoverDoesNotTakeAnOldOffsetForFinalIfTheMasterRefusesInfo() {
+    SimulationRun world = busy(1);
+    SimulatedDataServer master = world.data(1);
+    master.refusesInfo = true;
+    world.servers().stream().skip(1).forEach(replica -> world.network.cut(master, replica));
+    world.run(200);
+
+    requestSwitchover(world, Optional.empty());
+    world.run(2 * TIMEOUT_MILLIS);
+
+    assertThat(replies).singleElement().asString().contains("ABORTED");
+    assertThat(masters(world)).containsExactly(master);
+  }
+
   private SimulationRun busy(long seed) {
     SimulationRun world = SimulationRun.of(seed, 3, 2, SETTINGS);
     for (int i = 0; i < WRITERS; i++) {

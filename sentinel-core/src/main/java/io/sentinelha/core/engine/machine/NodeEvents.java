@@ -68,8 +68,10 @@ record NodeEvents(
           node.hello.answered(ctx, e.accepted() ? period : Math.min(period, REFUSED_HELLO_MILLIS)));
     } else if (event instanceof Event.InfoAnswered e) {
       node.infoAnswered();
-      e.info().ifPresent(info -> new InfoReplyHandler(ctx, master).process(node, info));
-      new MasterDrain(ctx, master).infoReceived(node);
+      if (e.info().isPresent()) {
+        new InfoReplyHandler(ctx, master).process(node, e.info().get());
+        new MasterDrain(ctx, master).infoReceived(node);
+      }
       master.scheduleEvaluation();
     } else if (event instanceof Event.GuardRead e) {
       node.guardPoll.inFlight = false;
