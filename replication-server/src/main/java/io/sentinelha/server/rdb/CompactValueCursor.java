@@ -76,8 +76,11 @@ abstract class CompactValueCursor {
 
   /** The current element, which must be a sorted set score. */
   final double score() throws RdbException {
-    double score = isNumber ? number : FloatParser.parse(bytes, start, length);
-    if (Double.isNaN(score) || (!isNumber && length > MAX_SCORE_LENGTH)) {
+    // The parser copies its input, so the length comes first.
+    boolean isTooLong = !isNumber && length > MAX_SCORE_LENGTH;
+    double score =
+        isTooLong ? Double.NaN : isNumber ? number : FloatParser.parse(bytes, start, length);
+    if (Double.isNaN(score)) {
       throw corrupt("a score is not a number");
     }
     return score;

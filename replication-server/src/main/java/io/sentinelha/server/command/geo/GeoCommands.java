@@ -7,7 +7,6 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.codec.FloatParser;
-import io.sentinelha.server.codec.OutgoingCommand;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.command.base.LongDouble;
 import io.sentinelha.server.command.zset.ZsetAdd;
@@ -100,16 +99,20 @@ public final class GeoCommands implements CommandFamily {
     Args args = call.args();
     Set<Flag> flags = EnumSet.noneOf(Flag.class);
     int first = CommandArguments.flags(args, 2, Flag.values(), flags);
-    if ((args.count() - first) % 3 != 0 || (flags.contains(Flag.NX) && flags.contains(Flag.XX))) {
+    int rest = args.count() - first;
+    if (rest == 0 || rest % 3 != 0 || (flags.contains(Flag.NX) && flags.contains(Flag.XX))) {
       throw CommandError.SYNTAX;
     }
     List<Object> arguments = CommandArguments.range(args, 1, first);
-    for (int at = first; at < args.count(); at += 3) {
-      double[] place = place(args, at);
-      arguments.add(GeoGrid.encode(place[0], place[1], GeoGrid.STEPS));
-      arguments.add(args.slice(at + 2));
+    double[] scores = new double[rest / 3];
+    for (int i = 0; i < scores.length; i++) {
+      double[] place = place(args, first + 3 * i);
+      long hash = GeoGrid.encode(place[0], place[1], GeoGrid.STEPS);
+      scores[i] = (double) hash;
+      arguments.add(hash);
+      arguments.add(args.slice(first + 3 * i + 2));
     }
-    if (ZsetAdd.add(call, OutgoingCommand.of("zadd", arguments).toArgs())) {
+    if (ZsetAdd.addPlaces(call, scores)) {
       call.propagate("zadd", arguments);
     }
   }

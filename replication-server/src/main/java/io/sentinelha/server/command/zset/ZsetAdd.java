@@ -83,35 +83,46 @@ public final class ZsetAdd {
   }
 
   void register(DataCommandRegistry registry) {
-    registry.on("zadd", call -> add(call, call.args())).on("zincrby", ZsetAdd::increment);
+    registry.on("zadd", call -> run(call, new Work())).on("zincrby", ZsetAdd::increment);
   }
 
-  /** Runs a ZADD with these arguments on the call's first key; returns whether that changed it. */
-  public static boolean add(DataCall call, Args args) {
-    return run(call, args, new Work());
+  /**
+   * Runs a GEOADD, whose members follow two coordinates each; returns whether it changed the key.
+   */
+  public static boolean addPlaces(DataCall call, double[] scores) {
+    Work work = new Work();
+    int first = CommandArguments.flags(call.args(), 2, FLAGS, work.flags);
+    apply(call, work, scores, first, 3);
+    return work.added + work.updated > 0;
   }
 
   private static void increment(DataCall call) {
     Work work = new Work();
     work.flags.add(Flag.INCR);
-    run(call, call.args(), work);
+    run(call, work);
   }
 
-  private static boolean run(DataCall call, Args args, Work work) {
+  private static void run(DataCall call, Work work) {
+    Args args = call.args();
     int first = CommandArguments.flags(args, 2, FLAGS, work.flags);
     work.check(args.count() - first);
     double[] scores = new double[(args.count() - first) / 2];
     for (int i = 0; i < scores.length; i++) {
       scores[i] = FloatParser.strict(args.slice(first + 2 * i), CommandError.NOT_A_FLOAT);
     }
+    apply(call, work, scores, first, 2);
+  }
+
+  /** Each member is the last of {@code width} arguments. */
+  private static void apply(DataCall call, Work work, double[] scores, int first, int width) {
+    Args args = call.args();
     ZsetValue found = call.write(1, ZsetValue.class);
     ZsetValue zset = work.has(Flag.XX) ? found : call.orCreate(1, found, ZsetValue::new);
     for (int i = 0; zset != null && i < scores.length; i++) {
-      int member = first + 2 * i + 1;
+      int member = first + width * (i + 1) - 1;
       work.put(zset, scores[i], args.buffer(), args.start(member), args.length(member));
     }
     signalAndReply(call, work);
-    return work.added + work.updated > 0;
   }
 
   private static void signalAndReply(DataCall call, Work work) {
