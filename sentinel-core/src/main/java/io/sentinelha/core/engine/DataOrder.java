@@ -3,7 +3,7 @@ package io.sentinelha.core.engine;
 import java.util.OptionalLong;
 
 /**
- * How one node's data relates to another's. Every rule that asks about lineage uses this order.
+ * How one node's data relates to another's. {@link NodeData} has the facts that it rests on.
  *
  * <p>Replication IDs can prove that two nodes are related, but never that they are not: a server
  * that loads an append-only file gets a new ID. So there is no constant for unrelated data.

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine;
 
 /**
- * The fixed times of a failover on stock servers, in milliseconds, and how they depend on each
- * other. Operators set the rest, in {@link PrimarySettings} and {@link TunablePeriod}. No time here
- * makes an election safe; epochs do.
+ * The times that several rules of a failover on stock servers share, in milliseconds, and how they
+ * depend on each other. Operators set the rest, in {@link PrimarySettings} and {@link
+ * TunablePeriod}. No time here makes an election safe; epochs do.
  */
 public final class Timings {
 
