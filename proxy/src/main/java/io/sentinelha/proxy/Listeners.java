@@ -104,7 +104,7 @@ final class Listeners {
   /** The IPv6 wildcard alone also serves IPv4 clients. */
   private List<String> bind() {
     String bind = config.bind.value();
-    return bind.matches("-?::\\*?") ? List.of(bind, "-*") : List.of(bind.split(" +"));
+    return bind.matches("-?(::\\*|[0:]*:[0:]*)") ? List.of(bind, "-*") : List.of(bind.split(" +"));
   }
 
   private void accept(MasterService service, Channel client, boolean toReplicas, boolean tls) {

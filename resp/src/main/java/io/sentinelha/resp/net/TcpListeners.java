@@ -68,7 +68,12 @@ public final class TcpListeners {
       return;
     }
     // Without epoll, an IPv6 wildcard always covers IPv4, and so collides with this server's own.
-    boolean mayBeOwn = !open.isEmpty() && !EventLoops.usesEpoll(group);
+    boolean mayBeOwn =
+        !EventLoops.usesEpoll(group)
+            && open.stream()
+                .anyMatch(
+                    own ->
+                        ((InetSocketAddress) own.localAddress()).getAddress().isAnyLocalAddress());
     if (!address.isOptional() || (isInUse(failure) && !mayBeOwn)) {
       throw new ListenException(address.host(), port, reason(failure), failure);
     }
