@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /** Validates the cluster directives as a whole: missing, conflicting and unsafe values. */
-public final class ClusterConfigValidator {
+public final class ClusterConfigValidator implements ClusterProblems {
 
   private static final int SHORT_SECRET = 16;
 
@@ -214,11 +214,13 @@ public final class ClusterConfigValidator {
         .ifPresent(n -> warn(key, "should be at least " + least + ": " + reason, n));
   }
 
-  void warn(ClusterKey<?> key, String rule, Object value) {
+  @Override
+  public void warn(ClusterKey<?> key, String rule, Object value) {
     add(true, key, rule, value);
   }
 
-  void error(ClusterKey<?> key, String rule, Object value) {
+  @Override
+  public void error(ClusterKey<?> key, String rule, Object value) {
     add(false, key, rule, value);
   }
 

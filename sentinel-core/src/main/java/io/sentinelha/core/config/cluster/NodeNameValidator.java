@@ -11,7 +11,7 @@ import java.util.Optional;
  * Checks that {@code node.name} matches the name under which discovery reports this supervisor.
  * Otherwise peers could not connect, and the supervisor would mistake itself for a peer.
  */
-record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterConfigValidator problems) {
+record NodeNameValidator(ClusterDraft draft, NodeName self, ClusterProblems problems) {
 
   void check() {
     switch (draft.get(ClusterKeys.DISCOVERY)) {

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +15,6 @@ import java.util.Optional;
  * decision depends on it.
  */
 public interface FailoverObserver {
-  /** Makes the observer of a master that is still being constructed. */
-  interface Factory {
-    FailoverObserver create(EngineContext ctx, MonitoredMaster master);
-  }
 
   // Failure detection.
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The registry of monitored masters and peers, indexed by name, address, id and link. */
@@ -71,7 +72,9 @@ public final class MasterRegistry {
   }
 
   /** Starts monitoring a master with its saved replicas and peers. */
-  public MonitoredMaster add(DurableState.Primary from, FailoverObserver.Factory observers) {
+  public MonitoredMaster add(
+      DurableState.Primary from,
+      BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
     MonitoredMaster master = new MonitoredMaster(ctx, from, nodes, observers);
     masters.put(master.name, master);
     byId.put(master.id, master);

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -116,11 +117,11 @@ public final class MonitoredMaster extends Schedulable {
       EngineContext ctx,
       DurableState.Primary from,
       NodeIndex index,
-      FailoverObserver.Factory observers) {
+      BiFunction<EngineContext, MonitoredMaster, FailoverObserver> observers) {
     this.ctx = ctx;
 
     this.id = ctx.newMasterId();
-    this.observer = observers.create(ctx, this);
+    this.observer = observers.apply(ctx, this);
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
     this.group = new GroupHandle(id, from);
