@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +19,11 @@ import java.util.stream.Stream;
 final class ObjectCodec {
   private static final String ENGINE = Event.class.getPackageName() + ".";
 
+  /** Shared, because the JDK may generate a class for each. */
+  private static final Map<String, Constructor<?>> ALLOCATORS = new ConcurrentHashMap<>();
+
   private final TypeCodecs codecs;
   private final Map<Class<?>, Map<Field, TypeCodec>> layouts = new HashMap<>();
-  private final Map<String, Constructor<?>> allocators = new HashMap<>();
 
   ObjectCodec(TypeCodecs codecs) {
     this.codecs = codecs;
@@ -86,8 +89,8 @@ final class ObjectCodec {
    * A constructor that runs none of the class's code, from the JDK's API for serialization
    * libraries. It is called by name because javac warns of every direct use.
    */
-  private Constructor<?> allocator(String name) throws ReflectiveOperationException {
-    Constructor<?> allocator = allocators.get(name);
+  private static Constructor<?> allocator(String name) throws ReflectiveOperationException {
+    Constructor<?> allocator = ALLOCATORS.get(name);
     if (allocator == null) {
       Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
       allocator =
@@ -98,7 +101,7 @@ final class ObjectCodec {
                       factory.getMethod("getReflectionFactory").invoke(null),
                       Class.forName(ENGINE + name),
                       Object.class.getConstructor());
-      allocators.put(name, allocator);
+      ALLOCATORS.put(name, allocator);
     }
     return allocator;
   }

@@ -6,10 +6,12 @@ import java.util.random.RandomGenerator;
 /** Copies of engines, made by saving and loading. */
 public final class EngineCopies {
 
+  private static final ThreadLocal<TypeCodecs> CODECS = ThreadLocal.withInitial(TypeCodecs::new);
+
   private EngineCopies() {}
 
   public static SupervisorEngine of(SupervisorEngine engine, RandomGenerator random) {
-    TypeCodecs shapes = new TypeCodecs();
+    TypeCodecs shapes = CODECS.get();
     RecordOutput out = new RecordOutput(Redaction.done());
     shapes.of(SupervisorEngine.class).write(out, engine);
     RecordInput in = new RecordInput();
