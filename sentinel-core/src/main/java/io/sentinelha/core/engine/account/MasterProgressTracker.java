@@ -6,8 +6,8 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,13 +16,12 @@ import java.util.Optional;
  */
 final class MasterProgressTracker {
 
-  /** The replica had all writes made before this time. */
-  record CaughtUp(Endpoint replica, long at) {}
-
   private Optional<Endpoint> masterAddress = Optional.empty();
   private Optional<MasterProgress> current = Optional.empty();
   private Optional<MasterProgress> previous = Optional.empty();
-  private List<CaughtUp> caughtUp = List.of();
+
+  /** Each replica had all writes made before this time. */
+  private final Map<Endpoint, Long> caughtUp = new HashMap<>();
 
   Optional<MasterProgress> previous() {
     return previous;
@@ -43,7 +42,7 @@ final class MasterProgressTracker {
       masterAddress = Optional.of(node.address);
       current = Optional.empty();
       previous = Optional.empty();
-      caughtUp = List.of();
+      caughtUp.clear();
     }
     MasterProgress now = MasterProgress.of(master, node);
     boolean isAnother = current.filter(p -> !p.runId().equals(now.runId())).isPresent();
@@ -57,21 +56,12 @@ final class MasterProgressTracker {
   }
 
   private void compare(MonitoredMaster master, DataNode replica) {
-    long had =
-        current
-            .filter(p -> hasAllOf(replica, p))
-            .map(MasterProgress::askedAt)
-            .orElse(EngineTime.NEVER);
-    if (had == EngineTime.NEVER || had == caughtUpAt(replica.address)) {
-      return;
+    current
+        .filter(p -> hasAllOf(replica, p) && p.askedAt() != EngineTime.NEVER)
+        .ifPresent(p -> caughtUp.put(replica.address, p.askedAt()));
+    if (caughtUp.size() > master.replicas().size()) {
+      caughtUp.keySet().removeIf(address -> master.replica(address).isEmpty());
     }
-    List<CaughtUp> all = new ArrayList<>();
-    caughtUp.stream()
-        .filter(c -> !c.replica().equals(replica.address))
-        .filter(c -> master.replica(c.replica()).isPresent())
-        .forEach(all::add);
-    all.add(new CaughtUp(replica.address, had));
-    caughtUp = List.copyOf(all);
   }
 
   private static boolean hasAllOf(DataNode replica, MasterProgress progress) {
@@ -82,11 +72,7 @@ final class MasterProgressTracker {
   }
 
   long caughtUpAt(Endpoint replica) {
-    return caughtUp.stream()
-        .filter(c -> c.replica().equals(replica))
-        .map(CaughtUp::at)
-        .findFirst()
-        .orElse(EngineTime.NEVER);
+    return caughtUp.getOrDefault(replica, EngineTime.NEVER);
   }
 
   /**

@@ -92,6 +92,11 @@ public record NodeSnapshot(
     return info.offset();
   }
 
+  /** How much of the group's history it has, in bytes; or of its own, if the two are not linked. */
+  long progress(NodeData groupData, boolean byRank) {
+    return byRank ? offset() : data().progressIn(groupData).orElse(offset());
+  }
+
   Rank rank() {
     return info.report().map(Report::rank).orElse(Rank.NONE);
   }

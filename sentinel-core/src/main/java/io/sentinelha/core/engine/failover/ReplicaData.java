@@ -59,8 +59,7 @@ final class ReplicaData {
 
   /** The master's last INFO may be seconds old, so the replicas count too. */
   private static boolean wasGroupEmpty(SelectionContext c) {
-    return c.groupData().isEmpty()
-        && c.replicas().stream().noneMatch(r -> !r.isDown() && r.data().hasKeys());
+    return c.groupData().isEmpty() && !c.summary().hasKeys();
   }
 
   static Doubt doubt(NodeSnapshot r, SelectionContext c) {
@@ -103,9 +102,8 @@ final class ReplicaData {
     return c.master().isDown() && r.info().promotedAt() > c.master().link().lastValidReply();
   }
 
-  /** How much of the group's history it has, in bytes; or of its own, if the two are not linked. */
   static long progress(NodeSnapshot r, SelectionContext c) {
-    return c.byRank() ? r.offset() : r.data().progressIn(c.groupData()).orElse(r.offset());
+    return r.progress(c.groupData(), c.byRank());
   }
 
   /** Whether another replica has more, and this one is not known to be within priority-max-lag. */
@@ -114,8 +112,8 @@ final class ReplicaData {
       return false;
     }
     long own = progress(r, c);
-    return c.replicas().stream()
-        .anyMatch(o -> !o.isDown() && progress(o, c) > own && areComparable(o, r, c));
+    return c.summary().furthest().stream()
+        .anyMatch(o -> progress(o, c) > own && areComparable(o, r, c));
   }
 
   private static boolean areComparable(NodeSnapshot one, NodeSnapshot other, SelectionContext c) {

@@ -14,8 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the replica to promote, as a pure function of a {@link SelectionContext}. The failover,
@@ -53,6 +55,17 @@ public final class ReplicaSelection {
 
     int compare(NodeSnapshot a, NodeSnapshot b, SelectionContext c) {
       return key.apply(a, c).compareTo(key.apply(b, c));
+    }
+
+    /**
+     * The replicas with the smallest key. A key can take a pass over all, so each is computed once.
+     */
+    List<NodeSnapshot> best(List<NodeSnapshot> replicas, SelectionContext c) {
+      TreeMap<K, List<NodeSnapshot>> byKey =
+          replicas.stream()
+              .collect(
+                  Collectors.groupingBy(r -> key.apply(r, c), TreeMap::new, Collectors.toList()));
+      return byKey.firstEntry().getValue();
     }
   }
 
@@ -191,7 +204,11 @@ public final class ReplicaSelection {
 
   /** The replica to promote; empty if none is eligible. */
   static Optional<NodeSnapshot> best(List<NodeSnapshot> replicas, SelectionContext c) {
-    return replicas.stream().filter(r -> isEligible(r, c)).min(order(c));
+    List<NodeSnapshot> best = replicas.stream().filter(r -> isEligible(r, c)).toList();
+    for (Preference<?> preference : PREFERENCES) {
+      best = best.size() > 1 ? preference.best(best, c) : best;
+    }
+    return best.stream().findFirst();
   }
 
   static boolean isEligible(NodeSnapshot replica, SelectionContext c) {

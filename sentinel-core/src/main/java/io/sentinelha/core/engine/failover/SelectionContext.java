@@ -32,7 +32,8 @@ public record SelectionContext(
     OffsetLog masterOffsets,
     boolean offsetFirst,
     boolean byRank,
-    Set<String> members) {
+    Set<String> members,
+    ReplicaSummary summary) {
 
   /** Why a replica is chosen. */
   public enum Occasion {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds the {@link SelectionContext} of a group from the engine's state. */
@@ -65,6 +66,7 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
     List<NodeSnapshot> replicas =
         master.replicas().stream().map(node -> NodeSnapshot.of(master, node)).toList();
     boolean byRank = Fencing.changesViews(master);
+    NodeData groupData = groupData(current, replicas);
     return new SelectionContext(
         ctx.now,
         occasion,
@@ -74,28 +76,25 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
         master.settings(),
         ctx.tuning.of(TunablePeriod.PING_PERIOD),
         ctx.tuning.of(TunablePeriod.INFO_PERIOD),
-        groupData(current, replicas),
+        groupData,
         byRank || master.settings().isLossless()
             ? Optional.empty()
             : adopted().map(node -> node.address),
         master.node().offsets(),
         offsetFirst,
         byRank,
-        byRank ? ServerViews.eligibleIds(master) : Set.of());
+        byRank ? ServerViews.eligibleIds(master) : Set.of(),
+        ReplicaSummary.of(replicas, groupData, byRank));
   }
 
   private NodeData groupData(NodeSnapshot current, List<NodeSnapshot> replicas) {
     boolean hasLostData = master.topology.hasLostData();
     NodeData seen = hasLostData ? master.node().restartTracker.before() : current.data();
+    Predicate<DataNode> isUnrelated = master.topology.unrelatedData();
     Stream<NodeSnapshot> others =
         replicas.stream()
             .filter(r -> !r.isDown() && r.data().history().isPresent())
-            .filter(
-                r ->
-                    master
-                        .replica(r.address())
-                        .filter(master.topology::hasUnrelatedData)
-                        .isEmpty());
+            .filter(r -> master.replica(r.address()).filter(isUnrelated).isEmpty());
     if (seen.history().isEmpty()) {
       // The replicas are the only witnesses. One that has synced from an emptied master is none.
       return others

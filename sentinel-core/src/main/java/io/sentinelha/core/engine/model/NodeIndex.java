@@ -12,12 +12,19 @@ public final class NodeIndex {
 
   private final Map<LinkId, DataNode> byLink = new HashMap<>();
 
+  private final Map<Long, GroupHandle> groups = new HashMap<>();
+
   void add(DataNode node) {
+    groups.put(node.group.id, node.group);
     byLink.put(node.link.id, node);
   }
 
   void remove(DataNode node) {
     byLink.remove(node.link.id);
+  }
+
+  void remove(GroupHandle group) {
+    groups.remove(group.id);
   }
 
   public Optional<DataNode> find(LinkId link) {
@@ -33,16 +40,12 @@ public final class NodeIndex {
         node.role.reported == Role.PRIMARY
             ? Optional.of(node.address)
             : node.info().replicatesFrom();
-    return byLink.values().stream()
-        .filter(
-            other ->
-                other.isMaster()
-                    && leader.equals(Optional.of(other.address))
-                    && other.group != node.group)
+    return groups.values().stream()
+        .filter(other -> other != node.group && leader.equals(Optional.of(other.master)))
         .anyMatch(
             other ->
                 byLink.values().stream()
-                    .noneMatch(n -> n.group == other.group && n.address.equals(node.group.master)));
+                    .noneMatch(n -> n.group == other && n.address.equals(node.group.master)));
   }
 
   public int count() {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The data nodes of one group, and how they relate to each other. */
@@ -245,10 +246,13 @@ public final class Topology {
   }
 
   /**
-   * Whether a node's data is that of an unrelated server, and so says nothing about the group's.
+   * Finds the nodes whose data is that of an unrelated server, and so says nothing about the
+   * group's.
    */
-  public boolean hasUnrelatedData(DataNode node) {
-    return isUnrelated(node) || replicas().stream().anyMatch(r -> isUnrelatedSource(r, node));
+  public Predicate<DataNode> unrelatedData() {
+    List<DataNode> sources =
+        replicas().stream().filter(r -> r.affiliation == Affiliation.UNRELATED).toList();
+    return node -> isUnrelated(node) || sources.stream().anyMatch(r -> isUnrelatedSource(r, node));
   }
 
   private boolean isLinkedOutside(DataNode node) {
@@ -278,6 +282,7 @@ public final class Topology {
   /** Closes every link to the data nodes. */
   void dropAll() {
     nodes().forEach(this::drop);
+    index.remove(group);
   }
 
   /** Forgets all nodes, and starts again with a master. */

@@ -151,22 +151,25 @@ final class ReplicaSelectionTest {
   }
 
   private List<Verdict> verdicts() {
+    List<NodeSnapshot> snapshots = replicas.stream().map(r -> NodeSnapshot.of(master, r)).toList();
+    NodeData data = new NodeData(Optional.of(STREAM), OptionalLong.of(9), KeyStats.UNKNOWN, false);
     SelectionContext selection =
         new SelectionContext(
             NOW,
             occasion,
             NodeSnapshot.of(master, master.node()),
             new MasterState(masterGone, 0),
-            replicas.stream().map(r -> NodeSnapshot.of(master, r)).toList(),
+            snapshots,
             master.settings(),
             1_000,
             10_000,
-            new NodeData(Optional.of(STREAM), OptionalLong.of(9), KeyStats.UNKNOWN, false),
+            data,
             Optional.empty(),
             masterOffsets,
             offsetFirst,
             false,
-            members);
+            members,
+            ReplicaSummary.of(snapshots, data, false));
     return ReplicaSelection.verdicts(selection.replicas(), selection);
   }
 
