@@ -89,13 +89,16 @@ final class FullHeapTest {
             "SORT set ALPHA STORE result",
             "SSCAN set 0 COUNT 10000",
             "ZSCAN places 0 COUNT 10000",
-            "SRANDMEMBER set 7999",
             "SPOP set 7999",
             "LCS none long LEN",
             "DUMP set",
             "COPY set result")) {
       assertThat(ask(request.split(" "))).as(request).startsWith("OOM");
     }
+    client.send("SRANDMEMBER", "set", "7999");
+    assertThat(RespClient.elements(client.receive(REPLY_MILLIS)))
+        .as("it copies no member, so it needs no heap")
+        .hasSize(7_999);
     ask("RPUSH", "list", "bits");
     assertThat(ask(("SORT list BY nosort" + " GET *".repeat(300)).split(" "))).startsWith("OOM");
     try (ServerProcess other = Standalone.redis(directory.resolve("other"))) {
