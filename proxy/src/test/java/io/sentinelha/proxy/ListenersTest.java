@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ListenersTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"* -::*", "-::*"})
+  @ValueSource(strings = {"* -::*", "-::*", "-::0"})
   void wildcardsServeBothAddressFamilies(String bind) throws Exception {
     int port;
     try (ServerSocket free = listener()) {
