@@ -1,7 +1,4 @@
 package io.sentinelha.core.engine;
 
 /** Identifies a link to a data node or a peer. The engine never reuses an id. */
-public record LinkId(long value) {
-
-  public static final LinkId NONE = new LinkId(0);
-}
+public record LinkId(long value) {}
