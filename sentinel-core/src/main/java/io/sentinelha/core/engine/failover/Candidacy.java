@@ -19,21 +19,22 @@ import java.util.Optional;
 record Candidacy(EngineContext ctx, MonitoredMaster master) {
 
   boolean isDue(long delay) {
-    return master.candidacy.isDue(
-        ctx,
-        leaderTimeout(),
-        isLeaderDown(),
-        delay + new ElectionStagger(ctx, master).delayMillis());
+    return ctx.mayLead()
+        && master.electionTimer.isDue(
+            ctx,
+            leaderTimeout(),
+            isLeaderDown(),
+            delay + new ElectionStagger(ctx, master).delayMillis());
   }
 
   /** How long a leader may take for one stage. */
   long leaderTimeout() {
     long timeout = master.settings().failoverTimeoutMillis();
-    return Fencing.changesViews(master) ? master.candidacy.viewChangeMillis(timeout) : timeout;
+    return Fencing.changesViews(master) ? master.electionTimer.viewChangeMillis(timeout) : timeout;
   }
 
   private boolean isLeaderDown() {
-    Optional<String> leader = master.candidacy.votedFor();
+    Optional<String> leader = master.electionTimer.votedFor();
     return leader.flatMap(master::peerState).map(PeerState::isDown).orElse(false);
   }
 
@@ -47,7 +48,7 @@ record Candidacy(EngineContext ctx, MonitoredMaster master) {
     boolean alone = isOrdered && !master.needsVotesWhenForced();
     Epoch epoch = chooseEpoch(alone, effects);
     effects.add(new Effect.Announce(master.events.notice(EventName.TRY_FAILOVER, "")));
-    master.candidacy.started();
+    master.electionTimer.started();
     master.replicas().forEach(DataNode::scheduleInfo);
     Ballot ballot = voteForSelf(epoch, effects);
     Electing stage =

@@ -46,14 +46,14 @@ record ElectionStagger(EngineContext ctx, MonitoredMaster master) {
     boolean awaitsUs =
         peer.votedFor().equals(Optional.of(ctx.myId)) && peer.votedIn().isAfter(master.configEpoch);
     boolean seesNeed = peer.reportedDown() || !master.isDown();
-    return master.candidacy.splits() > 0 || (seesNeed && !awaitsUs && !peer.peer.abstains);
+    return master.electionTimer.splits() > 0 || (seesNeed && !awaitsUs && !peer.peer.abstains);
   }
 
   /** Doubles from the second split vote on. */
   private long turnMillis() {
     long saves = SAVES_IN_TURN * ctx.durability.saveMillis();
     long turn = Math.max(Timings.TURN, Math.max(saves, ctx.throttle.voteMillis()));
-    return turn << Math.min(Math.max(0, master.candidacy.splits() - 1), 3);
+    return turn << Math.min(Math.max(0, master.electionTimer.splits() - 1), 3);
   }
 
   private static Comparator<String> order(String masterName) {

@@ -106,7 +106,7 @@ public record Failback(EngineContext ctx, MonitoredMaster master) {
   /** Whether the master is up, and failovers are neither blocked nor in progress. */
   private boolean isSteady() {
     boolean awaitsLeader =
-        master.candidacy.votedFor().isPresent()
+        master.electionTimer.votedFor().isPresent()
             && ctx.now < master.votedAt + master.settings().failoverTimeoutMillis();
     return master.isIdle()
         && !awaitsLeader

@@ -18,13 +18,13 @@ public record FailoverAbort(EngineContext ctx, MonitoredMaster master) {
 
     FailoverReason reason = master.abortFailover();
     master.observer.aborted(why);
-    master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
+    master.electionTimer.failed(ctx, master.settings().failoverTimeoutMillis());
     report(reason, why);
   }
 
   void abortAsUnsafe(String why) {
     abort(EventName.ABORT_UNSAFE, why);
-    master.candidacy.lackedReplica(ctx.now);
+    master.electionTimer.lackedReplica(ctx.now);
   }
 
   /** Aborts a failover whose pause has expired, and undoes the promotion. */
@@ -41,7 +41,7 @@ public record FailoverAbort(EngineContext ctx, MonitoredMaster master) {
   void report(FailoverReason reason, String why) {
     new WritePause(ctx, master).lift();
     if (reason.mustCatchUp()) {
-      master.candidacy.reset(); // No backoff if the master fails now.
+      master.electionTimer.reset(); // No backoff if the master fails now.
     }
     if (reason.requestId() != FailoverReason.NO_CLIENT) {
       ctx.answer(

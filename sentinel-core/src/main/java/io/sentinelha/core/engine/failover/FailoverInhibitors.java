@@ -38,7 +38,8 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
     Optional<Restraint> restraint = restraint();
     if (restraint.isPresent()) {
       ctx.wakeAt(restraint.get().until());
-      master.candidacy.blocked(); // The backoff of earlier attempts must not outlast the restraint.
+      master.electionTimer
+          .blocked(); // The backoff of earlier attempts must not outlast the restraint.
       if (!master.isBlockAnnounced) {
         master.isBlockAnnounced = true;
         master.observer.blocked(restraint.get().reason());

@@ -19,28 +19,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The candidate's side of a leader election: decides when one is due, and counts the votes. The
- * candidate's own vote is saved before any peer is asked.
+ * The candidate's side of a leader election: counts the votes. The candidate's own vote is saved
+ * before any peer is asked.
  */
 public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
 
   private static final int MAX_DOUBLINGS = 4;
 
   public void run() {
-    master.isBlockAnnounced &= master.isObjectivelyDown();
-    if (master.isIdle()
-        && master.isObjectivelyDown()
-        && !new FailoverInhibitors(ctx, master).blocksNow()) {
-      long timeout = master.settings().failoverTimeoutMillis();
-      boolean hopeless =
-          master.candidacy.lacksReplica(ctx, timeout)
-              && !new SelectionStage(ctx, master).strategy().isPossible();
-      if (hopeless && Fencing.changesViews(master)) {
-        master.candidacy.blocked();
-      } else if (!hopeless && ctx.mayLead() && new Candidacy(ctx, master).isDue(0)) {
-        new Candidacy(ctx, master).start(new FailoverReason.Outage());
-      }
-    }
     if (master.failover() instanceof Electing electing) {
       advance(electing);
       if (master.isIdle()) {
@@ -104,15 +90,15 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
         FailoverReason reason = giveUp();
         master.observer.lostTo(winner);
         new FailoverAbort(ctx, master).report(reason, "another supervisor leads a failover");
-        master.candidacy.deferTo(winner, ctx.now);
+        master.electionTimer.deferTo(winner, ctx.now);
       }
       case SPLIT -> {
         notElected("the votes were split: " + count(ballot));
-        master.candidacy.split(ctx.now);
+        master.electionTimer.split(ctx.now);
       }
       case TOO_FEW -> {
         notElected("too few votes arrived: " + count(ballot));
-        master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
+        master.electionTimer.failed(ctx, master.settings().failoverTimeoutMillis());
       }
       case OPEN -> giveUpAtDeadline(electing);
     }
@@ -125,7 +111,7 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
 
   /** The number of votes that may still arrive from connected peers. */
   private int expectedVotes(Electing electing) {
-    int doublings = Math.min(master.candidacy.failures(), MAX_DOUBLINGS);
+    int doublings = Math.min(master.electionTimer.failures(), MAX_DOUBLINGS);
     long voteTimeout = ctx.throttle.stretchTimeout(Timings.VOTE_TIMEOUT << doublings);
     boolean isOverdue = ctx.isDue(electing.asking() + voteTimeout);
 
@@ -160,7 +146,7 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
                   + timeout
                   + " ms: "
                   + count(electing.ballot()));
-      master.candidacy.failed(ctx, master.settings().failoverTimeoutMillis());
+      master.electionTimer.failed(ctx, master.settings().failoverTimeoutMillis());
     }
   }
 
@@ -223,6 +209,6 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
       master.node().drainedAt = EngineTime.NEVER;
       notElected("this supervisor voted for another candidate in epoch " + later);
     }
-    master.candidacy.deferTo(candidate, ctx.now);
+    master.electionTimer.deferTo(candidate, ctx.now);
   }
 }

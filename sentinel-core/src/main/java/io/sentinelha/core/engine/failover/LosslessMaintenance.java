@@ -34,7 +34,7 @@ public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     if (master.nodes().stream().allMatch(this::isInPlace) && !master.isDown()) {
-      master.candidacy.cancel();
+      master.electionTimer.cancel();
       master.replicas().forEach(replica -> replica.roleRetry.reset());
       return;
     }
@@ -54,7 +54,7 @@ public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
       reelect(reachable);
       return;
     }
-    master.candidacy.cancel();
+    master.electionTimer.cancel();
     for (DataNode node : reachable) {
       if (node.info().fencedIn() != 0 && node.followsMaster() && isDue(node)) {
         send(node, new LinkRequest.FenceReplica(epoch, false));
@@ -96,8 +96,8 @@ public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
     if (voters < Math.max(Ballot.majority(master.voters()), master.settings().quorum())
         || !ServerViews.hasQuorum(master)
         || (mayBeReplaced && new FailoverInhibitors(ctx, master).restraint().isPresent())) {
-      master.candidacy.blocked();
-    } else if (ctx.mayLead() && new Candidacy(ctx, master).isDue(GRACE_MILLIS)) {
+      master.electionTimer.blocked();
+    } else if (new Candidacy(ctx, master).isDue(GRACE_MILLIS)) {
       if (current.hasInfoSince(FRESH_MILLIS)) {
         new MasterReelection(ctx, master).start();
       } else {

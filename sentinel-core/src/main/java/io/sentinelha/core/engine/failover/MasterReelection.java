@@ -27,6 +27,6 @@ record MasterReelection(EngineContext ctx, MonitoredMaster master) {
     master.advance(stage.abort());
     master.observer.kept();
     new FailoverAbort(ctx, master).report(stage.reason(), "the replica could not take over");
-    master.candidacy.reset();
+    master.electionTimer.reset();
   }
 }

@@ -121,7 +121,7 @@ public final class PromiseRound {
     }
     if (lacking.isPresent() && !mayLoseWrites()) {
       if (late) {
-        master.candidacy.timedOut();
+        master.electionTimer.timedOut();
       }
       abort("acknowledged writes may be missing: " + witnesses(lacking.get()));
       return;
@@ -289,7 +289,7 @@ public final class PromiseRound {
     } else if (candidates.isEmpty()) {
       new FailoverAbort(ctx, master)
           .abort(EventName.ABORT_NO_GOOD_SLAVE, "no server is eligible for promotion");
-      master.candidacy.lackedReplica(ctx.now);
+      master.electionTimer.lackedReplica(ctx.now);
     } else if (mayLoseWrites()) {
       lead(candidates.get(0), lacking);
     } else {

@@ -74,10 +74,8 @@ public record RedisFences(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     if (RedisQuorum.answering(master).stream().noneMatch(this::isLeftBehind)) {
-      master.candidacy.cancel();
-    } else if (master.node().role.reported == Role.PRIMARY
-        && ctx.mayLead()
-        && new Candidacy(ctx, master).isDue(0)) {
+      master.electionTimer.cancel();
+    } else if (master.node().role.reported == Role.PRIMARY && new Candidacy(ctx, master).isDue(0)) {
       new MasterReelection(ctx, master).start();
     }
   }

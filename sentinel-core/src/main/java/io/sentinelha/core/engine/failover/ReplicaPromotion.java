@@ -33,7 +33,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.FAILOVER_UNSAFE, chosen, figures);
   }
 
-  void promote(Selecting selecting, DataNode chosen) {
+  void begin(Selecting selecting, DataNode chosen) {
     announceChoice(chosen);
     master.advance(selecting.toSendingPromotion(chosen, ctx.now));
   }
@@ -73,7 +73,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     } else {
       new FailoverAbort(ctx, master).abort(EventName.ABORT_NO_GOOD_SLAVE, why);
     }
-    master.candidacy.lackedReplica(ctx.now);
+    master.electionTimer.lackedReplica(ctx.now);
   }
 
   void restore(String why) {
@@ -157,7 +157,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
       }
     } else if (isLost(awaiting.chosen(), awaiting.since())) {
       if (Fencing.changesViews(master)) {
-        master.candidacy.timedOut();
+        master.electionTimer.timedOut();
       } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
         new RoleCommands(ctx, master).replicaOf(awaiting.chosen(), master.node());
       }

@@ -9,11 +9,11 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 record SelectionStage(EngineContext ctx, MonitoredMaster master) {
 
   /** Not fixed at the election: a server's first INFO may show only then that it makes promises. */
-  PromotionStrategy strategy() {
+  SelectionStrategy strategy() {
     return switch (Fencing.of(master)) {
-      case NONE -> new RedisPromotion(ctx, master);
-      case REDIS -> new FencedRedisPromotion(ctx, master);
-      case FENCE_COMMAND, PROMISES -> new ViewChangePromotion(ctx, master);
+      case NONE -> new RedisSelectionStrategy(ctx, master);
+      case REDIS -> new FencedSelectionStrategy(ctx, master);
+      case FENCE_COMMAND, PROMISES -> new ViewChangeStrategy(ctx, master);
     };
   }
 

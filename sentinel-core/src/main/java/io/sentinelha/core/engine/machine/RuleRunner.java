@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.DownQueries;
+import io.sentinelha.core.engine.failover.ElectionTrigger;
 import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
@@ -55,6 +56,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new LosslessMaintenance(ctx, master).run();
       new RedisFences(ctx, master).run();
       new Failback(ctx, master).run();
+      new ElectionTrigger(ctx, master).run();
       new LeaderElection(ctx, master).run();
       new FailoverStages(ctx, master).run();
       new Switchover(ctx, master).run();

@@ -53,7 +53,7 @@ public final class MonitoredMaster extends Schedulable {
    */
   public Epoch contestedEpoch = Epoch.ZERO;
 
-  public final ElectionTimer candidacy = new ElectionTimer();
+  public final ElectionTimer electionTimer = new ElectionTimer();
 
   public final FailoverObserver observer;
   public final Topology topology;
@@ -436,7 +436,7 @@ public final class MonitoredMaster extends Schedulable {
     heldBackSince = EngineTime.NEVER;
     guardUnsatisfied = false;
     writeRefusal = WriteRefusal.NONE;
-    candidacy.reset();
+    electionTimer.reset();
   }
 
   /** Makes a hello due at once on every node and peer. */

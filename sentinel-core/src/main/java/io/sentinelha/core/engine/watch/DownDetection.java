@@ -57,7 +57,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     } else if (!down && node.isDown()) {
       node.health.cameUp(ctx.now);
       if (node == master.node()) {
-        master.candidacy.masterIsUp();
+        master.electionTimer.masterIsUp();
         master.heldBackSince = EngineTime.NEVER;
         master.observer.up();
       }
@@ -203,7 +203,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       master.events.publish(EventName.ODOWN, figures);
     } else if (!count.reached() && master.isObjectivelyDown()) {
       master.objectivelyDownSince = EngineTime.NEVER;
-      master.candidacy.cancel();
+      master.electionTimer.cancel();
       master.observer.notAgreed();
       master.events.publish(EventName.ODOWN_CLEARED);
     }

@@ -230,7 +230,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
           Fencing.changesViews(master) && !master.votes.epoch().isAfter(config);
       if (master.isIdle() && endsViewChange) {
         master.observer.kept();
-        master.candidacy.reset();
+        master.electionTimer.reset();
         master.nodes().forEach(DataNode::scheduleInfo);
       }
       return;

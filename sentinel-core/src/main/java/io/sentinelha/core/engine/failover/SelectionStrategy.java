@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 
 /** How a leader gets from its election to a promotion. Each kind of {@link Fencing} has one. */
-interface PromotionStrategy {
+interface SelectionStrategy {
 
   /** Whether a leader could promote a replica or restore the master now. */
   boolean isPossible();

@@ -10,9 +10,9 @@ import java.util.Optional;
  * The strategy for a lossless group of Redis or Valkey servers. It adds {@link RedisFences} and the
  * rule of {@link RedisQuorum}, which only an operator overrides.
  */
-final class FencedRedisPromotion extends RedisPromotion {
+final class FencedSelectionStrategy extends RedisSelectionStrategy {
 
-  FencedRedisPromotion(EngineContext ctx, MonitoredMaster master) {
+  FencedSelectionStrategy(EngineContext ctx, MonitoredMaster master) {
     super(ctx, master);
   }
 

@@ -12,11 +12,11 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
 /** The strategy for asynchronous replication, as with Redis Sentinel. */
-class RedisPromotion implements PromotionStrategy {
+class RedisSelectionStrategy implements SelectionStrategy {
   final EngineContext ctx;
   final MonitoredMaster master;
 
-  RedisPromotion(EngineContext ctx, MonitoredMaster master) {
+  RedisSelectionStrategy(EngineContext ctx, MonitoredMaster master) {
     this.ctx = ctx;
     this.master = master;
   }
@@ -39,7 +39,7 @@ class RedisPromotion implements PromotionStrategy {
 
   @Override
   public void switchTo(Selecting stage, DataNode target) {
-    new ReplicaPromotion(ctx, master).promote(stage, target);
+    new ReplicaPromotion(ctx, master).begin(stage, target);
   }
 
   @Override
@@ -72,13 +72,13 @@ class RedisPromotion implements PromotionStrategy {
       new ReplicaPromotion(ctx, master).abortWithoutReplica(selecting.forced());
     } else if (prepare(selecting, best.get())) {
       announceRisk(selecting, best.get(), selection);
-      new ReplicaPromotion(ctx, master).promote(selecting, best.get());
+      new ReplicaPromotion(ctx, master).begin(selecting, best.get());
     }
   }
 
   /** Whether the master was demoted by mistake, and has better data than any replica. */
   private boolean prefersMaster(Selecting selecting, SelectionContext c) {
-    if (!master.candidacy.isFirstAttempt() || !new DemotedMaster(ctx, master).canBeRestored()) {
+    if (!master.electionTimer.isFirstAttempt() || !new DemotedMaster(ctx, master).canBeRestored()) {
       return false;
     }
     return (!selecting.forced()

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The strategy for a lossless group of bundled servers: every failover is a {@link PromiseRound}.
  */
-record ViewChangePromotion(EngineContext ctx, MonitoredMaster master) implements PromotionStrategy {
+record ViewChangeStrategy(EngineContext ctx, MonitoredMaster master) implements SelectionStrategy {
 
   @Override
   public boolean isPossible() {

@@ -1,0 +1,58 @@
+package io.sentinelha.core.engine.watch;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.NodeData;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.RestartTracker;
+import io.sentinelha.core.engine.model.RestartTracker.LastReport;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Notices from a new run ID that a node has restarted, before its INFO replaces the last one. */
+record RestartDetection(EngineContext ctx, MonitoredMaster master) {
+  void check(DataNode node, NodeInfo info) {
+    String known = node.info().runId();
+    if (info.runId().orElse(known).equals(known)) {
+      return;
+    }
+    // After this long in use, the master's new writes outweigh what it may have lost.
+    boolean isInUse = known.isEmpty() || info.keys().orElse(0) > 0 || info.changes() > 0;
+    boolean isSettled = info.isLongUp() && !info.isLoading() && isInUse;
+    if (node == master.node() && !isSettled) {
+      Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
+      master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
+      node.restartTracker.begin(lastReport(), info.changes(), replicas);
+      master.replicas().forEach(DataNode::scheduleInfo);
+    }
+    if (known.isEmpty()) {
+      return;
+    }
+    master.events.publish(EventName.REBOOT, node);
+    node.health.restartedAt =
+        master.settings().rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER;
+    if (node != master.node()) {
+      node.recovery.begin(ctx.now);
+      master.node().scheduleInfo();
+    }
+  }
+
+  private LastReport lastReport() {
+    DataNode node = master.node();
+    long at = node.info().receivedAt();
+    // Had it run for longer, it would have answered another INFO.
+    long ran = Math.min(ctx.now - at, ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+    long hellosEach = 1 + ran / ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
+    return new LastReport(
+        // An INFO from its time as a replica says nothing: it may have been promoted since.
+        node.role.wasMaster ? node.data() : NodeData.UNKNOWN,
+        at,
+        at != EngineTime.NEVER && node.writes().changes() == 0,
+        hellosEach * (1 + master.peerStates().size()) * RestartTracker.HELLO_BYTES);
+  }
+}
