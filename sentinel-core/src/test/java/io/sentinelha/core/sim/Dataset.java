@@ -122,6 +122,11 @@ public final class Dataset {
     stream = newStream;
   }
 
+  /** Replaces the replication ID without keeping the old one. */
+  void rename(String newStream) {
+    stream = newStream;
+  }
+
   /** Whether a replica holding {@code other} can resynchronize partially from this data set. */
   boolean continues(Dataset other, long backlog) {
     boolean same = other.stream.equals(stream) && other.offset() <= offset();

@@ -8,10 +8,12 @@ import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.core.sim.check.ReplicationHistoryChecker;
 import io.sentinelha.testkit.Slow;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a master that restarts quickly without its data, before its replicas resynchronize from it.
@@ -73,6 +75,37 @@ final class QuickMasterRestartTest {
     small.data(2).resume();
     small.runUntil("the replica takes over", () -> small.data(2).isMaster(), 400_000);
     assertThat(small.data(2).data().writes()).isGreaterThan(100);
+  }
+
+  /** The master takes another replication ID when its first replica attaches. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaThatHasCopiedTheRestartedMasterProvesNoLoss(boolean losesLinkAgain) {
+    SimulationRun world = SimulationRun.of(1, 3, 1, SETTINGS);
+    world.configureReplication(6_000, 100, 1_000);
+    world.run(25_000);
+    SimulatedDataServer master = world.data(1);
+    SimulatedDataServer replica = world.data(2);
+    world.network.cut(replica, master);
+    world.servers().forEach(SimulatedDataServer::kill);
+    world.supervisors().forEach(SimulatedSupervisor::kill);
+    world.servers().forEach(server -> server.restart(StartupData.EMPTY));
+    world.supervisors().forEach(SimulatedSupervisor::restart);
+    world.run(2_000);
+    IntStream.rangeClosed(1, 50).forEach(master::append);
+
+    world.network.restore(replica, master);
+    world.runUntil("the replica has synchronized", replica::isLinked, 3_000);
+    if (losesLinkAgain) {
+      world.network.cut(replica, master);
+      replica.replication().stopFollowing();
+    }
+    world.run(20_000);
+
+    assertThat(world.supervisors())
+        .flatMap(supervisor -> supervisor.notices)
+        .noneMatch(notice -> notice.event().equals("+fence"));
+    assertThat(master.isMaster()).isTrue();
   }
 
   @Test

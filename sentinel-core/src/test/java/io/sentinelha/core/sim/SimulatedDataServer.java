@@ -39,6 +39,10 @@ public final class SimulatedDataServer extends SimulatedHost {
   private long startedAt;
   private boolean lacksData;
   private boolean isFlushed;
+
+  /** It restarted as a master without a snapshot's replication ID, and has had no replica since. */
+  private boolean lacksBacklog;
+
   private boolean wasReconfigured;
   SyncFault syncFault = SyncFault.NONE;
   private final Set<String> forgottenStreams = new HashSet<>();
@@ -306,8 +310,8 @@ public final class SimulatedDataServer extends SimulatedHost {
       // The snapshot's replication ID becomes the previous one.
       participant.changeHistory(() -> data.fork(world.newId()));
     }
+    lacksBacklog = isMaster() && (isAppendOnly || with == StartupData.EMPTY);
     replication.begin();
-
     switch (with) {
       case DATA -> {}
       case OLD -> replaced(before, SimulationObserver.Discard.OLD_FILE);
@@ -317,6 +321,14 @@ public final class SimulatedDataServer extends SimulatedHost {
     if (!isMaster()) {
       replication.connect();
     }
+  }
+
+  /** A replica attaches. Redis takes a new replication ID when it creates its backlog. */
+  void createBacklog() {
+    if (lacksBacklog && !isBundled()) {
+      participant.changeHistory(() -> data.rename(world.newId()));
+    }
+    lacksBacklog = false;
   }
 
   void replace(Dataset by) {
@@ -590,6 +602,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       return;
     }
     follows = master;
+    lacksBacklog = false;
     isUnrelated = false;
     wasReconfigured = true;
     isFlushed &= !promoted;

@@ -373,6 +373,7 @@ final class SimulatedReplication {
       world().scheduler.in(world().network.latency(), () -> its.closedByMaster(number));
       return;
     }
+    me.createBacklog();
     boolean partial =
         replica.syncFault == SyncFault.NONE
             && !replica.isFlushed()

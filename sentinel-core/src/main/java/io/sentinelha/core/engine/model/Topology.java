@@ -162,7 +162,20 @@ public final class Topology {
 
   private boolean provesLoss(DataNode replica) {
     return master.restartTracker.provesLoss(
-        replica.address, replica.data(), replica.writes(), master.data());
+            replica.address, replica.data(), replica.writes(), master.data())
+        && !mayHaveCopiedMaster(replica);
+  }
+
+  /**
+   * A restarted master takes a new replication ID when its first replica attaches, so an INFO from
+   * before that cannot tell its copy from older data.
+   */
+  private boolean mayHaveCopiedMaster(DataNode replica) {
+    NodeData data = replica.data();
+    boolean wasLinkedSince =
+        replica.followsMaster() && replica.info().linkedUntil() >= master.info().receivedAt();
+    return master.data().history().filter(own -> data.hasId(own.id())).isPresent()
+        || (wasLinkedSince && !data.hasIdOf(master.restartTracker.before()));
   }
 
   /**
