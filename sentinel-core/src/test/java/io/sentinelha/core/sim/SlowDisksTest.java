@@ -26,6 +26,9 @@ final class SlowDisksTest {
     assertThat(world.servers())
         .filteredOn(SimulatedDataServer::isAlive)
         .anyMatch(world::allAgreeOn);
+    assertThat(world.supervisor(1).master(SimulationRun.MASTER).configEpoch().value())
+        .as("the number of elections")
+        .isLessThanOrEqualTo(2);
   }
 
   @Test

@@ -46,14 +46,15 @@ record ElectionStagger(EngineContext ctx, MonitoredMaster master) {
     boolean awaitsUs =
         peer.votedFor().equals(Optional.of(ctx.myId)) && peer.votedIn().isAfter(master.configEpoch);
     boolean seesNeed = peer.reportedDown() || !master.isDown();
-    return master.electionTimer.splits() > 0 || (seesNeed && !awaitsUs && !peer.peer.abstains);
+    return master.electionTimer.splitMillis().isPresent()
+        || (seesNeed && !awaitsUs && !peer.peer.abstains);
   }
 
-  /** Doubles from the second split vote on. */
+  /** A split election has shown how long a save and a request take now, as under overload. */
   private long turnMillis() {
     long saves = SAVES_IN_TURN * ctx.durability.saveMillis();
-    long turn = Math.max(Timings.TURN, Math.max(saves, ctx.throttle.voteMillis()));
-    return turn << Math.min(Math.max(0, master.electionTimer.splits() - 1), 3);
+    long measured = 2 * master.electionTimer.splitMillis().orElse(0);
+    return Math.max(Timings.TURN, Math.max(saves, measured));
   }
 
   private static Comparator<String> order(String masterName) {

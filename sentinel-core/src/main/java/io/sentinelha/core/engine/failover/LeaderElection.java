@@ -94,7 +94,7 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
       }
       case SPLIT -> {
         notElected("the votes were split: " + count(ballot));
-        master.electionTimer.split(ctx.now);
+        master.electionTimer.split(electing.since(), ctx.now);
       }
       case TOO_FEW -> {
         notElected("too few votes arrived: " + count(ballot));

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Decides when this supervisor may start an election for one master. After voting for a peer it
@@ -16,7 +17,7 @@ public final class ElectionTimer {
 
   private long plannedAt = EngineTime.NEVER;
   private long notBefore = EngineTime.NEVER;
-  private int splits;
+  private OptionalLong splitMillis = OptionalLong.empty();
   private int failures;
 
   /** How often a view change was given up or interrupted because it took too long. */
@@ -45,9 +46,9 @@ public final class ElectionTimer {
     return ctx.isDue(plannedAt + stagger);
   }
 
-  /** The number of consecutive split votes. */
-  public int splits() {
-    return splits;
+  /** How long the last election took whose votes were split; empty if this outage had none. */
+  public OptionalLong splitMillis() {
+    return splitMillis;
   }
 
   /**
@@ -113,10 +114,10 @@ public final class ElectionTimer {
   }
 
   /** The votes were split: the next election may start at once, subject to the usual stagger. */
-  public void split(long now) {
+  public void split(long began, long now) {
     notBefore = now;
     plannedAt = EngineTime.NEVER;
-    splits++;
+    splitMillis = OptionalLong.of(now - began);
   }
 
   /** Backs off after a failed attempt. */
@@ -136,7 +137,7 @@ public final class ElectionTimer {
   public void masterIsUp() {
     plannedAt = EngineTime.NEVER;
     notBefore = EngineTime.NEVER;
-    splits = 0;
+    splitMillis = OptionalLong.empty();
     failures = 0;
     timeouts = 0;
     lackedReplicaAt = EngineTime.NEVER;
