@@ -64,15 +64,7 @@ public final class DumpPayload {
             : RdbVersion.REDIS_7_0;
     RdbOutput out = RdbOutput.small(sink, compresses);
     try {
-      if (Items.isString(item)) {
-        out.u8(RdbTypes.STRING);
-        out.string(Items.text(item));
-      } else {
-        RdbValueWriter.Encoded form =
-            new RdbValueWriter(out, version).encoding(((HeapEntry) item).value());
-        out.u8(form.type());
-        form.body().write();
-      }
+      new RdbValueWriter(out, version).write(item, null);
       finish(out, version);
     } catch (IOException e) {
       throw new IllegalStateException("writing to a byte array failed", e);
@@ -156,7 +148,7 @@ public final class DumpPayload {
     if (type == RdbTypes.STRING) {
       item = Items.adoptString(key, in.string(), expireAt, false);
     } else {
-      Value value = new RdbValueReader(limits).read(type, version(payload), in);
+      Value value = new RdbValueReader(limits, in).read(type, version(payload));
       item = value == null ? null : new HeapEntry(key.toArray(), value, expireAt);
     }
     if (in.remaining() != 0) {

@@ -8,22 +8,22 @@ import java.io.IOException;
 import java.util.function.Function;
 
 /** Decodes hashes. Expired fields are kept, so that a master later propagates their removal. */
-record RdbHashReader(EncodingLimits limits) {
+record RdbHashReader(EncodingLimits limits, RdbInput in) {
 
-  HashValue plain(RdbInput in) throws IOException {
+  HashValue plain() throws IOException {
     HashValue hash = new HashValue(limits);
     for (long left = in.count(2); left > 0; left--) {
-      field(hash, in);
+      field(hash);
     }
     return hash;
   }
 
   /** Redis's encoding: a time is relative to {@code base}, and 0 means none. */
-  HashValue timesBeforeNames(RdbInput in, long base) throws IOException {
+  HashValue timesBeforeNames(long base) throws IOException {
     HashValue hash = new HashValue(limits);
     for (long left = in.count(3); left > 0; left--) {
       long time = in.length();
-      Slice name = field(hash, in);
+      Slice name = field(hash);
       if (time != 0) {
         hash.expireAt(name, checked(base + time, in::corrupt));
       }
@@ -32,10 +32,10 @@ record RdbHashReader(EncodingLimits limits) {
   }
 
   /** Valkey's encoding: a time is absolute, and -1 means none. */
-  HashValue timesAfterValues(RdbInput in) throws IOException {
+  HashValue timesAfterValues() throws IOException {
     HashValue hash = new HashValue(limits);
     for (long left = in.count(2 + Long.BYTES); left > 0; left--) {
-      Slice name = field(hash, in);
+      Slice name = field(hash);
       long time = in.i64();
       if (time != Items.NEVER) {
         hash.expireAt(name, checked(time, in::corrupt));
@@ -44,7 +44,7 @@ record RdbHashReader(EncodingLimits limits) {
     return hash;
   }
 
-  private static Slice field(HashValue hash, RdbInput in) throws IOException {
+  private Slice field(HashValue hash) throws IOException {
     Slice name = Slice.of(in.string());
     if (!hash.put(name, Slice.of(in.string()))) {
       throw in.corrupt("duplicate field in a hash");

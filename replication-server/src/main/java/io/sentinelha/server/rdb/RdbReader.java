@@ -41,7 +41,7 @@ public final class RdbReader {
 
   public RdbReader(RdbInput in, EncodingLimits limits) {
     this.in = in;
-    this.values = new RdbValueReader(limits);
+    this.values = new RdbValueReader(limits, in);
   }
 
   /**
@@ -103,7 +103,7 @@ public final class RdbReader {
       add(text.toItem(keyText.slice(), expireAt));
     } else {
       byte[] key = in.string();
-      Value value = values.read(type, version, in);
+      Value value = values.read(type, version);
       if (value == null) {
         log.warn("skipping an empty key"); // Without its name, which is user data.
       } else {

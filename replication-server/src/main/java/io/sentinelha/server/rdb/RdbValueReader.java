@@ -11,61 +11,50 @@ import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decodes collection values in every RDB encoding that {@link RdbReader} supports. Not thread-safe.
- */
-final class RdbValueReader {
+/** Decodes collection values in every RDB encoding that {@link RdbReader} supports. */
+record RdbValueReader(EncodingLimits limits, RdbInput in) {
 
   /** The name "vectorset" in a module type ID, whose lowest 10 bits are a version. */
   private static final long VECTOR_SET = 0xbde72da2bb1eb400L >>> 10;
 
-  private final EncodingLimits limits;
-  private final RdbHashReader hashes;
-
-  RdbValueReader(EncodingLimits limits) {
-    this.limits = limits;
-    this.hashes = new RdbHashReader(limits);
-  }
-
   /** Reads a non-string value. Returns null for an empty collection. */
-  @Nullable Value read(int type, RdbVersion version, RdbInput in) throws IOException {
+  @Nullable Value read(int type, RdbVersion version) throws IOException {
     Value value =
-        version.isValkey() && type > RdbTypes.STREAM_3
-            ? valkeyValue(type, in)
-            : redisValue(type, in);
+        version.isValkey() && type > RdbTypes.STREAM_3 ? valkeyValue(type) : redisValue(type);
     return value.size() == 0 && !(value instanceof StreamValue) ? null : value;
   }
 
-  private Value valkeyValue(int type, RdbInput in) throws IOException {
+  private Value valkeyValue(int type) throws IOException {
     if (type != RdbTypes.HASH_TIMED_OF_VALKEY) {
       throw in.corrupt("unknown type of value or opcode " + type);
     }
-    return hashes.timesAfterValues(in);
+    return new RdbHashReader(limits, in).timesAfterValues();
   }
 
-  private Value redisValue(int type, RdbInput in) throws IOException {
+  private Value redisValue(int type) throws IOException {
+    RdbHashReader hashes = new RdbHashReader(limits, in);
     return switch (type) {
-      case RdbTypes.LIST -> list(in);
-      case RdbTypes.SET -> set(in);
-      case RdbTypes.ZSET -> zset(in, false);
-      case RdbTypes.ZSET_2 -> zset(in, true);
-      case RdbTypes.HASH -> hashes.plain(in);
+      case RdbTypes.LIST -> list();
+      case RdbTypes.SET -> set();
+      case RdbTypes.ZSET -> zset(false);
+      case RdbTypes.ZSET_2 -> zset(true);
+      case RdbTypes.HASH -> hashes.plain();
       case RdbTypes.HASH_ZIPMAP -> hashes.compact(new ZipmapCursor(in), false);
       case RdbTypes.HASH_ZIPLIST -> hashes.compact(new ZiplistCursor(in), false);
       case RdbTypes.HASH_LISTPACK ->
           in.decode("listpack", bytes -> HashValue.ofListpack(limits, bytes));
-      case RdbTypes.HASH_TIMED_PRERELEASE -> hashes.timesBeforeNames(in, 0);
+      case RdbTypes.HASH_TIMED_PRERELEASE -> hashes.timesBeforeNames(0);
       case RdbTypes.HASH_TIMED_LISTPACK_PRERELEASE -> hashes.compact(new ListpackCursor(in), true);
-      case RdbTypes.HASH_TIMED -> hashes.timesBeforeNames(in, in.i64() - 1);
+      case RdbTypes.HASH_TIMED -> hashes.timesBeforeNames(in.i64() - 1);
       case RdbTypes.HASH_TIMED_LISTPACK -> {
         in.i64(); // The earliest expiry of a field.
         yield hashes.compact(new ListpackCursor(in), true);
       }
-      case RdbTypes.LIST_ZIPLIST -> ziplists(in, 1);
-      case RdbTypes.LIST_QUICKLIST -> ziplists(in, in.count(1));
-      case RdbTypes.LIST_QUICKLIST_2 -> quicklist2(in);
+      case RdbTypes.LIST_ZIPLIST -> ziplists(1);
+      case RdbTypes.LIST_QUICKLIST -> ziplists(in.count(1));
+      case RdbTypes.LIST_QUICKLIST_2 -> quicklist2();
       case RdbTypes.SET_INTSET -> in.decode("intset", bytes -> SetValue.ofIntset(limits, bytes));
-      case RdbTypes.SET_LISTPACK -> packedSet(in);
+      case RdbTypes.SET_LISTPACK -> packedSet();
       case RdbTypes.ZSET_ZIPLIST -> zset(new ZiplistCursor(in));
       case RdbTypes.ZSET_LISTPACK -> zset(new ListpackCursor(in));
       case RdbTypes.STREAM,
@@ -84,7 +73,7 @@ final class RdbValueReader {
 
   // --- Lists ---
 
-  private ListValue list(RdbInput in) throws IOException {
+  private ListValue list() throws IOException {
     ListValue list = new ListValue(limits);
     for (long left = in.count(1); left > 0; left--) {
       list.push(true, Slice.of(in.string()));
@@ -92,7 +81,7 @@ final class RdbValueReader {
     return list;
   }
 
-  private ListValue ziplists(RdbInput in, long count) throws IOException {
+  private ListValue ziplists(long count) throws IOException {
     ListValue list = new ListValue(limits);
     for (long left = count; left > 0; left--) {
       ZiplistCursor elements = new ZiplistCursor(in);
@@ -103,7 +92,7 @@ final class RdbValueReader {
     return list;
   }
 
-  private ListValue quicklist2(RdbInput in) throws IOException {
+  private ListValue quicklist2() throws IOException {
     ListValue list = new ListValue(limits);
     for (long left = in.count(2); left > 0; left--) {
       long container = in.length();
@@ -122,7 +111,7 @@ final class RdbValueReader {
 
   // --- Sets ---
 
-  private SetValue set(RdbInput in) throws IOException {
+  private SetValue set() throws IOException {
     SetValue set = new SetValue(limits);
     for (long left = in.count(1); left > 0; left--) {
       if (!set.add(Slice.of(in.string()))) {
@@ -132,7 +121,7 @@ final class RdbValueReader {
     return set;
   }
 
-  private SetValue packedSet(RdbInput in) throws IOException {
+  private SetValue packedSet() throws IOException {
     ListpackCursor members = new ListpackCursor(in);
     SetValue set = new SetValue(limits);
     while (members.next()) {
@@ -145,7 +134,7 @@ final class RdbValueReader {
 
   // --- Sorted sets ---
 
-  private ZsetValue zset(RdbInput in, boolean binary) throws IOException {
+  private ZsetValue zset(boolean binary) throws IOException {
     ZsetValue zset = new ZsetValue(limits);
     for (long left = in.count(2); left > 0; left--) {
       byte[] member = in.string();

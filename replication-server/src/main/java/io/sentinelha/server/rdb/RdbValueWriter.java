@@ -1,5 +1,7 @@
 package io.sentinelha.server.rdb;
 
+import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.ElementView;
@@ -9,37 +11,42 @@ import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes collection values as in RDB version 10, except for hashes with expiring fields. Compact
- * encodings are written as they are stored.
+ * Encodes values as in RDB version 10, except for hashes with expiring fields. Compact encodings
+ * are written as they are stored.
  */
 record RdbValueWriter(RdbOutput out, RdbVersion version) {
 
-  /** A value's RDB type, and the code that writes what follows the key. */
-  record Encoded(int type, Body body) {}
-
-  interface Body {
-    void write() throws IOException;
+  /** Writes an item's type, key and value. The key is null for a DUMP payload, which has none. */
+  void write(Object item, @Nullable Slice key) throws IOException {
+    if (Items.isString(item)) {
+      begin(RdbTypes.STRING, key).string(Items.text(item));
+      return;
+    }
+    Value value = ((HeapEntry) item).value();
+    if (value instanceof HashValue hash) {
+      hash(hash, key);
+    } else if (value instanceof ListValue list) {
+      list(list, key);
+    } else if (value instanceof SetValue set) {
+      set(set, key);
+    } else if (value instanceof ZsetValue zset) {
+      zset(zset, key);
+    } else if (value instanceof StreamValue stream) {
+      new RdbStreamWriter(begin(RdbTypes.STREAM_2, key)).write(stream);
+    } else {
+      throw new IllegalStateException("no RDB encoding for " + value.getClass());
+    }
   }
 
-  Encoded encoding(Value value) {
-    if (value instanceof HashValue hash) {
-      return encoding(hash);
+  private RdbOutput begin(int type, @Nullable Slice key) throws IOException {
+    out.u8(type);
+    if (key != null) {
+      out.string(key);
     }
-    if (value instanceof ListValue list) {
-      return new Encoded(RdbTypes.LIST_QUICKLIST_2, () -> write(list));
-    }
-    if (value instanceof SetValue set) {
-      return encoding(set);
-    }
-    if (value instanceof ZsetValue zset) {
-      return encoding(zset);
-    }
-    if (value instanceof StreamValue stream) {
-      return new Encoded(RdbTypes.STREAM_2, () -> new RdbStreamWriter(out).write(stream));
-    }
-    throw new IllegalStateException("no RDB encoding for " + value.getClass());
+    return out;
   }
 
   /** A compact encoding is written from a copy, and raised limits allow one of any size. */
@@ -51,16 +58,18 @@ record RdbValueWriter(RdbOutput out, RdbVersion version) {
     out.string(text.array(), text.start(), text.length());
   }
 
-  private Encoded encoding(HashValue hash) {
-    if (hash.hasExpiringFields() && version.hasFieldExpiry()) {
-      return version.isValkey()
-          ? new Encoded(RdbTypes.HASH_TIMED_OF_VALKEY, () -> write(hash, true))
-          : new Encoded(RdbTypes.HASH_TIMED, () -> writeTimesBeforeNames(hash));
+  private void hash(HashValue hash, @Nullable Slice key) throws IOException {
+    boolean hasTimes = hash.hasExpiringFields() && version.hasFieldExpiry();
+    byte[] packed = !hasTimes && mayCopy(hash) ? hash.listpack() : null;
+    if (packed != null) {
+      begin(RdbTypes.HASH_LISTPACK, key).string(packed);
+    } else if (hasTimes && !version.isValkey()) {
+      begin(RdbTypes.HASH_TIMED, key);
+      writeTimesBeforeNames(hash);
+    } else {
+      begin(hasTimes ? RdbTypes.HASH_TIMED_OF_VALKEY : RdbTypes.HASH, key);
+      writeFields(hash, hasTimes);
     }
-    byte[] packed = mayCopy(hash) ? hash.listpack() : null;
-    return packed != null
-        ? new Encoded(RdbTypes.HASH_LISTPACK, () -> out.string(packed))
-        : new Encoded(RdbTypes.HASH, () -> write(hash, false));
   }
 
   private void writeTimesBeforeNames(HashValue hash) throws IOException {
@@ -75,7 +84,7 @@ record RdbValueWriter(RdbOutput out, RdbVersion version) {
     }
   }
 
-  private void write(HashValue hash, boolean timesAfterValues) throws IOException {
+  private void writeFields(HashValue hash, boolean timesAfterValues) throws IOException {
     out.length(hash.size());
     for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
       text(cursor.name());
@@ -86,8 +95,8 @@ record RdbValueWriter(RdbOutput out, RdbVersion version) {
     }
   }
 
-  private void write(ListValue list) throws IOException {
-    out.length(list.nodes());
+  private void list(ListValue list, @Nullable Slice key) throws IOException {
+    begin(RdbTypes.LIST_QUICKLIST_2, key).length(list.nodes());
     for (int i = 0; i < list.nodes(); i++) {
       out.length(RdbTypes.PACKED);
       if (list.nodeBytes(i) > RdbOutput.MAX_PIECE) {
@@ -98,30 +107,26 @@ record RdbValueWriter(RdbOutput out, RdbVersion version) {
     }
   }
 
-  private Encoded encoding(SetValue set) {
+  private void set(SetValue set, @Nullable Slice key) throws IOException {
     byte[] packed = mayCopy(set) ? set.intset() : null;
-    return packed != null
-        ? new Encoded(RdbTypes.SET_INTSET, () -> out.string(packed))
-        : new Encoded(RdbTypes.SET, () -> write(set));
-  }
-
-  private void write(SetValue set) throws IOException {
-    out.length(set.size());
+    if (packed != null) {
+      begin(RdbTypes.SET_INTSET, key).string(packed);
+      return;
+    }
+    begin(RdbTypes.SET, key).length(set.size());
     for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
       text(cursor.member());
     }
   }
 
-  private Encoded encoding(ZsetValue zset) {
+  private void zset(ZsetValue zset, @Nullable Slice key) throws IOException {
     byte[] packed = mayCopy(zset) ? zset.listpack() : null;
-    return packed != null
-        ? new Encoded(RdbTypes.ZSET_LISTPACK, () -> out.string(packed))
-        : new Encoded(RdbTypes.ZSET_2, () -> write(zset));
-  }
-
-  /** Writes the highest score first, the order that Redis loads fastest. */
-  private void write(ZsetValue zset) throws IOException {
-    out.length(zset.size());
+    if (packed != null) {
+      begin(RdbTypes.ZSET_LISTPACK, key).string(packed);
+      return;
+    }
+    begin(RdbTypes.ZSET_2, key).length(zset.size());
+    // The highest score comes first, the order that Redis loads fastest.
     for (ZsetValue.Cursor cursor = zset.cursor(zset.size() - 1, true); cursor.next(); ) {
       text(cursor.member());
       out.f64(cursor.score());

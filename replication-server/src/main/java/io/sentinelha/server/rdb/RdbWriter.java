@@ -2,10 +2,8 @@ package io.sentinelha.server.rdb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
-import io.sentinelha.server.store.Value;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,21 +67,12 @@ public final class RdbWriter {
       out.u8(RdbTypes.FREQUENCY);
       out.u8(frequency);
     }
-    Slice key = Items.keySlice(item);
-    if (Items.isString(item)) {
-      out.u8(RdbTypes.STRING);
-      out.string(key);
-      out.string(Items.text(item));
-      return;
-    }
-    Value value = ((HeapEntry) item).value();
-    if (value.hasExpiringFields() && !version.hasFieldExpiry()) {
+    if (!version.hasFieldExpiry()
+        && item instanceof HeapEntry entry
+        && entry.value().hasExpiringFields()) {
       throw new IllegalStateException(version + " cannot hold expiring hash fields");
     }
-    RdbValueWriter.Encoded form = values.encoding(value);
-    out.u8(form.type());
-    out.string(key);
-    form.body().write();
+    values.write(item, Items.keySlice(item));
   }
 
   /** Writes the EOF opcode and the checksum. */

@@ -105,7 +105,7 @@ final class CompactValueCursorTest {
   }
 
   private static void intset(byte[] content) throws IOException {
-    new RdbValueReader(new EncodingLimits(new SplittableRandom(1)))
-        .read(RdbTypes.SET_INTSET, RdbVersion.REDIS_7_0, input(content, 0));
+    new RdbValueReader(new EncodingLimits(new SplittableRandom(1)), input(content, 0))
+        .read(RdbTypes.SET_INTSET, RdbVersion.REDIS_7_0);
   }
 }
