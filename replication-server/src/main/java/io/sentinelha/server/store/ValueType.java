@@ -7,7 +7,6 @@ public enum ValueType {
   SET("set", 2),
   ZSET("zset", 3),
   HASH("hash", 4),
-  MODULE("module", 5),
   STREAM("stream", 6);
 
   private final String typeName;

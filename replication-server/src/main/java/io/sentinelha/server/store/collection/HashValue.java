@@ -5,6 +5,7 @@ import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -91,13 +92,12 @@ public final class HashValue implements Value {
 
   /** Reads a field's value; returns whether the field exists. */
   public boolean get(byte[] name, int from, int length, ElementView into) {
-    MutableListpack listpack = packed;
-    if (listpack != null) {
-      int at = listpack.find(2, name, from, length);
-      if (at == listpack.end()) {
+    if (packed != null) {
+      int at = packed.find(2, name, from, length);
+      if (at == packed.end()) {
         return false;
       }
-      listpack.read(listpack.next(at), into);
+      packed.read(packed.next(at), into);
       return true;
     }
     byte[] pair = table().find(name, from, length);
@@ -118,9 +118,8 @@ public final class HashValue implements Value {
   }
 
   public boolean has(byte[] name, int from, int length) {
-    MutableListpack listpack = packed;
-    return listpack != null
-        ? listpack.find(2, name, from, length) != listpack.end()
+    return packed != null
+        ? packed.find(2, name, from, length) != packed.end()
         : table().find(name, from, length) != null;
   }
 
@@ -258,16 +257,15 @@ public final class HashValue implements Value {
 
     /** Advances to the next pair; false at the end. */
     public boolean next() {
-      MutableListpack listpack = packed;
-      if (listpack != null) {
+      if (packed != null) {
         int at = (int) position;
-        if (at >= listpack.end()) {
+        if (at >= packed.end()) {
           return false;
         }
-        listpack.read(at, name);
-        at = listpack.next(at);
-        listpack.read(at, value);
-        position = listpack.next(at);
+        packed.read(at, name);
+        at = packed.next(at);
+        packed.read(at, value);
+        position = packed.next(at);
         return true;
       }
       position = table().next(position);
@@ -293,19 +291,14 @@ public final class HashValue implements Value {
     return new Cursor();
   }
 
-  @FunctionalInterface
-  public interface FieldVisitor {
-    /** The arguments are valid only during this call. */
-    void accept(ElementView name, ElementView value);
-  }
-
   /**
    * One step of HSCAN. A listpack is returned whole.
    *
    * @param from the cursor; 0 to start
+   * @param into receives a name and a value, which are valid only during the call
    * @return the next cursor; 0 at the end
    */
-  public long scan(long from, long count, FieldVisitor into) {
+  public long scan(long from, long count, BiConsumer<ElementView, ElementView> into) {
     if (packed != null) {
       for (Cursor cursor = cursor(); cursor.next(); ) {
         into.accept(cursor.name, cursor.value);
@@ -327,11 +320,10 @@ public final class HashValue implements Value {
 
   /** Reads a uniformly random pair. The hash must not be empty. */
   public void random(RandomGenerator random, ElementView name, ElementView value) {
-    MutableListpack listpack = packed;
-    if (listpack != null) {
-      int at = listpack.at(2 * random.nextInt(listpack.count() / 2));
-      listpack.read(at, name);
-      listpack.read(listpack.next(at), value);
+    if (packed != null) {
+      int at = packed.at(2 * random.nextInt(packed.count() / 2));
+      packed.read(at, name);
+      packed.read(packed.next(at), value);
     } else {
       byte[] pair = table().random(random);
       readName(pair, name);

@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.collection;
 
 import io.sentinelha.server.store.SipHash;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * A large sorted set: a {@link CollectionTable} for lookup by member and a {@link RankTree} for
@@ -71,7 +72,7 @@ final class IndexedZset {
     return item == null ? -1 : ranking.rank(item);
   }
 
-  long scan(long from, long most, ZsetValue.MemberVisitor into) {
+  long scan(long from, long most, ObjDoubleConsumer<ElementView> into) {
     ElementView member = new ElementView();
     return table.scan(
         from,

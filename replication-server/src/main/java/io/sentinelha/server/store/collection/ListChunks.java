@@ -24,23 +24,19 @@ final class ListChunks {
 
   private int foundIndex;
 
-  ListChunks() {}
-
-  private ListChunks(ListChunks other) {
-    array = other.array;
-    first = other.first;
-    count = other.count;
-    epoch = other.epoch;
-    sharesArray = true;
-    bytes = other.bytes;
-    largestChunk = other.largestChunk;
-  }
-
   /** A copy-on-write copy, made in constant time. */
   ListChunks copy() {
     epoch++;
     sharesArray = true;
-    return new ListChunks(this);
+    ListChunks copy = new ListChunks();
+    copy.array = array;
+    copy.first = first;
+    copy.count = count;
+    copy.epoch = epoch;
+    copy.sharesArray = sharesArray;
+    copy.bytes = bytes;
+    copy.largestChunk = largestChunk;
+    return copy;
   }
 
   int count() {

@@ -13,16 +13,11 @@ final class RankTree {
   private RankNode root = new RankLeaf(0);
   private int epoch;
 
-  RankTree() {}
-
-  private RankTree(RankTree other) {
-    root = other.root;
-    epoch = other.epoch;
-  }
-
   RankTree copy() {
-    epoch++;
-    return new RankTree(this);
+    RankTree copy = new RankTree();
+    copy.root = root;
+    copy.epoch = ++epoch;
+    return copy;
   }
 
   /** Approximate bytes of the nodes. */

@@ -74,9 +74,8 @@ public final class SetValue implements Value {
       return DecimalLongs.isNumber(member, from, length)
           && numbers.has(DecimalLongs.parse(member, from, length));
     }
-    MutableListpack listpack = packed;
-    return listpack != null
-        ? listpack.find(1, member, from, length) != listpack.end()
+    return packed != null
+        ? packed.find(1, member, from, length) != packed.end()
         : table().find(member, from, length) != null;
   }
 
@@ -100,13 +99,12 @@ public final class SetValue implements Value {
       }
       convertFromIntset();
     }
-    MutableListpack listpack = packed;
-    if (listpack != null) {
-      if (listpack.find(1, member, from, length) != listpack.end()) {
+    if (packed != null) {
+      if (packed.find(1, member, from, length) != packed.end()) {
         return false;
       }
-      if (listpack.count() < PACKED_MEMBERS && length <= PACKED_LENGTH) {
-        writable(listpack).append(member, from, length);
+      if (packed.count() < PACKED_MEMBERS && length <= PACKED_LENGTH) {
+        writable(packed).append(member, from, length);
         return true;
       }
       toTable();
@@ -203,14 +201,13 @@ public final class SetValue implements Value {
         member.set(numbers.get((int) position++));
         return true;
       }
-      MutableListpack listpack = packed;
-      if (listpack != null) {
+      if (packed != null) {
         int at = (int) position;
-        if (at >= listpack.end()) {
+        if (at >= packed.end()) {
           return false;
         }
-        listpack.read(at, member);
-        position = listpack.next(at);
+        packed.read(at, member);
+        position = packed.next(at);
         return true;
       }
       position = table().next(position);

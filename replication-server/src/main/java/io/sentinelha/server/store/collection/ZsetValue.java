@@ -7,6 +7,7 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import java.util.Objects;
+import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,12 +70,11 @@ public final class ZsetValue implements Value {
 
   /** The score of a member; NaN if it is not there. */
   public double score(byte[] member, int from, int length) {
-    PackedZset small = packed;
-    if (small == null) {
+    if (packed == null) {
       return indexed().score(member, from, length);
     }
-    int index = small.members.indexOf(member, from, length);
-    return index < 0 ? Double.NaN : small.score(index);
+    int index = packed.members.indexOf(member, from, length);
+    return index < 0 ? Double.NaN : packed.score(index);
   }
 
   public double score(Slice member) {
@@ -252,19 +252,14 @@ public final class ZsetValue implements Value {
     return new Cursor(from, backwards);
   }
 
-  @FunctionalInterface
-  public interface MemberVisitor {
-    /** The member is valid only during this call. */
-    void accept(ElementView member, double score);
-  }
-
   /**
    * One step of ZSCAN. A packed set is returned whole.
    *
    * @param from the cursor; 0 to start
+   * @param into receives a member, which is valid only during the call, and its score
    * @return the next cursor; 0 at the end
    */
-  public long scan(long from, long count, MemberVisitor into) {
+  public long scan(long from, long count, ObjDoubleConsumer<ElementView> into) {
     if (packed != null) {
       for (Cursor cursor = cursor(0, false); cursor.next(); ) {
         into.accept(cursor.member, cursor.score);

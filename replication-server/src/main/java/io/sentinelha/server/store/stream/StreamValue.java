@@ -392,10 +392,7 @@ public final class StreamValue implements Value {
 
   /** Appends a node from an RDB file and retains the array; false if corrupt or out of order. */
   public boolean addNode(StreamId first, byte[] listpack) {
-    if (!StreamNode.isValid(listpack)) {
-      return false;
-    }
-    if (!nodes.isEmpty() && !first.isAfter(nodes.last().key())) {
+    if (!StreamNode.isValid(listpack) || (!nodes.isEmpty() && !first.isAfter(nodes.last().key()))) {
       return false;
     }
     StreamNode node = StreamNode.of(first, listpack, ownerToken);
