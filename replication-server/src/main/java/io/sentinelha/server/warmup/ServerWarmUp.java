@@ -19,30 +19,30 @@ public final class ServerWarmUp {
   private static final int SYNC_TIMEOUT_SECONDS = 30;
   private static final int MAX_SECONDS = 120;
 
-  private static final List<List<String>> ADMIN_COMMANDS =
+  private static final List<String> ADMIN_COMMANDS =
       List.of(
-          List.of("INFO", "everything"),
-          List.of("INFO"),
-          List.of("INFO", "persistence"),
-          List.of("INFO", "replication"),
-          List.of("CONFIG", "GET", "*"),
-          List.of("CLIENT", "LIST"),
-          List.of("CLIENT", "SETNAME", "rehearsal"),
-          List.of("COMMAND"),
-          List.of("COMMAND", "DOCS"),
-          List.of("MEMORY", "STATS"),
-          List.of("SLOWLOG", "GET"),
-          List.of("LATENCY", "LATEST"),
-          List.of("SCAN", "0", "COUNT", "100"),
-          List.of("ROLE"),
-          List.of("CLIENT", "PAUSE", "0", "WRITE"),
-          List.of("CLIENT", "UNPAUSE"),
-          List.of("CLIENT", "KILL", "TYPE", "pubsub"),
-          List.of("PUBLISH", "rehearsal", "hello"),
-          List.of("CONFIG", "REWRITE"),
-          List.of("MULTI"),
-          List.of("DBSIZE"),
-          List.of("EXEC"));
+          "INFO everything",
+          "INFO",
+          "INFO persistence",
+          "INFO replication",
+          "CONFIG GET *",
+          "CLIENT LIST",
+          "CLIENT SETNAME rehearsal",
+          "COMMAND",
+          "COMMAND DOCS",
+          "MEMORY STATS",
+          "SLOWLOG GET",
+          "LATENCY LATEST",
+          "SCAN 0 COUNT 100",
+          "ROLE",
+          "CLIENT PAUSE 0 WRITE",
+          "CLIENT UNPAUSE",
+          "CLIENT KILL TYPE pubsub",
+          "PUBLISH rehearsal hello",
+          "CONFIG REWRITE",
+          "MULTI",
+          "DBSIZE",
+          "EXEC");
 
   private final String socket;
   private final WarmUpConnection server;
@@ -112,7 +112,7 @@ public final class ServerWarmUp {
   private byte[] actAsMaster() throws IOException {
     byte[] dump;
     WarmUpReplica.Position position;
-    try (WarmUpReplica replica = WarmUpReplica.fresh(socket)) {
+    try (WarmUpReplica replica = WarmUpReplica.connect(socket, WarmUpReplica.Position.NONE)) {
       for (int i = 0; i < SINGLE / SYNCS; i++) {
         batch(BATCH);
       }
@@ -121,7 +121,7 @@ public final class ServerWarmUp {
       position = replica.disconnect();
     }
     batch(BATCH);
-    try (WarmUpReplica replica = WarmUpReplica.resuming(socket, position)) {
+    try (WarmUpReplica replica = WarmUpReplica.connect(socket, position)) {
       replica.awaitDump(SYNC_TIMEOUT_SECONDS);
       for (int i = 0; i < SINGLE / SYNCS; i++) {
         batch(1);
@@ -133,7 +133,7 @@ public final class ServerWarmUp {
   /** Exercises the replica role, then promotes the server again. */
   private void actAsReplica(String replicationId, byte[] dump) throws IOException {
     try (WarmUpMaster master = new WarmUpMaster(replicationId, dump)) {
-      requests.add("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
+      requests.add("REPLICAOF", "127.0.0.1", master.port());
       exchange();
       master.serveReplica();
       runAdminCommands();
@@ -143,9 +143,7 @@ public final class ServerWarmUp {
   }
 
   private void runAdminCommands() throws IOException {
-    for (List<String> each : ADMIN_COMMANDS) {
-      requests.add(each.toArray(String[]::new));
-    }
+    ADMIN_COMMANDS.forEach(each -> requests.add(List.of(each.split(" "))));
     exchange();
   }
 

@@ -26,11 +26,7 @@ final class WarmUpMaster implements AutoCloseable {
   private final WarmUpRequests requests = new WarmUpRequests();
   private long offset;
 
-  /**
-   * Listens on an ephemeral loopback port.
-   *
-   * @param replicationId the replication ID
-   */
+  /** Listens on an ephemeral loopback port. */
   WarmUpMaster(String replicationId, byte[] dump) throws IOException {
     this.replicationId = replicationId;
     this.dump = dump;

@@ -16,8 +16,9 @@ final class WarmUpReplica implements AutoCloseable {
 
   private static final long ACK_NANOS = 20_000_000;
 
-  /** A replication ID and offset. */
-  record Position(String replicationId, long offset) {}
+  record Position(String replicationId, long offset) {
+    static final Position NONE = new Position("?", -2);
+  }
 
   private final WarmUpConnection master;
   private final WarmUpRequests requests = new WarmUpRequests();
@@ -31,13 +32,8 @@ final class WarmUpReplica implements AutoCloseable {
     reader.setDaemon(true);
   }
 
-  /** Connects and requests a full sync. */
-  static WarmUpReplica fresh(String socket) throws IOException {
-    return resuming(socket, new Position("?", -2));
-  }
-
-  /** Connects and requests a partial sync from the given position. */
-  static WarmUpReplica resuming(String socket, Position from) throws IOException {
+  /** Requests a partial sync, or a full one from {@link Position#NONE}. */
+  static WarmUpReplica connect(String socket, Position from) throws IOException {
     WarmUpReplica replica = new WarmUpReplica(WarmUpConnection.to(socket), from);
     replica.reader.start();
     return replica;
@@ -66,7 +62,7 @@ final class WarmUpReplica implements AutoCloseable {
       master.out().write(requests.take());
       master.line();
       master.line();
-      requests.add("PSYNC", position.replicationId, Long.toString(position.offset + 1));
+      requests.add("PSYNC", position.replicationId, position.offset + 1);
       master.out().write(requests.take());
       String[] answer = master.line().split(" ");
       if (answer[0].equals("+FULLRESYNC")) {
@@ -91,7 +87,7 @@ final class WarmUpReplica implements AutoCloseable {
       position = new Position(position.replicationId, position.offset + got);
       if (System.nanoTime() - acknowledged >= ACK_NANOS) {
         acknowledged = System.nanoTime();
-        requests.add("REPLCONF", "ACK", Long.toString(position.offset));
+        requests.add("REPLCONF", "ACK", position.offset);
         master.out().write(requests.take());
       }
       got = master.in().read(bytes);

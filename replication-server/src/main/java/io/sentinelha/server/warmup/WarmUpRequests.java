@@ -2,7 +2,6 @@ package io.sentinelha.server.warmup;
 
 import io.sentinelha.server.codec.OutgoingCommand;
 import java.io.ByteArrayOutputStream;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /** Generates a deterministic mix of typical requests, and buffers them as RESP. */
@@ -22,14 +21,15 @@ final class WarmUpRequests {
   private final SplittableRandom random = new SplittableRandom(1);
   private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
 
-  void add(String... arguments) {
-    collected.writeBytes(OutgoingCommand.of(List.of(arguments)).toBytes());
+  /** Adds a request, given as for {@link OutgoingCommand#of}. */
+  void add(Object... command) {
+    collected.writeBytes(OutgoingCommand.of(command).toBytes());
   }
 
   /** Adds a random request, usually a write. */
   void addAny() {
-    String number = Integer.toString(random.nextInt(KEYS));
-    String small = Integer.toString(random.nextInt(100));
+    int number = random.nextInt(KEYS);
+    int small = random.nextInt(100);
     switch (random.nextInt(16)) {
       case 0 -> add("GET", "key:" + number);
       case 1 -> add("LRANGE", "list:" + small, "0", "20");
@@ -39,10 +39,9 @@ final class WarmUpRequests {
     }
   }
 
-  /** Adds a random write. */
   void addWrite() {
-    String number = Integer.toString(random.nextInt(KEYS));
-    String small = Integer.toString(random.nextInt(100));
+    int number = random.nextInt(KEYS);
+    int small = random.nextInt(100);
     switch (random.nextInt(13)) {
       case 0 -> add("INCR", "counter:" + small);
       case 1 -> add("LPUSH", "list:" + small, TEXT);
