@@ -2,6 +2,7 @@ package io.sentinelha.server.persist;
 
 import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.server.persist.file.AofManifest;
+import io.sentinelha.server.persist.file.AofManifest.Part;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.file.StaleTempFiles;
 import java.io.IOException;
@@ -20,7 +21,6 @@ final class AofFiles {
   private final PersistenceSettings settings;
   private final Executor helper;
   private AofManifest manifest = AofManifest.EMPTY;
-  private long temporaries;
 
   AofFiles(PersistenceSettings settings, Executor helper) {
     this.settings = settings;
@@ -44,7 +44,7 @@ final class AofFiles {
     manifest = AofManifest.read(manifestFile());
     Path old = settings.directory().resolve(settings.appendName.value());
     Path target = path(settings.appendName.value());
-    AofManifest.Part base = new AofManifest.Part(settings.appendName.value(), 1, 'b');
+    Part base = new Part(settings.appendName.value(), 1, 'b');
     AofManifest upgraded = AofManifest.EMPTY.withBase(base, List.of());
     // Redis writes the manifest first, and may have crashed before moving the file.
     boolean upgradeStarted = manifest.equals(upgraded) && !Files.exists(target);
@@ -75,22 +75,19 @@ final class AofFiles {
   }
 
   /** Names the next incremental file, without adding it to the manifest. */
-  AofManifest.Part nextIncrement() {
+  Part nextIncrement() {
     long sequence = manifest.incrementSequence() + 1;
-    return new AofManifest.Part(
-        settings.appendName.value() + "." + sequence + ".incr.aof", sequence, 'i');
+    return new Part(settings.appendName.value() + "." + sequence + ".incr.aof", sequence, 'i');
   }
 
-  AofManifest.Part nextBase(boolean isRdb) {
+  Part nextBase(boolean isRdb) {
     long sequence = manifest.baseSequence() + 1;
     String ending = isRdb ? ".base.rdb" : ".base.aof";
-    return new AofManifest.Part(
-        settings.appendName.value() + "." + sequence + ending, sequence, 'b');
+    return new Part(settings.appendName.value() + "." + sequence + ending, sequence, 'b');
   }
 
   Path temporaryBase() {
-    // Use a unique name: the file of a cancelled rewrite may not be deleted yet.
-    return path("temp-rewriteaof-" + ProcessHandle.current().pid() + "-" + ++temporaries + ".aof");
+    return path(StaleTempFiles.newName("temp-rewriteaof-", ".aof"));
   }
 
   Path temporaryIncrement() {
@@ -102,7 +99,7 @@ final class AofFiles {
     if (manifest.history().isEmpty()) {
       return;
     }
-    List<AofManifest.Part> history = manifest.history();
+    List<Part> history = manifest.history();
     write(manifest.withoutHistory());
     // Deleting large files is slow.
     helper.execute(() -> history.forEach(part -> StaleTempFiles.discard(path(part.name()))));
@@ -117,7 +114,7 @@ final class AofFiles {
   /** The total size of the base and incremental files. */
   long size() throws IOException {
     long size = 0;
-    for (AofManifest.Part part : manifest.parts()) {
+    for (Part part : manifest.parts()) {
       size += size(part.name());
     }
     return size;

@@ -6,6 +6,7 @@ import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AofManifest;
+import io.sentinelha.server.persist.file.AofManifest.Part;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.file.IncrementalAofFile;
 import io.sentinelha.server.persist.snapshot.SnapshotEncoder;
@@ -80,14 +81,14 @@ final class AofRewriter {
     files.createDirectory();
     AofManifest manifest = files.manifest();
     if (manifest.isEmpty()) {
-      AofManifest.Part base = files.nextBase(settings.preamble.value());
+      Part base = files.nextBase(settings.preamble.value());
       snapshots.writeNow(
-          encoder(), AtomicFileOutput.open(files.temporaryBase(), files.path(base.name()), false));
+          encoder(), new AtomicFileOutput(files.temporaryBase(), files.path(base.name()), false));
       manifest = manifest.withBase(base, List.of());
       log.info("Creating AOF base file {} on server start", base.name());
     }
-    List<AofManifest.Part> increments = manifest.increments();
-    AofManifest.Part last;
+    List<Part> increments = manifest.increments();
+    Part last;
     if (increments.isEmpty()) {
       last = files.nextIncrement();
       manifest = manifest.withIncrement(last);
@@ -107,7 +108,7 @@ final class AofRewriter {
   }
 
   private void measure(AofManifest manifest, IncrementalAofFile current) throws IOException {
-    AofManifest.Part base = manifest.base();
+    Part base = manifest.base();
     baseSize = base == null ? 0 : files.size(base.name());
     earlierIncrements = files.size() - baseSize - current.size();
   }
@@ -216,7 +217,7 @@ final class AofRewriter {
 
   private boolean begin() {
     scheduled = false;
-    AofManifest.Part increment = null;
+    Part increment = null;
     try {
       if (!isEnabled()) {
         files.read();
@@ -226,11 +227,11 @@ final class AofRewriter {
         increment = beginIncrement();
       }
       files.createDirectory();
-      AofManifest.Part base = files.nextBase(settings.preamble.value());
+      Part base = files.nextBase(settings.preamble.value());
       AtomicFileOutput file =
-          AtomicFileOutput.open(
+          new AtomicFileOutput(
               files.temporaryBase(), files.path(base.name()), settings.aofIncrementalFsync.value());
-      AofManifest.Part kept = increment;
+      Part kept = increment;
       snapshots.begin(encoder(), file, failure -> ended(failure, base, kept));
     } catch (IOException e) {
       failed(e);
@@ -243,9 +244,9 @@ final class AofRewriter {
   }
 
   /** Switches logging to a new incremental file, and adds that file to the manifest. */
-  private AofManifest.Part beginIncrement() throws IOException {
+  private Part beginIncrement() throws IOException {
     IncrementalAofFile before = aof.file();
-    AofManifest.Part increment = files.nextIncrement();
+    Part increment = files.nextIncrement();
     if (aof.needsRewrite() && before != null) {
       before.write();
     } else {
@@ -272,8 +273,7 @@ final class AofRewriter {
     }
   }
 
-  private void ended(
-      @Nullable Throwable failure, AofManifest.Part base, AofManifest.@Nullable Part increment) {
+  private void ended(@Nullable Throwable failure, Part base, @Nullable Part increment) {
     running = false;
     lastSeconds = (engine.clock().millis() - startedMillis) / 1000;
     try {
@@ -293,22 +293,19 @@ final class AofRewriter {
     }
   }
 
-  private void install(AofManifest.Part base, AofManifest.@Nullable Part increment)
-      throws IOException {
+  private void install(Part base, @Nullable Part increment) throws IOException {
     AofManifest next = files.manifest();
     IncrementalAofFile file = aof.file();
     if (isInitialRewrite && file != null) {
-      AofManifest.Part first = files.nextIncrement();
+      Part first = files.nextIncrement();
       aof.writeAndSync();
       Files.move(file.path(), files.path(first.name()), StandardCopyOption.ATOMIC_MOVE);
       FileOps.DISK.syncDirectory(settings.appendDirectory());
       file.moved(files.path(first.name()));
       next = next.withIncrement(first).withBase(base, List.of(first));
-    } else if (increment != null) {
-      next = next.withBase(base, List.of(increment));
     } else {
-      // BGREWRITEAOF with appendonly off: the base is the only valid file.
-      next = next.withBase(base, List.of());
+      // After BGREWRITEAOF with appendonly off, the base is the only valid file.
+      next = next.withBase(base, increment == null ? List.of() : List.of(increment));
     }
     files.write(next);
     isInitialRewrite = false;

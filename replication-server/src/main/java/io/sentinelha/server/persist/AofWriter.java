@@ -110,22 +110,21 @@ final class AofWriter implements PropagationSink {
 
   @Override
   public void write(int db, int lastDb, byte[] bytes, int from, int length) {
-    IncrementalAofFile to = file;
-    if (to == null || db == NO_DATABASE) { // PUBLISH goes to replicas only.
+    if (file == null || db == NO_DATABASE) { // PUBLISH goes to replicas only.
       return;
     }
     if (settings.timestamps.value() && engine.now() / 1000 > stampedSecond) {
       stampedSecond = engine.now() / 1000;
       byte[] line = ("#TS:" + stampedSecond + "\r\n").getBytes(ISO_8859_1);
-      to.append(line, 0, line.length);
+      file.append(line, 0, line.length);
     }
     if (db != database) {
       select.clear();
       OutgoingCommand.of("SELECT", db).encode(select);
-      to.append(select.array(), 0, select.length());
+      file.append(select.array(), 0, select.length());
     }
     database = lastDb;
-    to.append(bytes, from, length);
+    file.append(bytes, from, length);
     appendedSequence++;
     ServerClient client = engine.executor().running();
     if (client != null) {
@@ -174,18 +173,16 @@ final class AofWriter implements PropagationSink {
 
   /** Writes buffered commands to the kernel, unless the file already covers this offset. */
   void writeUpTo(long offset) {
-    IncrementalAofFile to = file;
-    if (to != null && to.pending() > 0 && offset > writtenOffset) {
-      marks.mark(to);
-      tryWrite(to);
+    if (file != null && file.pending() > 0 && offset > writtenOffset) {
+      marks.mark(file);
+      tryWrite(file);
     }
   }
 
   /** Writes the replication position even if no command is buffered. */
   void markNow() {
-    IncrementalAofFile to = file;
-    if (to != null) {
-      marks.mark(to);
+    if (file != null) {
+      marks.mark(file);
       writeUpTo(Long.MAX_VALUE);
     }
   }
@@ -273,12 +270,11 @@ final class AofWriter implements PropagationSink {
 
   /** Writes and syncs everything, regardless of {@code appendfsync}. */
   void writeAndSync() throws IOException {
-    IncrementalAofFile to = file;
-    if (to != null) {
-      marks.mark(to);
-      to.write();
+    if (file != null) {
+      marks.mark(file);
+      file.write();
       writtenSequence = appendedSequence;
-      to.sync(to.size());
+      file.sync(file.size());
       syncedSequence.set(writtenSequence);
     }
   }
@@ -290,8 +286,7 @@ final class AofWriter implements PropagationSink {
 
   /** Whether writes are failing and the buffer has outgrown its memory limit. */
   boolean isBufferFull() {
-    IncrementalAofFile to = file;
-    return to != null && error != null && to.pending() > MAX_UNWRITTEN_BYTES;
+    return file != null && error != null && file.pending() > MAX_UNWRITTEN_BYTES;
   }
 
   /** Whether an fsync has failed, so that the file must be rewritten. */

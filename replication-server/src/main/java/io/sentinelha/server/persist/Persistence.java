@@ -10,10 +10,10 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCommandExecutor;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.observe.InfoText;
-import io.sentinelha.server.persist.file.AtomicFileOutput;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
@@ -53,9 +53,6 @@ public final class Persistence implements CommandFamily {
   private static final CommandError SHUTDOWN_FAILED =
       CommandError.of("ERR Errors trying to SHUTDOWN. Check logs.");
 
-  /** The name prefix of temporary files that receive a master's RDB. */
-  private static final String SPOOL = "temp-master-";
-
   /** How often to poll whether a received RDB file has been synced. */
   private static final long POLL_MILLIS = 5;
 
@@ -72,7 +69,6 @@ public final class Persistence implements CommandFamily {
   private final AofRewriter rewrites;
   private final DataFileLoader loader;
   private @Nullable LoadProgress syncProgress;
-  private long spools;
   private boolean replicaSnapshotRunning;
 
   /** The file of the most recent full sync. */
@@ -146,11 +142,6 @@ public final class Persistence implements CommandFamily {
     loader.whenLoaded(task);
   }
 
-  /** Replaces a small file as a whole; it is on disk when this returns. */
-  public static void writeFile(Path path, byte[] content) throws IOException {
-    AtomicFileOutput.write(path, content);
-  }
-
   /**
    * Starts loading a master's RDB into separate databases while the current data is still served.
    * {@link #install} then switches over.
@@ -161,16 +152,10 @@ public final class Persistence implements CommandFamily {
    */
   public FullSyncLoad loadFullSync(
       InputStream in, long size, boolean spools, Executor helper, FullSyncLoad.Listener listener) {
-    Path file = spools ? spoolFile() : null;
+    Path file = spools ? directory().resolve(StaleTempFiles.newName("temp-master-", ".rdb")) : null;
     FullSyncLoad load = new FullSyncLoad(engine, helper, in, size, file, listener);
     syncProgress = load.progress();
     return load;
-  }
-
-  private Path spoolFile() {
-    return settings
-        .directory()
-        .resolve(SPOOL + ProcessHandle.current().pid() + "-" + ++spools + ".rdb");
   }
 
   /**
@@ -367,7 +352,6 @@ public final class Persistence implements CommandFamily {
     aof.marks().source(source);
   }
 
-  /** Sets the listener for the initial load. */
   public void onLoad(LoadListener listener) {
     loader.listener(listener);
   }
@@ -416,7 +400,7 @@ public final class Persistence implements CommandFamily {
     return loader.isLoading() && !command.has(CommandFlag.LOADING) ? LOADING : null;
   }
 
-  private @Nullable CommandError beforeShutdown(ShutdownTask.ShutdownOptions options) {
+  private @Nullable CommandError beforeShutdown(ShutdownOptions options) {
     String problem = rewrites.beforeShutdown(options.force());
     if (problem != null) {
       log.warn("{}", problem);

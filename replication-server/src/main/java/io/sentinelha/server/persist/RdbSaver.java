@@ -3,9 +3,10 @@ package io.sentinelha.server.persist;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import io.sentinelha.server.persist.snapshot.SnapshotAbandonedException;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import java.io.IOException;
@@ -34,7 +35,6 @@ final class RdbSaver {
   private long startedMillis;
   private long lastSeconds = -1;
   private long count;
-  private long files;
   private boolean running;
   private boolean scheduled;
 
@@ -110,10 +110,8 @@ final class RdbSaver {
   }
 
   private AtomicFileOutput open() throws IOException {
-    // Use a unique name: the file of a cancelled save may not be deleted yet.
-    String name = "temp-" + ProcessHandle.current().pid() + "-" + ++files + ".rdb";
-    Path temporary = settings.directory().resolve(name);
-    return AtomicFileOutput.open(
+    Path temporary = settings.directory().resolve(StaleTempFiles.newName("temp-", ".rdb"));
+    return new AtomicFileOutput(
         temporary, settings.rdbFile(), settings.rdbIncrementalFsync.value());
   }
 
@@ -142,14 +140,14 @@ final class RdbSaver {
     if (failure == null) {
       saved(changes);
       log.info("Background saving terminated with success");
-    } else {
-      if (failure instanceof SnapshotAbandonedException) {
-        failed = true; // It gave way to the writes, so it must not stop them.
-      } else {
-        failed(true);
-      }
-      log.error("Background saving error: {}", failure.toString());
+      return;
     }
+    if (failure instanceof SnapshotAbandonedException) {
+      failed = true; // It gave way to the writes, so it must not stop them.
+    } else {
+      failed(true);
+    }
+    log.error("Background saving error: {}", failure.toString());
   }
 
   private void saved(long changes) {
@@ -163,7 +161,6 @@ final class RdbSaver {
     return running;
   }
 
-  /** The number of completed saves. */
   long completedCount() {
     return count;
   }
@@ -213,7 +210,7 @@ final class RdbSaver {
   }
 
   /** Saves for a shutdown if required. Returns false if that fails. */
-  boolean beforeShutdown(ShutdownTask.ShutdownOptions options) {
+  boolean beforeShutdown(ShutdownOptions options) {
     cancel();
     boolean wanted = options.save() || (!options.noSave() && !settings.save.points().isEmpty());
     return !wanted || engine.keys().isLoading() || saveNow();

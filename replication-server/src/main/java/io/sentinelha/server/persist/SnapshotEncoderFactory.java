@@ -1,8 +1,8 @@
 package io.sentinelha.server.persist;
 
-import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
+import io.sentinelha.server.persist.snapshot.CommandOutput;
 import io.sentinelha.server.persist.snapshot.CommandSnapshotEncoder;
 import io.sentinelha.server.persist.snapshot.RdbSnapshotEncoder;
 import io.sentinelha.server.persist.snapshot.SnapshotEncoder;
@@ -21,7 +21,6 @@ final class SnapshotEncoderFactory {
   private final DataEngine engine;
   private final PersistenceSettings settings;
 
-  /** Supplies the current replication position. */
   Supplier<@Nullable SavedReplicationPosition> position = () -> null;
 
   SnapshotEncoderFactory(DataEngine engine, PersistenceSettings settings) {
@@ -71,12 +70,13 @@ final class SnapshotEncoderFactory {
 
   /** Returns a factory for an encoder that writes the data as commands. */
   Function<RdbOutput.Sink, SnapshotEncoder> commandEncoder() {
-    return sink -> new CommandSnapshotEncoder(sink, engine.databases().libraries().sources());
+    return sink ->
+        new CommandSnapshotEncoder(
+            new CommandOutput(sink), engine.databases().libraries().sources());
   }
 
   /** As in Redis, LRU/LFU data is saved only if the eviction policy uses it. */
   private boolean writesAccess() {
-    Setting policy = engine.settings().find("maxmemory-policy");
-    return policy != null && policy.get().matches(".*(lru|lrm|lfu)");
+    return engine.eviction().policy().configName().matches(".*(lru|lrm|lfu)");
   }
 }

@@ -121,7 +121,7 @@ final class RdbSaverTest {
       server.line("SET a 1");
       server.line("SAVE");
       byte[] good = Files.readAllBytes(dump());
-      AtomicFileOutput file = AtomicFileOutput.open(folder.resolve("temp-1.rdb"), dump(), true);
+      AtomicFileOutput file = new AtomicFileOutput(folder.resolve("temp-1.rdb"), dump(), true);
       file.write(new byte[100_000], 0, 100_000);
       file.abort();
       assertThat(Files.readAllBytes(dump())).isEqualTo(good);

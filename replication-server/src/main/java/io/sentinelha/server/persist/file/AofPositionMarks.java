@@ -41,12 +41,11 @@ public final class AofPositionMarks {
     /** Appends a mark if the position has changed. */
     public void mark(IncrementalAofFile file) {
       SavedReplicationPosition now = source.get();
-      SavedReplicationPosition before = last;
-      if (now == null || now.equals(before)) {
+      if (now == null || now.equals(last)) {
         return;
       }
       StringBuilder line = new StringBuilder(PREFIX).append(now.offset());
-      if (before == null || before.database() != now.database() || !before.id().equals(now.id())) {
+      if (last == null || last.database() != now.database() || !last.id().equals(now.id())) {
         line.append(':').append(now.database()).append(':').append(now.id());
       }
       byte[] bytes = line.append("\r\n").toString().getBytes(ISO_8859_1);
@@ -85,20 +84,16 @@ public final class AofPositionMarks {
         return;
       }
       String[] parts = line.substring(PREFIX.length()).split(":", -1);
-      SavedReplicationPosition before = last;
       if (parts.length == 3) {
         base(SavedReplicationPosition.of(parts[2], parts[0], parts[1]));
-      } else if (before != null) {
-        base(
-            SavedReplicationPosition.of(
-                before.id(), parts[0], Integer.toString(before.database())));
+      } else if (last != null) {
+        base(SavedReplicationPosition.of(last.id(), parts[0], Integer.toString(last.database())));
       }
     }
 
     /** The position at the end of the AOF, or null if it has none. */
     public @Nullable SavedReplicationPosition end() {
-      SavedReplicationPosition known = last;
-      return known == null || hasGap ? null : known.after(since);
+      return last == null || hasGap ? null : last.after(since);
     }
   }
 }

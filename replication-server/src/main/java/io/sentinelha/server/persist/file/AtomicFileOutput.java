@@ -30,29 +30,22 @@ public final class AtomicFileOutput implements SnapshotOutput {
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER);
   private long unsynced;
 
-  private AtomicFileOutput(
-      Path temporary, Path target, boolean incrementalSync, FileChannel channel) {
+  public AtomicFileOutput(Path temporary, Path target, boolean incrementalSync) throws IOException {
     this.temporary = temporary;
     this.target = target;
     this.incrementalSync = incrementalSync;
-    this.channel = channel;
-  }
-
-  public static AtomicFileOutput open(Path temporary, Path target, boolean incrementalSync)
-      throws IOException {
-    FileChannel channel =
+    this.channel =
         FileChannel.open(
             temporary,
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE,
             StandardOpenOption.TRUNCATE_EXISTING);
-    return new AtomicFileOutput(temporary, target, incrementalSync, channel);
   }
 
-  /** Writes and commits a small file in one call. */
+  /** Replaces a small file as a whole; it is on disk when this returns. */
   public static void write(Path target, byte[] content) throws IOException {
     Path temporary = target.resolveSibling("temp-" + target.getFileName());
-    AtomicFileOutput file = open(temporary, target, false);
+    AtomicFileOutput file = new AtomicFileOutput(temporary, target, false);
     boolean done = false;
     try {
       file.write(content, 0, content.length);

@@ -3,6 +3,7 @@ package io.sentinelha.server.persist.load;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.RequestReader;
+import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.persist.file.AofPositionMarks;
@@ -29,7 +30,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
   private static final int CHUNK = 256 << 10;
   private static final int MAX_ARGUMENT_BYTES = 1 << 30;
 
-  private final DataEngine engine;
+  private final CommandServer server;
   private final ServerClient client;
   private final Path path;
   private final boolean mayTruncate;
@@ -64,7 +65,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
       LoadProgress progress,
       AofPositionMarks.Reader marks)
       throws IOException {
-    this.engine = engine;
+    this.server = engine;
     this.client = client;
     this.path = path;
     this.replay = new AofReplayer(engine, client, path, marks::gap);
@@ -88,7 +89,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
         return true;
       }
       progress.read(offset + at);
-    } while (engine.clock().nanos() < endNanos);
+    } while (server.clock().nanos() < endNanos);
     return false;
   }
 
@@ -182,9 +183,8 @@ public final class AofCommandLoader implements IncrementalFileLoader {
   }
 
   private void end() throws IOException {
-    replay.end();
     boolean complete = at == end && !client.isInTransaction();
-    engine.transactions().discard(client);
+    replay.end();
     if (complete) {
       return;
     }
@@ -228,7 +228,7 @@ public final class AofCommandLoader implements IncrementalFileLoader {
       return other.read(buffer, from, end, MAX_ARGUMENT_BYTES, true) > 0
           && other.args().count() > 0
           && other.args().rawStart() >= 0
-          && engine.commands().findReplicated(other.args()) != null;
+          && server.commands().findReplicated(other.args()) != null;
     } catch (ProtocolException e) {
       return false;
     }

@@ -100,8 +100,9 @@ final class AofReplayer {
     return setting != null && setting.get().equals(value);
   }
 
-  /** Logs the number of failed commands at the end of the file. */
+  /** At the end of the file, discards an unfinished transaction and logs the failures. */
   void end() {
+    engine.transactions().discard(client);
     if (failures > 0) {
       log.error("{}: {} commands failed while it was loaded", path, failures);
     }

@@ -1,6 +1,6 @@
 package io.sentinelha.server.persist.load;
 
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.CommandServer;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -19,24 +19,24 @@ public final class LoadSequence {
     IncrementalFileLoader open() throws IOException;
   }
 
-  private final DataEngine engine;
+  private final CommandServer server;
   private final Deque<Source> sources;
 
   private @Nullable IncrementalFileLoader stage;
 
   /** Takes the sources from the head of the queue. Opening one may put another at the head. */
-  public LoadSequence(DataEngine engine, Deque<Source> sources) {
-    this.engine = engine;
+  public LoadSequence(CommandServer server, Deque<Source> sources) {
+    this.server = server;
     this.sources = sources;
   }
 
   /** Loads for one time slice, and schedules the next. {@code onEnd} gets null on success. */
   public void slice(Consumer<@Nullable IOException> onEnd) {
-    engine.updateTime();
+    server.updateTime();
     IOException failure = null;
     boolean finished = true;
     try {
-      finished = step(engine.clock().nanos() + SLICE_NANOS);
+      finished = step(server.clock().nanos() + SLICE_NANOS);
     } catch (IOException e) {
       failure = e;
     } catch (RuntimeException | OutOfMemoryError e) {
@@ -46,7 +46,7 @@ public final class LoadSequence {
       cancel();
       onEnd.accept(failure);
     } else {
-      engine.scheduler().after(IDLE_MILLIS, () -> slice(onEnd));
+      server.scheduler().after(IDLE_MILLIS, () -> slice(onEnd));
     }
   }
 
@@ -71,15 +71,13 @@ public final class LoadSequence {
   /** Returns whether all files are loaded. */
   private boolean step(long endNanos) throws IOException {
     while (true) {
-      IncrementalFileLoader running = stage;
-      if (running == null) {
+      if (stage == null) {
         if (sources.isEmpty()) {
           return true;
         }
-        running = sources.remove().open();
-        stage = running;
+        stage = sources.remove().open();
       }
-      if (!running.step(endNanos)) {
+      if (!stage.step(endNanos)) {
         return false;
       }
       stage = null;

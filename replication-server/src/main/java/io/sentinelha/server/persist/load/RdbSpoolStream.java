@@ -19,7 +19,6 @@ public final class RdbSpoolStream extends FilterInputStream {
 
   private static final Logger log = LoggerFactory.getLogger(RdbSpoolStream.class);
 
-  /** The state of the file. */
   public enum State {
     WRITING,
     /** Complete and synced. */
@@ -65,11 +64,10 @@ public final class RdbSpoolStream extends FilterInputStream {
     try {
       if (!begun) {
         begun = true;
-        file = AtomicFileOutput.open(path, path, false);
+        file = new AtomicFileOutput(path, path, false);
       }
-      AtomicFileOutput open = file;
-      if (open != null) {
-        open.write(bytes, from, count);
+      if (file != null) {
+        file.write(bytes, from, count);
       }
     } catch (IOException e) {
       failed(e);
@@ -87,13 +85,12 @@ public final class RdbSpoolStream extends FilterInputStream {
 
   /** Syncs the file once the whole RDB has been read. */
   void sync() {
-    AtomicFileOutput whole = file;
-    if (whole == null) {
+    if (file == null) {
       state = State.DELETED;
       return;
     }
     try {
-      whole.prepare();
+      file.prepare();
       file = null;
       state = State.SYNCED;
     } catch (IOException e) {

@@ -1,22 +1,14 @@
 package io.sentinelha.server.persist.snapshot;
 
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.rdb.RdbOutput;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 import java.util.List;
 
 /** Encodes a snapshot as commands that recreate the data, for {@code aof-use-rdb-preamble no}. */
-public final class CommandSnapshotEncoder implements SnapshotEncoder {
-
-  private final List<byte[]> functions;
-  private final CommandOutput out;
-
-  public CommandSnapshotEncoder(RdbOutput.Sink sink, List<byte[]> functions) {
-    this.out = new CommandOutput(sink);
-    this.functions = functions;
-  }
+public record CommandSnapshotEncoder(CommandOutput out, List<byte[]> functions)
+    implements SnapshotEncoder {
 
   @Override
   public void begin() throws IOException {

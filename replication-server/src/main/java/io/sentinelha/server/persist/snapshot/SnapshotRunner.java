@@ -123,8 +123,7 @@ public final class SnapshotRunner {
 
   /** The number of keys that the running snapshot has written, or 0. */
   public long keysWritten() {
-    BackgroundSnapshot running = active;
-    return running == null ? 0 : running.written();
+    return active == null ? 0 : active.written();
   }
 
   /** The number of keys in the running snapshot, or 0. */

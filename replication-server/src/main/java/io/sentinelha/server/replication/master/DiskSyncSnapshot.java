@@ -29,7 +29,7 @@ final class DiskSyncSnapshot implements SnapshotOutput {
 
   DiskSyncSnapshot(Path path) throws IOException {
     this.path = path;
-    this.file = AtomicFileOutput.open(path, path, false);
+    this.file = new AtomicFileOutput(path, path, false);
   }
 
   // --- On the encoding thread ---

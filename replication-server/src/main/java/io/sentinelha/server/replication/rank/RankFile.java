@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.ViewText;
-import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.AtomicFileOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ final class RankFile {
             + content.awaited().stream().map(name -> " " + name).collect(Collectors.joining())
             + "\n";
     try {
-      Persistence.writeFile(path, text.getBytes(ISO_8859_1));
+      AtomicFileOutput.write(path, text.getBytes(ISO_8859_1));
     } catch (IOException e) {
       log.error(
           "{} cannot be written: {}. After a restart, this server may be ranked lower in"

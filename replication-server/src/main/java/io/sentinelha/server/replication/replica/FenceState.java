@@ -3,6 +3,7 @@ package io.sentinelha.server.replication.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.AtomicFileOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class FenceState {
 
   private void write(long inEpoch, String fenced) throws IOException {
     String text = "epoch " + inEpoch + "\nfenced " + fenced + "\n";
-    Persistence.writeFile(path(), text.getBytes(UTF_8));
+    AtomicFileOutput.write(path(), text.getBytes(UTF_8));
   }
 
   boolean isFenced() {

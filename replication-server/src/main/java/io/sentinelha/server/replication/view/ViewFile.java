@@ -11,6 +11,7 @@ import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.AtomicFileOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,6 +159,6 @@ record ViewFile(ServerState state, String durability, boolean syncReads) {
           "history " + from.history() + " " + from.offset() + " " + entry.rank() + " " + kind);
     }
     String text = String.join("\n", lines) + "\nend\n";
-    Persistence.writeFile(directory.resolve(NAME), text.getBytes(ISO_8859_1));
+    AtomicFileOutput.write(directory.resolve(NAME), text.getBytes(ISO_8859_1));
   }
 }
