@@ -141,10 +141,10 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
   public void write(byte[] bytes, int from, int length) {
-    Channel to = channel;
-    if (to != null && to.isActive()) {
+    if (channel != null && channel.isActive()) {
       engine.stats().replicationBytesOut += length;
-      to.writeAndFlush(to.alloc().buffer(length).writeBytes(bytes, from, length), to.voidPromise());
+      channel.writeAndFlush(
+          channel.alloc().buffer(length).writeBytes(bytes, from, length), channel.voidPromise());
     }
   }
 
@@ -163,29 +163,27 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
   public void close() {
     closing = true;
-    Channel to = channel;
-    if (to != null) {
-      to.eventLoop().execute(to::close);
+    if (channel != null) {
+      channel.eventLoop().execute(channel::close);
     }
   }
 
   @Override
   public String remote() {
-    Channel to = channel;
-    return to == null || to.remoteAddress() == null
+    return channel == null || channel.remoteAddress() == null
         ? target
-        : SocketAddresses.of(to.remoteAddress(), to.localAddress());
+        : SocketAddresses.of(channel.remoteAddress(), channel.localAddress());
   }
 
   @Override
   public String local() {
-    Channel to = channel;
-    return to == null ? "?:0" : SocketAddresses.of(to.localAddress(), to.localAddress());
+    return channel == null
+        ? "?:0"
+        : SocketAddresses.of(channel.localAddress(), channel.localAddress());
   }
 
   @Override
   public int descriptor() {
-    Channel to = channel;
-    return to == null ? -1 : SocketAddresses.descriptor(to);
+    return channel == null ? -1 : SocketAddresses.descriptor(channel);
   }
 }

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
@@ -26,7 +25,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections to masters on the event loop. Host names are resolved on a helper thread. */
-public final class MasterDialer implements ReplicationDialer {
+public record MasterDialer(
+    IoEventLoopGroup group, NetServer server, DataEngine engine, Executor helper)
+    implements ReplicationDialer {
 
   private static final int CONNECT_MILLIS = 60_000;
 
@@ -36,21 +37,6 @@ public final class MasterDialer implements ReplicationDialer {
   /** TCP_USER_TIMEOUT. TCP retransmits unacknowledged data after 0.2, 0.6, 1.4, 3 and 6.2 s. */
   private static final int URGENT_USER_TIMEOUT_MILLIS = 4_000;
 
-  private final IoEventLoopGroup group;
-  private final EventLoop loop;
-  private final NetServer server;
-  private final DataEngine engine;
-  private final Executor helper;
-
-  public MasterDialer(
-      IoEventLoopGroup group, NetServer server, DataEngine engine, Executor helper) {
-    this.engine = engine;
-    this.group = group;
-    this.loop = group.next();
-    this.server = server;
-    this.helper = helper;
-  }
-
   @Override
   public MasterTransport dial(Route route, Receiver receiver) {
     String host = route.host();
@@ -58,12 +44,12 @@ public final class MasterDialer implements ReplicationDialer {
         new MasterConnection(server, engine, receiver, host + ":" + route.port(), route.tls());
     byte @Nullable [] literal = NetUtil.createByteArrayFromIpAddressString(host);
     if (literal != null) {
-      loop.execute(() -> connect(connection, addresses(host), route));
+      group.execute(() -> connect(connection, addresses(host), route));
     } else {
       helper.execute(
           () -> {
             Deque<InetAddress> found = addresses(host);
-            loop.execute(() -> connect(connection, found, route));
+            group.execute(() -> connect(connection, found, route));
           });
     }
     return connection;

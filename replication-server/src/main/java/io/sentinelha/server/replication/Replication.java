@@ -32,7 +32,6 @@ import io.sentinelha.server.replication.view.MemberGuard;
 import io.sentinelha.server.replication.wire.ReplicationDialer;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +93,9 @@ public final class Replication implements CommandFamily {
     SynchronousWrites synced = new SynchronousWrites(parts, acks, keeper);
     upstream.unmanaged().setConfirmedOffset(synced::confirmed);
     MasterDataLossDetector claims = new MasterDataLossDetector(parts, synced);
-    SyncCommands commands = new SyncCommands(parts, upstream, synced, claims);
+    SyncCommands commands =
+        new SyncCommands(
+            history, stream, replicas, fullSyncs, participant, upstream, synced, claims);
     registry
         .on("replconf", commands::replconf)
         .on("psync", commands::psync)
@@ -103,7 +104,7 @@ public final class Replication implements CommandFamily {
         .set(true);
     upstream.register(registry);
     MemberGuard.register(registry, settings, participant);
-    ViewCommands views = new ViewCommands(parts, upstream, keeper);
+    ViewCommands views = new ViewCommands(participant, replicas, upstream, keeper);
     registry
         .on("replication|promise", views::promise)
         .on("replication|lead", views::lead)
@@ -112,8 +113,7 @@ public final class Replication implements CommandFamily {
         .cron(keeper::cron);
     replicas.onAck(afterScript(engine, keeper::commit));
     ReplicationRestorer continuity = new ReplicationRestorer(parts, upstream, synced, claims);
-    Supplier<String> term = upstream.unmanaged()::term;
-    TermAnnouncer terms = new TermAnnouncer(parts, synced, term);
+    TermAnnouncer terms = new TermAnnouncer(parts, synced, upstream.unmanaged()::term);
     settings.syncReplicas.onChange(terms::applySetting);
     settings.syncReplicas.onChange(keeper::cron); // A higher k applies to the very next write.
     registry

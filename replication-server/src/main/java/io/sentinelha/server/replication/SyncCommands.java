@@ -10,14 +10,11 @@ import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.master.ConnectedReplica;
 import io.sentinelha.server.replication.master.ConnectedReplicas;
 import io.sentinelha.server.replication.master.FullSyncCoordinator;
 import io.sentinelha.server.replication.master.ReplicaDeclaration;
-import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.master.SynchronousWrites;
-import io.sentinelha.server.replication.replica.CoordinatedFailover;
 import io.sentinelha.server.replication.replica.LostWritesGuard;
 import io.sentinelha.server.replication.replica.ReplicaFetch;
 import io.sentinelha.server.replication.replica.RoleManager;
@@ -29,38 +26,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles the commands that replicas send to their master: REPLCONF, PSYNC and SYNC. */
-final class SyncCommands {
+record SyncCommands(
+    ReplicationHistory history,
+    ReplicationStream stream,
+    ConnectedReplicas replicas,
+    FullSyncCoordinator fullSyncs,
+    LosslessParticipant participant,
+    RoleManager upstream,
+    SynchronousWrites synced,
+    MasterDataLossDetector claims) {
 
   private static final Logger log = LoggerFactory.getLogger(SyncCommands.class);
   private static final int MAX_ADDRESS_LENGTH = 255;
-
-  private final DataEngine engine;
-  private final ReplicationHistory history;
-  private final ReplicationStream stream;
-  private final ConnectedReplicas replicas;
-  private final FullSyncCoordinator fullSyncs;
-  private final RoleManager upstream;
-  private final CoordinatedFailover failover;
-  private final SynchronousWrites synced;
-  private final MasterDataLossDetector claims;
-  private final LosslessParticipant participant;
-
-  SyncCommands(
-      ReplicationContext parts,
-      RoleManager upstream,
-      SynchronousWrites synced,
-      MasterDataLossDetector claims) {
-    this.engine = parts.engine();
-    this.history = parts.history();
-    this.stream = parts.stream();
-    this.replicas = parts.replicas();
-    this.fullSyncs = parts.fullSyncs();
-    this.upstream = upstream;
-    this.failover = upstream.failover();
-    this.synced = synced;
-    this.claims = claims;
-    this.participant = parts.participant();
-  }
 
   // --- REPLCONF ---
 
@@ -189,11 +166,11 @@ final class SyncCommands {
     }
     long from = args.number(2);
     if (tryPartialResync(call, args.text(1), from)) {
-      engine.stats().partialSyncs++;
+      call.engine().stats().partialSyncs++;
       return;
     }
     if (args.length(1) == 0 || !args.text(1).startsWith("?")) {
-      engine.stats().partialSyncsRefused++;
+      call.engine().stats().partialSyncsRefused++;
     }
     beginFull(call, false);
   }
@@ -222,12 +199,12 @@ final class SyncCommands {
             && participant.state().promised().equals(announcedTerm))) {
       throw CommandError.of("NOMASTERLINK This server no longer leads term " + announcedTerm);
     }
-    if (failover.isActive()) {
+    if (upstream.failover().isActive()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while failing over");
     }
     if (announcement(call.client()).fencedIn != 0) {
       checkFetch(call);
-    } else if (engine.isReplica() && !upstream.links().isLinkUp()) {
+    } else if (call.engine().isReplica() && !upstream.links().isLinkUp()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
     claims.onReplicaSync(nameOf(call));
@@ -261,7 +238,7 @@ final class SyncCommands {
   private void takeOver(DataCall call) {
     String id = call.args().text(1);
     log.info("Failover request received for replid {}.", call.args().forErrorMessage(1));
-    if (!engine.isReplica()) {
+    if (!call.engine().isReplica()) {
       throw CommandError.of("ERR PSYNC FAILOVER can't be sent to a master.");
     }
     if (!id.equalsIgnoreCase(history.id())) {
@@ -319,10 +296,10 @@ final class SyncCommands {
   }
 
   private void beginFull(DataCall call, boolean legacySync) {
-    engine.stats().fullSyncs++;
+    call.engine().stats().fullSyncs++;
     ConnectedReplica replica = replicas.add(call.client(), announcement(call.client()), legacySync);
     if (replicas.all().size() == 1 && !stream.exists()) {
-      history.renew(engine.newId());
+      history.renew(call.engine().newId());
       stream.create();
       log.info(
           "Replication backlog created, my new replication IDs are '{}' and '{}'",

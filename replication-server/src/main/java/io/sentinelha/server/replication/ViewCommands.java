@@ -8,8 +8,8 @@ import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.DataCall;
+import io.sentinelha.server.replication.master.ConnectedReplicas;
 import io.sentinelha.server.replication.master.ReplicaSetKeeper;
-import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.replica.RoleManager;
 import io.sentinelha.server.replication.view.LosslessParticipant;
 import java.util.Optional;
@@ -21,21 +21,13 @@ import org.slf4j.LoggerFactory;
  * Handles REPLICATION PROMISE, LEAD, ADD and REMOVE, the commands of the lossless failover
  * protocol.
  */
-final class ViewCommands {
+record ViewCommands(
+    LosslessParticipant participant,
+    ConnectedReplicas replicas,
+    RoleManager upstream,
+    ReplicaSetKeeper keeper) {
 
   private static final Logger log = LoggerFactory.getLogger(ViewCommands.class);
-
-  private final ReplicationContext parts;
-  private final RoleManager upstream;
-  private final LosslessParticipant participant;
-  private final ReplicaSetKeeper keeper;
-
-  ViewCommands(ReplicationContext parts, RoleManager upstream, ReplicaSetKeeper keeper) {
-    this.parts = parts;
-    this.upstream = upstream;
-    this.participant = parts.participant();
-    this.keeper = keeper;
-  }
 
   /** REPLICATION PROMISE term. */
   void promise(DataCall call) {
@@ -46,7 +38,7 @@ final class ViewCommands {
       require(participant.save(after));
       // A catch-up confirms no write, and may take longer than a term.
       upstream.links().closeMasterLink();
-      parts.replicas().disconnectUnlessFetching();
+      replicas.disconnectUnlessFetching();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }
     call.reply().ok();
@@ -57,13 +49,13 @@ final class ViewCommands {
     View view = argument(call, "view", ViewText::view);
     ServerState state = participant.state();
     if (!state.leading() || !state.promised().equals(view.term())) {
-      if (parts.engine().isReplica()) {
+      if (call.engine().isReplica()) {
         throw CommandError.of("ERR this server is a replica: send REPLICAOF NO ONE first");
       }
-      boolean sameProcess = call.args().text(3).equals(parts.engine().runId());
+      boolean sameProcess = call.args().text(3).equals(call.engine().runId());
       Optional<ServerState> leading = state.lead(view, sameProcess, participant.position());
       require(participant.save(leading.orElseThrow(() -> stale(view.term(), state))));
-      parts.replicas().disconnectAll(); // Replicas learn the term when they reconnect.
+      replicas.disconnectAll(); // Replicas learn the term when they reconnect.
       log.warn("Leading view {}", view);
     }
     call.reply().ok();

@@ -108,15 +108,13 @@ public final class ConnectedReplica implements ReplicaFeed {
     return state == State.ONLINE;
   }
 
-  /** The replication offset of its snapshot. */
   long snapshotOffset() {
     return snapshotOffset;
   }
 
   /** A new cursor at the start of the stream after its snapshot, or null if it has none. */
-  ReplicationStream.@Nullable Cursor cursorAtSnapshot(ReplicationStream stream) {
-    ReplicationStream.Cursor own = cursor;
-    return own == null ? null : stream.cursorAt(own);
+  ReplicationStream.@Nullable Cursor cursorAtSnapshot() {
+    return cursor == null ? null : cursor.copy();
   }
 
   public String ip() {
@@ -256,9 +254,8 @@ public final class ConnectedReplica implements ReplicaFeed {
         snapshotSent(snapshot);
       }
     }
-    ReplicationStream.Cursor from = cursor;
-    if (count == 0 && streaming && from != null) {
-      count = from.take(maxBytes, to::write);
+    if (count == 0 && streaming && cursor != null) {
+      count = cursor.take(maxBytes, to::write);
     }
     bytesWritten += count;
     engine.stats().replicationBytesOut += count;

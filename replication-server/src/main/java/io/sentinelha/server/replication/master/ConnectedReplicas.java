@@ -60,7 +60,6 @@ public final class ConnectedReplicas {
     return open;
   }
 
-  /** Adds a listener for acknowledgements. */
   public void onAck(Runnable listener) {
     onAck.add(listener);
   }

@@ -2,8 +2,9 @@ package io.sentinelha.server.replication.master;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import io.sentinelha.server.rdb.RdbVersion;
 import io.sentinelha.server.replication.master.ConnectedReplica.State;
 import io.sentinelha.server.replication.stream.MasterStreamWriter;
@@ -11,7 +12,6 @@ import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ public final class FullSyncCoordinator {
   private static final byte[] NEWLINE = {'\n'};
   private static final long PUMP_MILLIS = 1;
 
-  private final DataEngine engine;
+  private final CommandServer server;
   private final ReplicationSettings settings;
   private final Persistence persistence;
   private final ReplicationHistory history;
@@ -44,17 +44,15 @@ public final class FullSyncCoordinator {
   /** The version of the running snapshot. */
   private RdbVersion version = RdbVersion.REDIS_7_0;
 
-  private long files;
-
   public FullSyncCoordinator(
-      DataEngine engine,
+      CommandServer server,
       ReplicationSettings settings,
       Persistence persistence,
       ReplicationHistory history,
       ReplicationStream stream,
       MasterStreamWriter own,
       ConnectedReplicas replicas) {
-    this.engine = engine;
+    this.server = server;
     this.settings = settings;
     this.persistence = persistence;
     this.history = history;
@@ -93,7 +91,7 @@ public final class FullSyncCoordinator {
    */
   private boolean join(ConnectedReplica late) {
     for (ConnectedReplica other : inState(State.SNAPSHOT)) {
-      ReplicationStream.Cursor from = other.cursorAtSnapshot(stream);
+      ReplicationStream.Cursor from = other.cursorAtSnapshot();
       if (from != null) {
         log.info("Waiting for end of BGSAVE for SYNC: replica {}", late.name());
         accept(late, from, other.snapshotOffset(), null);
@@ -119,7 +117,7 @@ public final class FullSyncCoordinator {
             || areWritesStalled()
             || waiting.stream().anyMatch(replica -> replica.announced().fencedIn != 0)
             || (maxReplicas > 0 && waiting.size() >= maxReplicas)
-            || engine.now() - since >= 1000 * settings.disklessDelay.value();
+            || server.now() - since >= 1000 * settings.disklessDelay.value();
     if (due) {
       version = versionFor(waiting.get(0));
       begin(
@@ -134,7 +132,7 @@ public final class FullSyncCoordinator {
 
   private RdbVersion dialect(ConnectedReplica replica) {
     if (replica.announced().snapshotOnly) { // A backup, which is like this server's own files.
-      return RdbVersion.dialect(engine.settings());
+      return RdbVersion.dialect(server.settings());
     }
     return replica.announced().readsValkeyRdb ? RdbVersion.VALKEY_9 : RdbVersion.REDIS_7_4;
   }
@@ -163,13 +161,14 @@ public final class FullSyncCoordinator {
     own.selectAgain();
     try {
       if (streams) {
-        DisklessSyncSnapshot sockets = new DisklessSyncSnapshot(engine.newId());
+        DisklessSyncSnapshot sockets = new DisklessSyncSnapshot(server.newId());
         persistence.snapshot(version, sockets, this::ended);
         diskless = sockets;
         waiting.forEach(replica -> acceptNow(replica, sockets.share()));
         pump(sockets);
       } else {
-        DiskSyncSnapshot file = new DiskSyncSnapshot(temporary());
+        String name = StaleTempFiles.newName("temp-repl-", ".rdb");
+        DiskSyncSnapshot file = new DiskSyncSnapshot(persistence.directory().resolve(name));
         persistence.snapshot(version, file, this::ended);
         diskBased = file;
         waiting.forEach(replica -> acceptNow(replica, null));
@@ -182,11 +181,6 @@ public final class FullSyncCoordinator {
   /** Attaches a replica to the snapshot that starts at the current offset. */
   private void acceptNow(ConnectedReplica replica, @Nullable SnapshotTransfer payload) {
     accept(replica, stream.cursorAtEnd(), history.offset(), payload);
-  }
-
-  private Path temporary() {
-    String name = "temp-repl-" + ProcessHandle.current().pid() + "-" + ++files + ".rdb";
-    return persistence.directory().resolve(name);
   }
 
   private void refuse(List<ConnectedReplica> waiting, Exception reason) {
@@ -219,7 +213,7 @@ public final class FullSyncCoordinator {
     }
     sockets.distribute();
     replicas.pumpNow();
-    engine.scheduler().after(PUMP_MILLIS, () -> pump(sockets));
+    server.scheduler().after(PUMP_MILLIS, () -> pump(sockets));
   }
 
   private void cancelIfUnused() {
@@ -280,7 +274,7 @@ public final class FullSyncCoordinator {
       diskless = null;
       beginIfDue();
     } else {
-      engine.scheduler().after(PUMP_MILLIS, () -> drain(sockets));
+      server.scheduler().after(PUMP_MILLIS, () -> drain(sockets));
     }
   }
 

@@ -4,12 +4,12 @@ import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.View;
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.view.LosslessParticipant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,7 @@ public final class ReplicaSetKeeper {
   /** A replica reconnects once a second, so a shorter absence does not show that it has stopped. */
   private static final long REPLACED_AFTER_MILLIS = 1_200;
 
-  private final DataEngine engine;
+  private final LongSupplier clock;
   private final ReplicationContext parts;
   private final LosslessParticipant participant;
 
@@ -35,7 +35,7 @@ public final class ReplicaSetKeeper {
   private final Deque<Long> additions = new ArrayDeque<>();
 
   public ReplicaSetKeeper(ReplicationContext parts) {
-    this.engine = parts.engine();
+    this.clock = parts.engine()::now;
     this.parts = parts;
     this.participant = parts.participant();
   }
@@ -75,7 +75,7 @@ public final class ReplicaSetKeeper {
     ReplicaSet next = view.newestSet().with(member);
     boolean isSaved = amend(view.propose(next));
     if (isSaved && next.members().size() > view.newestSet().members().size()) {
-      additions.add(engine.now());
+      additions.add(clock.getAsLong());
     }
     return isSaved;
   }
@@ -106,7 +106,7 @@ public final class ReplicaSetKeeper {
     int k = (int) Math.min(parts.settings().syncReplicas.value(), 999_999_999);
     ReplicaSet wanted = new ReplicaSet(k, view.newestSet().members());
     long timeout = 1000 * parts.settings().memberTimeout.value();
-    additions.removeIf(addedAt -> engine.now() - addedAt > timeout);
+    additions.removeIf(addedAt -> clock.getAsLong() - addedAt > timeout);
     for (Member member : view.newestSet().members()) {
       long absent = absentMillis(member);
       // With fewer than 2k+1 members, one more failure would block the next change of the set.
@@ -134,6 +134,6 @@ public final class ReplicaSetKeeper {
       absentSince.remove(id);
       return 0;
     }
-    return engine.now() - absentSince.computeIfAbsent(id, any -> engine.now());
+    return clock.getAsLong() - absentSince.computeIfAbsent(id, any -> clock.getAsLong());
   }
 }

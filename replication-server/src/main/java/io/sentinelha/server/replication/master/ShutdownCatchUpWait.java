@@ -2,7 +2,6 @@ package io.sentinelha.server.replication.master;
 
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownDelay;
-import io.sentinelha.server.engine.ShutdownTask;
 import io.sentinelha.server.replication.stream.MasterStreamWriter;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Delays a master's shutdown until its replicas have caught up or {@code shutdown-timeout} expires.
  */
-public final class ShutdownCatchUpWait implements ShutdownDelay {
+public final class ShutdownCatchUpWait {
 
   private static final Logger log = LoggerFactory.getLogger(ShutdownCatchUpWait.class);
 
@@ -35,8 +34,8 @@ public final class ShutdownCatchUpWait implements ShutdownDelay {
     this.replicas = parts.replicas();
   }
 
-  @Override
-  public boolean begin(ShutdownTask.ShutdownOptions options, Runnable ready) {
+  /** See {@link ShutdownDelay#begin}. */
+  boolean begin(Runnable ready) {
     wantedOffset = history.offset();
     if (engine.isReplica() || settings.shutdownTimeout.value() == 0 || lagging().isEmpty()) {
       return false;
@@ -86,14 +85,12 @@ public final class ShutdownCatchUpWait implements ShutdownDelay {
     engine.scheduler().after(0, ready);
   }
 
-  @Override
-  public void cancel() {
+  void cancel() {
     whenReady = null;
     engine.pause().release(this);
   }
 
-  @Override
-  public long millisLeft() {
+  long millisLeft() {
     return Math.max(0, endMillis - engine.now());
   }
 }

@@ -2,7 +2,7 @@ package io.sentinelha.server.replication.master;
 
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownDelay;
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.replication.master.SupervisorTracker.Supervisor;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.HashSet;
@@ -33,7 +33,6 @@ public final class ShutdownHandover implements ShutdownDelay {
   private final ConnectedReplicas replicas;
   private final ShutdownCatchUpWait catchUpWait;
   private final Set<String> asked = new HashSet<>();
-  private ShutdownTask.ShutdownOptions options = ShutdownTask.ShutdownOptions.DEFAULT;
   private @Nullable Runnable whenReady;
   private @Nullable Supervisor candidate;
   private boolean isUnderWay;
@@ -49,7 +48,7 @@ public final class ShutdownHandover implements ShutdownDelay {
   }
 
   @Override
-  public boolean begin(ShutdownTask.ShutdownOptions requested, Runnable ready) {
+  public boolean begin(ShutdownOptions requested, Runnable ready) {
     asked.clear();
     boolean isPossible =
         settings.handOverOnShutdown.value()
@@ -58,9 +57,8 @@ public final class ShutdownHandover implements ShutdownDelay {
             && !engine.isReplica()
             && replicas.all().stream().anyMatch(ConnectedReplica::isOnline);
     if (!isPossible || !askNext()) {
-      return catchUpWait.begin(requested, ready);
+      return catchUpWait.begin(ready);
     }
-    options = requested;
     whenReady = ready;
     // Keep the other half of the timeout for lagging replicas, in case the handover fails.
     endMillis = engine.now() + 1000 * settings.shutdownTimeout.value() / 2;
@@ -90,8 +88,7 @@ public final class ShutdownHandover implements ShutdownDelay {
 
   /** Asks the next supervisor or gives up when a timeout expires. Runs every 100 ms. */
   public void check() {
-    Supervisor current = candidate;
-    if (whenReady == null || current == null) {
+    if (whenReady == null || candidate == null) {
       return;
     }
     boolean timedOut = engine.now() >= endMillis;
@@ -100,7 +97,7 @@ public final class ShutdownHandover implements ShutdownDelay {
       return;
     }
     long timeout =
-        supervisors.hasHelloSince(current.id(), askedAt) ? ELECTION_MILLIS : ANSWER_MILLIS;
+        supervisors.hasHelloSince(candidate.id(), askedAt) ? ELECTION_MILLIS : ANSWER_MILLIS;
     boolean isRefused = isUnderWay || engine.now() >= askedAt + timeout;
     if (timedOut || (isRefused && !askNext())) {
       log.warn("No supervisor promoted a replica in time; shutting down without a handover");
@@ -119,7 +116,7 @@ public final class ShutdownHandover implements ShutdownDelay {
   private void proceed() {
     Runnable ready = whenReady;
     whenReady = null;
-    if (ready != null && !catchUpWait.begin(options, ready)) {
+    if (ready != null && !catchUpWait.begin(ready)) {
       ready.run();
     }
   }

@@ -2,8 +2,8 @@ package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.replication.master.ConnectedReplica;
 import io.sentinelha.server.replication.master.ConnectedReplicas;
 import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
@@ -36,7 +36,7 @@ public final class CoordinatedFailover {
     }
   }
 
-  private final DataEngine engine;
+  private final CommandServer server;
   private final ReplicationHistory history;
   private final ConnectedReplicas replicas;
   private final RoleManager upstream;
@@ -46,11 +46,11 @@ public final class CoordinatedFailover {
   private boolean force;
 
   CoordinatedFailover(
-      DataEngine engine,
+      CommandServer server,
       ReplicationHistory history,
       ConnectedReplicas replicas,
       RoleManager upstream) {
-    this.engine = engine;
+    this.server = server;
     this.history = history;
     this.replicas = replicas;
     this.upstream = upstream;
@@ -105,10 +105,10 @@ public final class CoordinatedFailover {
     check(wanted, forced, timeout);
     target = wanted;
     force = forced;
-    endMillis = timeout == 0 ? NEVER : engine.now() + timeout;
+    endMillis = timeout == 0 ? NEVER : server.now() + timeout;
     state = State.WAITING;
     log.info("FAILOVER requested{}.", wanted == null ? "" : " to " + name(wanted));
-    engine.pause().hold(this);
+    server.pause().hold(this);
     call.reply().ok();
   }
 
@@ -120,7 +120,7 @@ public final class CoordinatedFailover {
     if (state != State.NONE) {
       throw CommandError.of("ERR FAILOVER already in progress.");
     }
-    if (engine.isReplica()) {
+    if (upstream.master() != null) {
       throw CommandError.of("ERR FAILOVER is not valid when server is a replica.");
     }
     if (replicas.all().isEmpty()) {
@@ -158,7 +158,7 @@ public final class CoordinatedFailover {
       return;
     }
     Master wanted = target;
-    if (endMillis != NEVER && engine.now() >= endMillis) {
+    if (endMillis != NEVER && server.now() >= endMillis) {
       if (force && wanted != null) {
         log.warn("Failover to {} time out exceeded, failing over.", name(wanted));
         run(wanted);
@@ -182,7 +182,7 @@ public final class CoordinatedFailover {
   private void run(Master to) {
     state = State.RUNNING;
     // Defer the role change: the caller may be processing this replica's ACK.
-    engine.scheduler().after(0, () -> replicateFrom(to));
+    server.scheduler().after(0, () -> replicateFrom(to));
   }
 
   private void replicateFrom(Master to) {
@@ -215,7 +215,7 @@ public final class CoordinatedFailover {
 
   private void abort(String why) {
     log.warn("Aborting failover: {}. This server takes writes again", why);
-    boolean following = isRunning() && engine.isReplica();
+    boolean following = isRunning() && upstream.master() != null;
     clear();
     if (following) {
       upstream.promote();
@@ -227,6 +227,6 @@ public final class CoordinatedFailover {
     target = null;
     endMillis = NEVER;
     force = false;
-    engine.pause().release(this);
+    server.pause().release(this);
   }
 }

@@ -100,7 +100,6 @@ public final class LostWritesGuard {
     ranking.reset();
   }
 
-  /** Resets the state. */
   void reset() {
     inherited = null;
     hasSynced = false;
@@ -108,7 +107,6 @@ public final class LostWritesGuard {
     refused = false;
   }
 
-  /** The link to the master is up. */
   void onLinkUp() {
     reset();
     hasSynced = true;

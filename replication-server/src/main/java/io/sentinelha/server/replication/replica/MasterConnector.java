@@ -6,6 +6,7 @@ import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.stream.ReplicaOfSetting.Master;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.wire.ReplicationDialer;
+import io.sentinelha.server.replication.wire.ReplicationDialer.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,19 +35,18 @@ final class MasterConnector {
 
   /** Connects and requests the stream from the current offset. Returns null during shutdown. */
   @Nullable MasterLink dial(Master master, MasterLinkOwner owner, boolean asksToTakeOver) {
-    ReplicationDialer current = dialer;
-    if (current == null) {
+    if (dialer == null) {
       return null;
     }
     MasterLink next = new MasterLink(parts, owner, psyncState.id(), asksToTakeOver);
-    ReplicationDialer.Route route =
-        new ReplicationDialer.Route(
+    Route route =
+        new Route(
             master.host(),
             master.port(),
             parts.settings().tls.value(),
             parts.settings().sourceAddress.value(),
             parts.settings().syncReplicas.value() > 0);
-    next.open(current.dial(route, next));
+    next.open(dialer.dial(route, next));
     return next;
   }
 

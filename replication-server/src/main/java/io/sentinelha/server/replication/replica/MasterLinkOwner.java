@@ -37,7 +37,6 @@ interface MasterLinkOwner {
   /** The command stream has started. */
   void onLinkUp(MasterLink link);
 
-  /** The link has closed. */
   void onLinkClosed(MasterLink link, CloseReason loss, String why);
 
   /** Why a link closed, which determines the next attempt. */

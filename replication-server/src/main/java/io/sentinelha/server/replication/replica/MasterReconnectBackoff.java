@@ -58,7 +58,6 @@ final class MasterReconnectBackoff {
     syncedMillis = clock.getAsLong();
   }
 
-  /** Resets the backoff. */
   void reset() {
     failures = 0;
     refusals = 0;

@@ -96,10 +96,7 @@ public final class ReplicaFetch implements MasterLinkOwner {
   }
 
   private boolean isDone() {
-    return isWanted(parts.participant().position());
-  }
-
-  private boolean isWanted(Position data) {
+    Position data = parts.participant().position();
     return wanted.history().isEmpty() ? data.offset() >= wanted.offset() : data.covers(wanted);
   }
 

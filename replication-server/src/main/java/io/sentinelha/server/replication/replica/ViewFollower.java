@@ -4,6 +4,7 @@ import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.server.replication.master.TermAnnouncer;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.CloseReason;
+import io.sentinelha.server.replication.replica.ReplicationHandshake.Rejection;
 import io.sentinelha.server.replication.view.LosslessParticipant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public final class ViewFollower {
   }
 
   /** Checks the master's reply to {@link #OPTION}. Returns null if the handshake may continue. */
-  ReplicationHandshake.@Nullable Rejection checkReply(String reply) {
+  @Nullable Rejection checkReply(String reply) {
     String[] fields = reply.split(" ", -1);
     boolean leads =
         fields.length == 3 && fields[0].equals("+" + LEADING) && fields[2].matches("\\d{1,18}");
@@ -47,20 +48,19 @@ public final class ViewFollower {
     long era = participant.state().view().map(View::era).orElse(0L);
     boolean sameGroup = view.map(v -> v.era() == era).orElse(reply.startsWith("-" + NOT_LEADING));
     return sameGroup || era == 0
-        ? new ReplicationHandshake.Rejection(
+        ? new Rejection(
             CloseReason.UNAVAILABLE,
             "it does not lead term " + participant.state().promised() + " or later")
-        : new ReplicationHandshake.Rejection(
+        : new Rejection(
             CloseReason.OUTDATED,
             "it is not a master of this lossless group; to join it and discard this server's data, stop this server and delete its replication.view");
   }
 
   /** Checks the reply of a FAILOVER target, which leads no term yet but must be managed. */
-  ReplicationHandshake.@Nullable Rejection checkFailoverTargetReply(String reply) {
+  @Nullable Rejection checkFailoverTargetReply(String reply) {
     return !participant.isManaged() || reply.startsWith("-" + NOT_LEADING)
         ? null
-        : new ReplicationHandshake.Rejection(
-            CloseReason.REJECTED, "it is not a replica of this lossless group");
+        : new Rejection(CloseReason.REJECTED, "it is not a replica of this lossless group");
   }
 
   /** Handles an announcement in the stream. Returns false if it is not part of this protocol. */

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaOfSetting extends Setting {
 
-  /** The address of a master. */
   public record Master(String host, int port) {
 
     public boolean sameAs(@Nullable Master other) {
@@ -49,10 +48,9 @@ public final class ReplicaOfSetting extends Setting {
 
   @Override
   public List<String> lines() {
-    Master now = master;
-    return now == null
+    return master == null
         ? List.of()
-        : List.of(name() + " " + QuotedTokens.quoted(now.host()) + " " + now.port());
+        : List.of(name() + " " + QuotedTokens.quoted(master.host()) + " " + master.port());
   }
 
   @Override
@@ -60,17 +58,12 @@ public final class ReplicaOfSetting extends Setting {
     String[] words = text.strip().split(" +", -1);
     if (text.equalsIgnoreCase("no one")) {
       master = null;
-    } else if (words.length == 2 && words[1].matches("\\d{1,5}")) {
-      master = checked(words[0], Integer.parseInt(words[1]));
-    } else {
+    } else if (words.length != 2 || !words[1].matches("\\d{1,5}")) {
       throw new IllegalArgumentException("replicaof needs a host and a port, or no one");
-    }
-  }
-
-  private static Master checked(String host, int port) {
-    if (port > 65_535) {
+    } else if (Integer.parseInt(words[1]) > 65_535) {
       throw new IllegalArgumentException("Invalid master port");
+    } else {
+      master = new Master(words[0], Integer.parseInt(words[1]));
     }
-    return new Master(host, port);
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.server.replication.stream;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,8 +90,7 @@ public final class ReplicationStream {
 
   /** The offset of the oldest retained byte, or 0 if there is no backlog. */
   public long firstByte() {
-    Block block = first;
-    return block == null ? 0 : block.start;
+    return first == null ? 0 : first.start;
   }
 
   public long length() {
@@ -198,18 +198,8 @@ public final class ReplicationStream {
     return new Cursor(block, (int) (from - block.start));
   }
 
-  /** Opens a cursor at the end of the stream. */
   public Cursor cursorAtEnd() {
     return cursor(firstByte() + length);
-  }
-
-  /** Opens a cursor at the position of another open cursor. */
-  public Cursor cursorAt(Cursor other) {
-    Block block = other.block;
-    if (block == null) {
-      throw new IllegalArgumentException("the cursor is closed");
-    }
-    return new Cursor(block, other.at);
   }
 
   /** A read position. The stream from there on is retained until the cursor is closed. */
@@ -223,10 +213,14 @@ public final class ReplicationStream {
       block.cursors++;
     }
 
+    /** Opens another cursor at this position. */
+    public Cursor copy() {
+      return new Cursor(Objects.requireNonNull(block, "the cursor is closed"), at);
+    }
+
     /** The offset of the next byte. */
     public long next() {
-      Block here = block;
-      return here == null ? 0 : here.start + at;
+      return block == null ? 0 : block.start + at;
     }
 
     /** The number of unread bytes. */
@@ -259,9 +253,8 @@ public final class ReplicationStream {
     }
 
     public void close() {
-      Block here = block;
-      if (here != null) {
-        here.cursors--;
+      if (block != null) {
+        block.cursors--;
         block = null;
         trim();
       }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a member's rank true of its data: they change only through the replication stream, and stay
  * in the directory that has its promise.
  */
-public final class MemberGuard {
+public record MemberGuard(LosslessParticipant participant) {
 
   private static final String LEAVE = ". Remove it from its group first";
   private static final CommandError RELOAD =
@@ -33,12 +33,6 @@ public final class MemberGuard {
 
   private static final List<String> LOCAL_CHANGES = List.of("RELOAD", "LOADAOF", "POPULATE");
   private static final Set<String> ROLE_CHANGES = Set.of("replicaof", "slaveof", "failover");
-
-  private final LosslessParticipant participant;
-
-  private MemberGuard(LosslessParticipant participant) {
-    this.participant = participant;
-  }
 
   public static void register(
       DataCommandRegistry registry, ReplicationSettings settings, LosslessParticipant participant) {

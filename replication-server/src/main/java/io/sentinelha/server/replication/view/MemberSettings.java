@@ -4,7 +4,7 @@ import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
-import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.io.IOException;
 import java.util.Map;
@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the settings that a member of a lossless group needs, whatever its configuration says. */
-record MemberSettings(DataEngine engine, ReplicationSettings settings) {
+record MemberSettings(CommandServer server, ReplicationSettings settings) {
 
   private static final Logger log = LoggerFactory.getLogger(MemberSettings.class);
 
@@ -36,11 +36,11 @@ record MemberSettings(DataEngine engine, ReplicationSettings settings) {
     }
     String value = isMember ? "yes" : "no";
     change(settings.requiresTerm, value);
-    ConfigStore file = engine.configFile();
+    ConfigStore file = server.configFile();
     String problem = "there is no configuration file";
     if (!file.path().isEmpty()) {
       try {
-        file.rewrite(engine.settings());
+        file.rewrite(server.settings());
         return;
       } catch (IOException e) {
         problem = e.toString();
@@ -55,7 +55,7 @@ record MemberSettings(DataEngine engine, ReplicationSettings settings) {
 
   private void change(Setting setting, String value) {
     try {
-      engine.settings().change(Map.of(setting.name(), value));
+      server.settings().change(Map.of(setting.name(), value));
     } catch (Settings.RefusedException e) {
       throw new IllegalStateException(e);
     }

@@ -16,7 +16,6 @@ public interface ReplicationDialer {
   /** Receives connection events on the engine's thread, never during a call to the connection. */
   interface Receiver {
 
-    /** The connection is established. */
     void connected();
 
     /** Bytes have arrived. The array is valid only during the call. */
