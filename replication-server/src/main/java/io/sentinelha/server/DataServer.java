@@ -13,7 +13,7 @@ import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.KeyPrefetcher;
 import io.sentinelha.server.net.MasterDialer;
@@ -76,14 +76,16 @@ public final class DataServer implements AutoCloseable {
       open(engine);
       net = new NetServer(group, engine, sockets, prefetcher());
       net.shareDirectMemoryWith(engine.memory().pages()::allocatedBytes);
-      engine.onShutdown(
-          status -> {
-            if (status == 0) {
-              // The client of SHUTDOWN takes its disconnection to mean that the port is free.
-              net.listeners().closePorts();
-            }
-            end.accept(status);
-          });
+      engine
+          .shutdown()
+          .onExit(
+              status -> {
+                if (status == 0) {
+                  // The client of SHUTDOWN takes its disconnection to mean that the port is free.
+                  net.listeners().closePorts();
+                }
+                end.accept(status);
+              });
       boolean mustLoad = open(persistence);
       net.listen();
       engine.port(net.port());
@@ -216,13 +218,13 @@ public final class DataServer implements AutoCloseable {
     requestEnd(process::shutdownOptionsOnInterrupt);
   }
 
-  private void requestEnd(Supplier<ShutdownTask.ShutdownOptions> options) {
+  private void requestEnd(Supplier<ShutdownOptions> options) {
     if (group.isShuttingDown()) {
       return;
     }
     group.execute(
         () -> {
-          CommandError refusal = engine.requestShutdown(options.get());
+          CommandError refusal = engine.shutdown().request(options.get());
           if (refusal != null) {
             log.warn("Shutdown failed: {}", refusal.text());
           }

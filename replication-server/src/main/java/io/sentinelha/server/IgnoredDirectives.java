@@ -12,15 +12,9 @@ import io.sentinelha.server.engine.DataCommandRegistry;
  * that an existing redis.conf works unchanged. Where a user could rely on the effect, only the
  * value that disables the feature is accepted.
  */
-final class IgnoredDirectives {
+record IgnoredDirectives(DataCommandRegistry registry) {
 
   private static final long MAX = Integer.MAX_VALUE;
-
-  private final DataCommandRegistry registry;
-
-  private IgnoredDirectives(DataCommandRegistry registry) {
-    this.registry = registry;
-  }
 
   static void register(DataCommandRegistry registry) {
     IgnoredDirectives all = new IgnoredDirectives(registry);

@@ -5,7 +5,7 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.engine.DataCommandRegistry;
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -31,17 +31,17 @@ final class ProcessSettings {
   }
 
   private static String checked(String text) {
-    var unused = ShutdownTask.ShutdownOptions.of(text);
+    var unused = ShutdownOptions.of(text);
     return text.toLowerCase(Locale.ROOT);
   }
 
   /** The shutdown options to use on SIGTERM. */
-  ShutdownTask.ShutdownOptions shutdownOptionsOnSignal() {
-    return ShutdownTask.ShutdownOptions.of(shutdown.value());
+  ShutdownOptions shutdownOptionsOnSignal() {
+    return ShutdownOptions.of(shutdown.value());
   }
 
-  ShutdownTask.ShutdownOptions shutdownOptionsOnInterrupt() {
-    return ShutdownTask.ShutdownOptions.of(interrupt.value());
+  ShutdownOptions shutdownOptionsOnInterrupt() {
+    return ShutdownOptions.of(interrupt.value());
   }
 
   private static void checkMemoryLimit(long bytes) {

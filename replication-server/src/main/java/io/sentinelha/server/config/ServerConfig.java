@@ -68,7 +68,7 @@ public final class ServerConfig {
     List<String> users = statements.stream().filter(isOwn).flatMap(ServerConfig::user).toList();
     statements.removeIf(isOwn.negate().and(other -> user(other).anyMatch(users::contains)));
     return new ServerConfigRewriter(
-        file,
+        file.toAbsolutePath(),
         statements.stream()
             .filter(isOwn.negate())
             .anyMatch(other -> Set.of("replicaof", "slaveof").contains(other.name())));

@@ -114,7 +114,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
     Command command = engine.commands().findReplicated(args);
     if (command != null && command.isContainer()) {
       Command sub = command.subcommand(args);
-      command = sub != null || command.hasHandler() ? sub == null ? command : sub : null;
+      command = sub == null && command.hasHandler() ? command : sub;
     }
     if (command == null || !command.acceptsArgumentCount(args.count())) {
       return false;

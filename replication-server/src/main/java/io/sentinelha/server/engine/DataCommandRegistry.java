@@ -10,26 +10,11 @@ import java.util.function.Consumer;
 /**
  * The interface through which a {@link CommandFamily} registers its commands, settings, INFO fields
  * and hooks.
+ *
+ * @param engine not open yet, so it has no databases
+ * @param common the underlying registry, for commands that do not access data
  */
-public final class DataCommandRegistry {
-
-  private final DataEngine engine;
-  private final CommandRegistry common;
-
-  DataCommandRegistry(DataEngine engine, CommandRegistry common) {
-    this.engine = engine;
-    this.common = common;
-  }
-
-  /** The engine, which is not open yet and has no databases. */
-  public DataEngine engine() {
-    return engine;
-  }
-
-  /** The underlying registry, for commands that do not access data. */
-  public CommandRegistry common() {
-    return common;
-  }
+public record DataCommandRegistry(DataEngine engine, CommandRegistry common) {
 
   /** See {@link CommandRegistry#table}. */
   public DataCommandRegistry table(Class<?> beside, String resource) {
@@ -99,7 +84,7 @@ public final class DataCommandRegistry {
 
   /** Adds a task that must succeed before a shutdown. */
   public DataCommandRegistry beforeShutdown(ShutdownTask step) {
-    engine.shutdownTasks.add(step);
+    engine.shutdown().tasks.add(step);
     return this;
   }
 

@@ -1,8 +1,9 @@
 package io.sentinelha.server.engine;
 
-import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.RenameSetting;
+import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.server.ClientSession;
+import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Dispatcher;
 import io.sentinelha.resp.server.ServerClient;
@@ -34,10 +35,10 @@ import io.sentinelha.server.store.collection.EncodingLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public final class DataEngine extends CommandServer {
   private final KeyLifecycle keys;
   private final BlockedClients blocking;
   private final Transactions transactions;
-  private final ShutdownCoordinator shutdown = new ShutdownCoordinator(this);
+  private final ShutdownCoordinator shutdown;
   private final DataCommandExecutor executor = new DataCommandExecutor(this);
   private final ServerDiagnostics diagnostics;
   private final MemoryAccounting memory;
@@ -70,13 +71,11 @@ public final class DataEngine extends CommandServer {
 
   private final Databases databases;
 
-  // Filled by the Registry.
+  // Filled by the DataCommandRegistry.
   final List<Runnable> onFlushAll = new ArrayList<>();
   final List<Consumer<Boolean>> roleListeners = new ArrayList<>();
-  final List<ShutdownTask> shutdownTasks = new ArrayList<>();
   final Map<String, DataCommandHandler> debugHandlers = new HashMap<>();
 
-  private IntConsumer requestShutdown = status -> {};
   private boolean replica;
   private long changes;
 
@@ -96,9 +95,8 @@ public final class DataEngine extends CommandServer {
     this.encodingLimits = new EncodingLimits(random);
     MemoryShares shares = MemoryShares.ofProcess();
     PagePool pages = new PagePool(shares.directPages(), shares.pagesAndOutput());
-    this.databases = new Databases(pages, encodingLimits, random);
+    this.databases = new Databases(pages, encodingLimits, random, registry());
     clients().onClose(this::releaseClient);
-    databases.register(registry());
     registry().setting(new KeyspaceEventsSetting(notifications));
     registry().setting(new RenameSetting(commands()).fixed());
     diagnostics = new ServerDiagnostics(this, stats, registry());
@@ -109,6 +107,7 @@ public final class DataEngine extends CommandServer {
             this, stats, executor, databases, propagator, notifications, invalidations, ready);
     blocking = new BlockedClients(this, executor, keys, ready);
     transactions = new Transactions(executor, keys);
+    shutdown = new ShutdownCoordinator(pause(), executor, blocking);
     memory = new MemoryAccounting(this, databases, pages);
     eviction =
         new Eviction(
@@ -116,10 +115,14 @@ public final class DataEngine extends CommandServer {
     clientEviction = new ClientEviction(clients(), stats, eviction::limit, registry());
   }
 
-  /** Adds all commands, with their settings and hooks. Call it once. */
+  /** Adds all commands, with their settings and hooks, and any missing HELP. Call it once. */
   public void register(List<CommandFamily> families) {
     DataCommandRegistry registry = new DataCommandRegistry(this, registry());
     families.forEach(family -> family.register(registry));
+    for (Command command : commands().all()) {
+      String name = command.name().toUpperCase(Locale.ROOT);
+      registry.common().offer(name + "|help", call -> SubcommandHelp.write(call, name));
+    }
     complete();
   }
 
@@ -164,37 +167,6 @@ public final class DataEngine extends CommandServer {
   @Override
   public boolean answersHalfClosed() {
     return false;
-  }
-
-  /** Sets the callback that receives the exit status and stops the server. */
-  public void onShutdown(IntConsumer owner) {
-    requestShutdown = owner;
-  }
-
-  /**
-   * Requests a shutdown, which may first wait for replicas.
-   *
-   * @return the error that prevents it, or null if it is complete or pending
-   */
-  public @Nullable CommandError requestShutdown(ShutdownTask.ShutdownOptions options) {
-    return shutdown.request(options);
-  }
-
-  @Nullable CommandError shutDownNow(ShutdownTask.ShutdownOptions options) {
-    for (ShutdownTask step : shutdownTasks) {
-      CommandError refusal = step.beforeShutdown(options);
-      if (refusal != null && !options.force()) {
-        return refusal;
-      }
-    }
-    pause().hold(this); // A write after the final save would be acknowledged and then lost.
-    requestShutdown.accept(0);
-    return null;
-  }
-
-  /** Stops the server with exit status 1 after a fatal error. */
-  public void fail() {
-    requestShutdown.accept(1);
   }
 
   /** The thresholds that select the encoding of collections. */
@@ -287,7 +259,6 @@ public final class DataEngine extends CommandServer {
     changes += count;
   }
 
-  /** Whether this server is a replica. */
   public boolean isReplica() {
     return replica;
   }

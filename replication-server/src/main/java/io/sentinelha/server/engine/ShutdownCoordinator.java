@@ -1,9 +1,14 @@
 package io.sentinelha.server.engine;
 
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.server.ClientPause;
 import io.sentinelha.resp.server.ServerClient;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
+import io.sentinelha.server.keyspace.BlockedClients;
+import io.sentinelha.server.keyspace.CommandExecution;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,13 +19,29 @@ public final class ShutdownCoordinator {
   private static final Logger log = LoggerFactory.getLogger(ShutdownCoordinator.class);
   private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
 
-  private final DataEngine engine;
+  final List<ShutdownTask> tasks = new ArrayList<>();
+  private final ClientPause pause;
+  private final CommandExecution executor;
+  private final BlockedClients blocking;
   private final List<ServerClient> callers = new ArrayList<>();
+  private IntConsumer exit = status -> {};
   private @Nullable ShutdownDelay delay;
-  private ShutdownTask.@Nullable ShutdownOptions pending;
+  private @Nullable ShutdownOptions pending;
 
-  ShutdownCoordinator(DataEngine engine) {
-    this.engine = engine;
+  ShutdownCoordinator(ClientPause pause, CommandExecution executor, BlockedClients blocking) {
+    this.pause = pause;
+    this.executor = executor;
+    this.blocking = blocking;
+  }
+
+  /** Sets the callback that receives the exit status and stops the server. */
+  public void onExit(IntConsumer owner) {
+    exit = owner;
+  }
+
+  /** Stops the server with exit status 1 after a fatal error. */
+  public void fail() {
+    exit.accept(1);
   }
 
   void delay(ShutdownDelay other) {
@@ -43,7 +64,7 @@ public final class ShutdownCoordinator {
   }
 
   /** Handles SHUTDOWN. The client gets a reply only if the shutdown fails. */
-  public void request(DataCall call, ShutdownTask.ShutdownOptions options) {
+  public void request(DataCall call, ShutdownOptions options) {
     CommandError error = request(options);
     if (error != null) {
       throw error;
@@ -57,30 +78,40 @@ public final class ShutdownCoordinator {
   }
 
   /** Shuts down now or after the delay. Returns the error if that fails, otherwise null. */
-  @Nullable CommandError request(ShutdownTask.ShutdownOptions options) {
-    ShutdownDelay waiting = delay;
-    if (waiting != null && !options.now() && !engine.executor().isInScript()) {
+  public @Nullable CommandError request(ShutdownOptions options) {
+    if (delay != null && !options.now() && !executor.isInScript()) {
       if (pending != null) {
         return null;
       }
-      if (waiting.begin(options, this::ready)) {
+      if (delay.begin(options, this::ready)) {
         pending = options;
         return null;
       }
     }
-    if (pending != null && waiting != null) {
-      waiting.cancel(); // An immediate shutdown overrides the pending one.
+    if (pending != null && delay != null) {
+      delay.cancel(); // An immediate shutdown overrides the pending one.
       pending = null;
     }
-    return engine.shutDownNow(options);
+    return shutDownNow(options);
+  }
+
+  private @Nullable CommandError shutDownNow(ShutdownOptions options) {
+    for (ShutdownTask task : tasks) {
+      CommandError refusal = task.beforeShutdown(options);
+      if (refusal != null && !options.force()) {
+        return refusal;
+      }
+    }
+    pause.hold(this); // A write after the final save would be acknowledged and then lost.
+    exit.accept(0);
+    return null;
   }
 
   private void ready() {
-    ShutdownTask.ShutdownOptions options = pending;
-    if (options == null) {
+    if (pending == null) {
       return;
     }
-    CommandError error = engine.shutDownNow(options);
+    CommandError error = shutDownNow(pending);
     if (error != null) {
       log.warn("Shutdown failed: {}", error.text());
       abort();
@@ -99,7 +130,7 @@ public final class ShutdownCoordinator {
     log.warn("Shutdown manually aborted");
     List<ServerClient> blocked = List.copyOf(callers);
     callers.clear();
-    blocked.forEach(client -> engine.blocking().unblock(client, FAILED));
+    blocked.forEach(client -> blocking.unblock(client, FAILED));
     return true;
   }
 }

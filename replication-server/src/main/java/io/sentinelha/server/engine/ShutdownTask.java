@@ -18,8 +18,6 @@ public interface ShutdownTask {
    * @param force shut down even if a task fails
    */
   record ShutdownOptions(boolean save, boolean noSave, boolean now, boolean force) {
-    /** SHUTDOWN without arguments. */
-    public static final ShutdownOptions DEFAULT = new ShutdownOptions(false, false, false, false);
 
     /**
      * Parses {@code shutdown-on-sigterm}: {@code default}, or options separated by spaces.

@@ -24,13 +24,11 @@ public final class Databases implements Iterable<Database> {
   private final FunctionSources libraries = new FunctionSources();
   private List<Database> served = List.of();
 
-  public Databases(PagePool pages, EncodingLimits forms, RandomGenerator random) {
+  public Databases(
+      PagePool pages, EncodingLimits forms, RandomGenerator random, CommandRegistry registry) {
     this.pages = pages;
     this.forms = forms;
     this.hash = SipHash.seeded(random);
-  }
-
-  public void register(CommandRegistry registry) {
     registry.setting(count.fixed());
   }
 

@@ -12,15 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Implements MULTI, EXEC, DISCARD and WATCH on top of each client's {@link DataSession}. */
-public final class Transactions {
-
-  private final CommandExecution executor;
-  private final KeyLifecycle keys;
-
-  public Transactions(CommandExecution executor, KeyLifecycle keys) {
-    this.executor = executor;
-    this.keys = keys;
-  }
+public record Transactions(CommandExecution executor, KeyLifecycle keys) {
 
   public void begin(ServerClient client) {
     DataSession session = DataSession.of(client);

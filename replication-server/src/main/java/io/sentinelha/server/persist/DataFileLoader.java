@@ -16,8 +16,10 @@ import io.sentinelha.server.persist.load.IncrementalFileLoader;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.LoadSequence;
+import io.sentinelha.server.persist.load.LoadSequence.Source;
 import io.sentinelha.server.persist.load.RdbFileLoader;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
+import io.sentinelha.server.persist.load.RdbKeyInserter.Mode;
 import io.sentinelha.server.rdb.RdbVersion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,9 +153,8 @@ final class DataFileLoader {
   }
 
   private void end() {
-    ServerClient client = replayer;
-    if (client != null) {
-      engine.clients().close(client);
+    if (replayer != null) {
+      engine.clients().close(replayer);
       replayer = null;
     }
     progress.end();
@@ -164,8 +165,7 @@ final class DataFileLoader {
 
   /** See {@link Persistence#load}. */
   void load() {
-    Deque<LoadSequence.Source> sources =
-        settings.appendOnly.value() ? openAof() : only(this::startingDump);
+    Deque<Source> sources = settings.appendOnly.value() ? openAof() : only(this::startingDump);
     new LoadSequence(engine, sources).slice(this::started);
   }
 
@@ -195,14 +195,14 @@ final class DataFileLoader {
       loaded.complete(null);
     } catch (IOException e) {
       log.error("Fatal error loading the DB: {}. Exiting.", e.getMessage());
-      engine.fail();
+      engine.shutdown().fail();
     }
   }
 
   // --- Stages ---
 
   private IncrementalFileLoader startingDump() throws IOException {
-    starting = loader(RdbKeyInserter.Mode.START, listener);
+    starting = loader(Mode.START, listener);
     return dump(settings.rdbFile(), starting);
   }
 
@@ -210,7 +210,7 @@ final class DataFileLoader {
     return new RdbFileLoader(engine, helper, path, loader, progress);
   }
 
-  private RdbKeyInserter loader(RdbKeyInserter.Mode mode, LoadListener loadListener) {
+  private RdbKeyInserter loader(Mode mode, LoadListener loadListener) {
     return new RdbKeyInserter(
         engine,
         engine.databases().all(),
@@ -221,12 +221,12 @@ final class DataFileLoader {
         loadListener);
   }
 
-  private static Deque<LoadSequence.Source> only(LoadSequence.Source source) {
+  private static Deque<Source> only(Source source) {
     return new ArrayDeque<>(List.of(source));
   }
 
-  private Deque<LoadSequence.Source> openAof() {
-    Deque<LoadSequence.Source> sources = new ArrayDeque<>();
+  private Deque<Source> openAof() {
+    Deque<Source> sources = new ArrayDeque<>();
     ServerClient client = replayer();
     marks = new AofPositionMarks.Reader();
     List<AofManifest.Part> parts = files.manifest().parts();
@@ -248,8 +248,7 @@ final class DataFileLoader {
   }
 
   private IncrementalFileLoader openAof(
-      Path path, ServerClient client, boolean isLast, Deque<LoadSequence.Source> following)
-      throws IOException {
+      Path path, ServerClient client, boolean isLast, Deque<Source> following) throws IOException {
     if (!Files.exists(path)) {
       throw new IOException(path + ": the AOF manifest lists this file, but it does not exist");
     }
@@ -258,7 +257,7 @@ final class DataFileLoader {
       return new AofCommandLoader(engine, client, path, 0, mayTruncate, progress, marks);
     }
 
-    RdbKeyInserter loader = loader(RdbKeyInserter.Mode.AOF_BASE, LoadListener.NONE);
+    RdbKeyInserter loader = loader(Mode.AOF_BASE, LoadListener.NONE);
     RdbFileLoader preamble = dump(path, loader);
     following.addFirst( // Commands may follow the RDB preamble.
         () -> {
@@ -298,10 +297,7 @@ final class DataFileLoader {
     if (!options.contains(ReloadOption.NOFLUSH)) {
       clearData();
     }
-    RdbKeyInserter.Mode mode =
-        options.contains(ReloadOption.MERGE)
-            ? RdbKeyInserter.Mode.MERGE
-            : RdbKeyInserter.Mode.START;
+    Mode mode = options.contains(ReloadOption.MERGE) ? Mode.MERGE : Mode.START;
     loadNow(
         only(() -> dump(settings.rdbFile(), loader(mode, LoadListener.NONE))),
         "ERR Error trying to load the RDB dump, check server logs.");
@@ -321,7 +317,7 @@ final class DataFileLoader {
     engine.databases().libraries().clear();
   }
 
-  private void loadNow(Deque<LoadSequence.Source> sources, String errorReply) {
+  private void loadNow(Deque<Source> sources, String errorReply) {
     begin(0);
     aof.pause(true);
     try {

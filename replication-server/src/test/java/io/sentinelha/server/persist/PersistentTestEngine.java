@@ -53,7 +53,7 @@ final class PersistentTestEngine implements AutoCloseable {
     for (int i = 0; i < directives.length; i += 2) {
       set(directives[i], directives[i + 1]);
     }
-    engine.onShutdown(status -> ended = status);
+    engine.shutdown().onExit(status -> ended = status);
     engine.open();
     client = new TestClient(engine);
     if (persistence.open() && load) {

@@ -3,7 +3,7 @@ package io.sentinelha.server.persist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.persist.file.AtomicFileOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,7 +163,7 @@ final class RdbSaverTest {
   void shutdownSavesWithSavePointsOrTheSaveOption() throws Exception {
     try (PersistentTestEngine server = new PersistentTestEngine(folder)) {
       server.line("SET a 1");
-      assertThat(server.engine.requestShutdown(ShutdownTask.ShutdownOptions.DEFAULT)).isNull();
+      assertThat(server.engine.shutdown().request(ShutdownOptions.of("default"))).isNull();
       assertThat(dump()).doesNotExist();
       server.line("SHUTDOWN SAVE");
       assertThat(dump()).exists();
@@ -171,18 +171,14 @@ final class RdbSaverTest {
       server.line("CONFIG SET save 100");
     }
     try (PersistentTestEngine server = new PersistentTestEngine(folder, "save", "100 1")) {
-      assertThat(
-              server.engine.requestShutdown(
-                  new ShutdownTask.ShutdownOptions(false, true, false, false)))
+      assertThat(server.engine.shutdown().request(new ShutdownOptions(false, true, false, false)))
           .isNull();
       assertThat(dump()).doesNotExist();
       Files.createDirectory(dump());
       Files.createFile(dump().resolve("in-the-way"));
-      var refusal = server.engine.requestShutdown(ShutdownTask.ShutdownOptions.DEFAULT);
+      var refusal = server.engine.shutdown().request(ShutdownOptions.of("default"));
       assertThat(refusal).isNotNull();
-      assertThat(
-              server.engine.requestShutdown(
-                  new ShutdownTask.ShutdownOptions(false, false, false, true)))
+      assertThat(server.engine.shutdown().request(new ShutdownOptions(false, false, false, true)))
           .isNull();
     }
   }
