@@ -2,6 +2,7 @@ package io.sentinelha.server.script;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.keyspace.FunctionSources;
+import io.sentinelha.server.script.FunctionLibrary.RegisteredFunction;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -29,7 +30,7 @@ final class CompiledLibraries {
 
   private final FunctionSources sources;
   private final LuaScriptRunner runner;
-  private final Map<String, FunctionLibrary.RegisteredFunction> members = new HashMap<>();
+  private final Map<String, RegisteredFunction> members = new HashMap<>();
   private Map<String, FunctionLibrary> compiled = new LinkedHashMap<>();
   private long version;
   private long unsupported;
@@ -51,7 +52,7 @@ final class CompiledLibraries {
   }
 
   /** By name in lower case. */
-  Map<String, FunctionLibrary.RegisteredFunction> members() {
+  Map<String, RegisteredFunction> members() {
     refresh();
     return members;
   }
@@ -66,7 +67,7 @@ final class CompiledLibraries {
     for (FunctionLibrary library : fresh.values()) {
       library.members.forEach(
           (key, member) -> {
-            FunctionLibrary.RegisteredFunction old = replacesAll ? null : members().get(key);
+            RegisteredFunction old = replacesAll ? null : members().get(key);
             if (!taken.add(key) || (old != null && !fresh.containsKey(old.library().name))) {
               throw CommandError.latin(
                   "ERR Function " + member.script().name() + " already exists");

@@ -10,6 +10,7 @@ import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.rdb.DumpPayload;
+import io.sentinelha.server.script.FunctionLibrary.RegisteredFunction;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -41,12 +42,11 @@ final class FunctionCommands {
         .on("function|list", reports::list)
         .on("function|kill", runner::kill)
         .on("function|stats", reports::stats)
-        .on("function|help", call -> SubcommandHelp.write(call, "FUNCTION"))
         .info("Memory", line -> line.accept("number_of_functions", functions.members().size()));
   }
 
   private void run(DataCall call) {
-    FunctionLibrary.RegisteredFunction member =
+    RegisteredFunction member =
         functions.members().get(call.args().latin(1).toLowerCase(Locale.ROOT));
     if (member == null) {
       throw CommandError.of("ERR Function not found");
@@ -60,8 +60,7 @@ final class FunctionCommands {
   }
 
   boolean declaresNoWrites(String function) {
-    FunctionLibrary.RegisteredFunction member =
-        functions.members().get(function.toLowerCase(Locale.ROOT));
+    RegisteredFunction member = functions.members().get(function.toLowerCase(Locale.ROOT));
     return member != null && member.script().has(CompiledScript.Flag.NO_WRITES);
   }
 

@@ -2,7 +2,6 @@ package io.sentinelha.server.script;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.server.engine.DataCall;
@@ -51,7 +50,6 @@ public final class ScriptCommands {
         .on("script|exists", scripts::exists)
         .on("script|flush", scripts::flush)
         .on("script|kill", runner::kill)
-        .on("script|help", call -> SubcommandHelp.write(call, "SCRIPT"))
         .info(
             "Memory",
             line -> {

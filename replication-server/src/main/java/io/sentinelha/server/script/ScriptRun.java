@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.CommandGuard;
+import io.sentinelha.resp.server.CommandGuard.GuardStage;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.spec.CommandFlag;
@@ -23,11 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class ScriptRun {
 
   private static final Args ANY_WRITE = Args.of("set", "key", "value");
-  private static final List<CommandGuard.GuardStage> WRITE_GUARDS =
-      List.of(
-          CommandGuard.GuardStage.READ_ONLY,
-          CommandGuard.GuardStage.DISK,
-          CommandGuard.GuardStage.REPLICAS);
+  private static final List<GuardStage> WRITE_GUARDS =
+      List.of(GuardStage.READ_ONLY, GuardStage.DISK, GuardStage.REPLICAS);
 
   final CompiledScript script;
   final DataCall call;
@@ -70,7 +67,7 @@ final class ScriptRun {
   void admit() {
     Command write = Objects.requireNonNull(engine.commands().named("set"));
     if (!script.has(Flag.ALLOW_STALE)) {
-      require(CommandGuard.GuardStage.STALE, write, ANY_WRITE);
+      require(GuardStage.STALE, write, ANY_WRITE);
     }
     if (script.declaresFlags() && !script.has(Flag.NO_WRITES)) {
       requireNotOom();
@@ -118,7 +115,7 @@ final class ScriptRun {
     if (command.has(CommandFlag.NOSCRIPT)) {
       throw CommandError.of("ERR This Redis command is not allowed from script");
     }
-    if (refusal(CommandGuard.GuardStage.STALE, command, args) != null) {
+    if (refusal(GuardStage.STALE, command, args) != null) {
       throw CommandError.of("ERR Can not execute the command on a stale replica");
     }
     CommandError denial = engine.access().checkForScript(call.client(), command, args, true);
@@ -148,15 +145,14 @@ final class ScriptRun {
     }
   }
 
-  private void require(CommandGuard.GuardStage place, Command command, Args args) {
+  private void require(GuardStage place, Command command, Args args) {
     CommandError refusal = refusal(place, command, args);
     if (refusal != null) {
       throw refusal;
     }
   }
 
-  private @Nullable CommandError refusal(
-      CommandGuard.GuardStage place, Command command, Args args) {
+  private @Nullable CommandError refusal(GuardStage place, Command command, Args args) {
     return LinkRole.isReplaying(call.client())
         ? null
         : engine.checkGuards(place, client, command, args);

@@ -5,7 +5,6 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
@@ -37,8 +36,7 @@ final class ConfigCommands {
         .on("config|get", ConfigCommands::get)
         .on("config|set", this::set)
         .on("config|resetstat", ConfigCommands::resetStat)
-        .on("config|rewrite", ConfigCommands::rewrite)
-        .on("config|help", call -> SubcommandHelp.write(call, "CONFIG"));
+        .on("config|rewrite", ConfigCommands::rewrite);
   }
 
   private static void get(DataCall call) {

@@ -2,17 +2,16 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.stats.CommandStats;
 import io.sentinelha.resp.server.stats.LatencyHistogram;
 import io.sentinelha.server.engine.DataCommandRegistry;
-import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Writes the Commandstats and Latencystats sections of INFO. */
@@ -20,8 +19,8 @@ final class InfoCommandStats {
 
   private InfoCommandStats() {}
 
-  static InfoFieldProvider counts(DataEngine engine) {
-    return line -> forEach(engine, command -> count(command, line));
+  static InfoFieldProvider counts(CommandTable commands) {
+    return line -> commands.withSubcommands().forEach(command -> count(command, line));
   }
 
   static InfoFieldProvider latencies(DataCommandRegistry registry) {
@@ -29,7 +28,9 @@ final class InfoCommandStats {
         registry.setting(
             TextSetting.words(
                 "latency-tracking-info-percentiles", "50 99 99.9", InfoCommandStats::percentiles));
-    return line -> forEach(registry.engine(), command -> latency(command, shown.value(), line));
+    CommandTable commands = registry.engine().commands();
+    return line ->
+        commands.withSubcommands().forEach(command -> latency(command, shown.value(), line));
   }
 
   private static String percentiles(String text) {
@@ -42,13 +43,6 @@ final class InfoCommandStats {
     return words.stream()
         .map(word -> new BigDecimal(word).stripTrailingZeros().toPlainString())
         .collect(Collectors.joining(" "));
-  }
-
-  private static void forEach(DataEngine engine, Consumer<Command> visitor) {
-    for (Command command : engine.commands().all()) {
-      visitor.accept(command);
-      command.subcommands().forEach(visitor);
-    }
   }
 
   private static void count(Command command, InfoText line) {

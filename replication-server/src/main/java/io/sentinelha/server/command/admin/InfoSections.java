@@ -29,7 +29,7 @@ final class InfoSections {
         .info("Memory", line -> InfoMemory.write(engine, line))
         .info("Stats", line -> InfoStats.write(engine.stats(), engine.diagnostics().rates(), line))
         .info("CPU", line -> cpu(engine.diagnostics().hostUsage(), line))
-        .info("Commandstats", InfoCommandStats.counts(engine))
+        .info("Commandstats", InfoCommandStats.counts(engine.commands()))
         .info("Latencystats", InfoCommandStats.latencies(registry))
         .info("Stats", engine.invalidations()::info)
         .info("Errorstats", line -> errorStats(engine.stats(), line))

@@ -3,7 +3,6 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.stats.LatencyHistogram;
 import io.sentinelha.server.command.base.CommandArguments;
@@ -21,23 +20,22 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Implements LATENCY: latency spikes by event, and histograms by command. */
-final class LatencyCommands {
+record LatencyCommands(LatencyMonitor latency) {
   /** The first histogram bucket in nanoseconds. Each following bucket doubles it. */
   private static final long FIRST_STEP = 1024;
 
   void register(DataCommandRegistry registry) {
     registry
-        .on("latency|latest", LatencyCommands::latest)
-        .on("latency|history", LatencyCommands::history)
-        .on("latency|reset", LatencyCommands::reset)
-        .on("latency|graph", LatencyCommands::graph)
-        .on("latency|doctor", LatencyCommands::doctor)
-        .on("latency|histogram", LatencyCommands::histogram)
-        .on("latency|help", call -> SubcommandHelp.write(call, "LATENCY"));
+        .on("latency|latest", this::latest)
+        .on("latency|history", this::history)
+        .on("latency|reset", this::reset)
+        .on("latency|graph", this::graph)
+        .on("latency|doctor", this::doctor)
+        .on("latency|histogram", LatencyCommands::histogram);
   }
 
-  private static void latest(DataCall call) {
-    Map<String, Series> events = call.engine().diagnostics().latency().events();
+  private void latest(DataCall call) {
+    Map<String, Series> events = latency.events();
     ReplyBuffer reply = call.reply().array(events.size());
     events.forEach(
         (name, series) -> {
@@ -46,29 +44,28 @@ final class LatencyCommands {
         });
   }
 
-  private static void history(DataCall call) {
-    Series series = call.engine().diagnostics().latency().events().get(call.args().text(2));
+  private void history(DataCall call) {
+    Series series = latency.events().get(call.args().text(2));
     List<Sample> samples = series == null ? List.of() : series.samples();
     ReplyBuffer reply = call.reply().array(samples.size());
     samples.forEach(s -> reply.array(2).integer(s.seconds()).integer(s.millis()));
   }
 
-  private static void reset(DataCall call) {
+  private void reset(DataCall call) {
     List<String> names = CommandArguments.texts(call.args(), 2);
-    call.reply().integer(call.engine().diagnostics().latency().reset(names));
+    call.reply().integer(latency.reset(names));
   }
 
-  private static void graph(DataCall call) {
+  private void graph(DataCall call) {
     String name = call.args().text(2);
-    Series series = call.engine().diagnostics().latency().events().get(name);
+    Series series = latency.events().get(name);
     if (series == null) {
       throw CommandError.of("ERR No samples available for event '" + name + "'");
     }
     call.reply().verbatim("txt", LatencyGraph.of(name, series, call.now() / 1000));
   }
 
-  private static void doctor(DataCall call) {
-    LatencyMonitor latency = call.engine().diagnostics().latency();
+  private void doctor(DataCall call) {
     StringBuilder text = new StringBuilder();
     if (!latency.isOn()) {
       text.append("Latency monitoring is disabled. Enable it with")
@@ -100,12 +97,13 @@ final class LatencyCommands {
     Args args = call.args();
     Set<Command> wanted = new LinkedHashSet<>();
     if (args.count() == 2) {
-      call.engine().commands().all().forEach(command -> addWithParts(command, wanted));
+      wanted.addAll(call.engine().commands().withSubcommands());
     }
     for (int i = 2; i < args.count(); i++) {
       Command command = call.engine().commands().named(args.text(i));
       if (command != null) {
-        addWithParts(command, wanted);
+        wanted.add(command);
+        wanted.addAll(command.subcommands());
       }
     }
     wanted.removeIf(command -> command.stats().latencies() == null);
@@ -113,11 +111,6 @@ final class LatencyCommands {
     for (Command command : wanted) {
       write(reply.bulk(command.fullName()), Objects.requireNonNull(command.stats().latencies()));
     }
-  }
-
-  private static void addWithParts(Command command, Set<Command> all) {
-    all.add(command);
-    all.addAll(command.subcommands());
   }
 
   private static void write(ReplyBuffer reply, LatencyHistogram latencies) {

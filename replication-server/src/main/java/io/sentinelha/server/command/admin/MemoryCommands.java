@@ -3,7 +3,6 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
@@ -29,8 +28,7 @@ final class MemoryCommands {
         .on("memory|stats", MemoryCommands::stats)
         .on("memory|doctor", MemoryCommands::doctor)
         .on("memory|malloc-stats", MemoryCommands::heap)
-        .on("memory|purge", call -> call.reply().ok())
-        .on("memory|help", call -> SubcommandHelp.write(call, "MEMORY"));
+        .on("memory|purge", call -> call.reply().ok());
   }
 
   private static void usage(DataCall call) {

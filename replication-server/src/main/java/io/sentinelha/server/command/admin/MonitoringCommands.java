@@ -3,7 +3,6 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
@@ -24,9 +23,8 @@ public final class MonitoringCommands implements CommandFamily {
         .on(
             "slowlog|len",
             call -> call.reply().integer(call.engine().diagnostics().slowLog().size()))
-        .on("slowlog|reset", MonitoringCommands::reset)
-        .on("slowlog|help", call -> SubcommandHelp.write(call, "SLOWLOG"));
-    new LatencyCommands().register(registry);
+        .on("slowlog|reset", MonitoringCommands::reset);
+    new LatencyCommands(registry.engine().diagnostics().latency()).register(registry);
     new MemoryCommands().register(registry);
   }
 

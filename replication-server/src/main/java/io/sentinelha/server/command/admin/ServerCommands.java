@@ -3,13 +3,12 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.ClientTracking;
 import io.sentinelha.resp.command.CommandCommands;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import io.sentinelha.server.engine.DataEngine;
-import io.sentinelha.server.engine.ShutdownTask;
+import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -39,9 +38,7 @@ public final class ServerCommands implements CommandFamily {
         .forEach(name -> registry.on(name, ServerCommands::noModules));
     Stream.of("readonly", "readwrite", "asking")
         .forEach(name -> registry.on(name, ServerCommands::noCluster));
-    registry
-        .on("module|list", call -> call.reply().array(0))
-        .on("module|help", call -> SubcommandHelp.write(call, "MODULE"));
+    registry.on("module|list", call -> call.reply().array(0));
     new InfoSections().register(registry);
   }
 
@@ -66,7 +63,7 @@ public final class ServerCommands implements CommandFamily {
       call.reply().ok();
       return;
     }
-    ShutdownTask.ShutdownOptions request = ShutdownTask.ShutdownOptions.of(options);
+    ShutdownOptions request = ShutdownOptions.of(options);
     if (!List.of("save", "nosave", "now", "force").containsAll(options)
         || (request.save() && request.noSave())) {
       throw CommandError.SYNTAX;

@@ -127,7 +127,6 @@ public final class CommandArguments {
     return range;
   }
 
-  /** The arguments from an index on, as text. */
   public static List<String> texts(Args args, int from) {
     List<String> texts = new ArrayList<>();
     for (int i = from; i < args.count(); i++) {

@@ -81,13 +81,13 @@ public final class LongDouble {
     return new BigDecimal(digits);
   }
 
+  /** Throws the error of INCRBYFLOAT unless the sum is finite. */
   public LongDouble plus(LongDouble other) {
-    if (!finite || !other.finite) {
-      return INFINITE;
-    }
     BigDecimal sum = rounded(value.add(other.value));
-    boolean fits = sum.precision() - sum.scale() - 1 <= MAX_EXPONENT;
-    return fits ? new LongDouble(sum, true) : INFINITE;
+    if (!finite || !other.finite || sum.precision() - sum.scale() - 1 > MAX_EXPONENT) {
+      throw CommandError.of("ERR increment would produce NaN or Infinity");
+    }
+    return new LongDouble(sum, true);
   }
 
   public boolean isFinite() {

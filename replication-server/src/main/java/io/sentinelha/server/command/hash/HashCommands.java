@@ -145,9 +145,6 @@ public final class HashCommands implements CommandFamily {
     HashValue hash = HashAccess.write(call, 2, 3, 1);
     ElementView found = HashAccess.find(call, hash, 2);
     LongDouble sum = found == null ? by : LongDouble.parse(found.slice(), NO_FLOAT).plus(by);
-    if (!sum.isFinite()) {
-      throw CommandError.of("ERR increment would produce NaN or Infinity");
-    }
     byte[] text = sum.text().getBytes(ISO_8859_1);
     call.orCreate(1, hash, HashValue::new).put(args.slice(2), Slice.of(text));
     call.changed(1, HASH, "hincrbyfloat");

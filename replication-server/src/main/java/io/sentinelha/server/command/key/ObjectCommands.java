@@ -2,7 +2,6 @@ package io.sentinelha.server.command.key;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.resp.command.SubcommandHelp;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.engine.DataCommandHandler;
 import io.sentinelha.server.engine.DataCommandRegistry;
@@ -30,8 +29,7 @@ final class ObjectCommands {
         .on("object|refcount", withItem((call, item) -> call.reply().integer(refCount(item))))
         .on("object|idletime", withItem(ObjectCommands::idleTime))
         .on("object|freq", withItem(ObjectCommands::frequency))
-        .debug("object", ObjectCommands::describe)
-        .on("object|help", call -> SubcommandHelp.write(call, "OBJECT"));
+        .debug("object", ObjectCommands::describe);
   }
 
   /** Replies nil for a missing key. */

@@ -60,11 +60,8 @@ final class StreamClaims {
   }
 
   private static long number(DataCall call, int at, String what) {
-    return call.args().number(at, CommandError.of("ERR Invalid " + what + " for " + name(call)));
-  }
-
-  private static String name(DataCall call) {
-    return call.command().name().equals("xclaim") ? "XCLAIM" : "XAUTOCLAIM";
+    String name = call.command().name().equals("xclaim") ? "XCLAIM" : "XAUTOCLAIM";
+    return call.args().number(at, CommandError.of("ERR Invalid " + what + " for " + name));
   }
 
   private Slice consumer() {
@@ -174,7 +171,7 @@ final class StreamClaims {
     reply.array(claimed.size());
     for (StreamId id : claimed) {
       if (justIds) {
-        StreamReplies.id(reply, id);
+        reply.bulk(id.toString());
       } else {
         StreamReplies.entry(reply, stream, id);
       }
@@ -223,10 +220,10 @@ final class StreamClaims {
       }
     }
     ReplyBuffer reply = call.reply();
-    reply.array(3);
-    StreamReplies.id(reply, at < candidates.size() ? candidates.get(at).id() : StreamId.MIN);
+    StreamId next = at < candidates.size() ? candidates.get(at).id() : StreamId.MIN;
+    reply.array(3).bulk(next.toString());
     reply();
     reply.array(gone.size());
-    gone.forEach(id -> StreamReplies.id(reply, id));
+    gone.forEach(id -> reply.bulk(id.toString()));
   }
 }

@@ -59,9 +59,7 @@ record StreamDelivery(
       if (StreamReplies.entry(reply, stream, each.id())) {
         group.putPending(each.delivered(call.now(), PendingEntry.nextCount(each.count())));
       } else {
-        reply.array(2);
-        StreamReplies.id(reply, each.id());
-        reply.nilArray(); // It was deleted meanwhile.
+        reply.array(2).bulk(each.id().toString()).nilArray(); // It was deleted meanwhile.
       }
     }
   }

@@ -51,13 +51,13 @@ public final class StreamEntryCommands implements CommandFamily {
   private void add(DataCall call) {
     StreamTrim trim = StreamTrim.parse(call, true, nodeEntries.value());
     Args args = call.args();
-    int idAt = trim.idArgument();
+    int idAt = trim.idArgument;
     int texts = args.count() - idAt - 1;
     if (texts < 2 || texts % 2 == 1) {
       throw CommandArguments.wrongCount(call);
     }
     boolean automatic = args.is(idAt, "*");
-    if (automatic && trim.isIdempotent()) {
+    if (automatic && trim.isIdempotent) {
       call.reply().nil(); // Redis propagates a new entry with its ID, and a duplicate without one.
       return;
     }
@@ -66,7 +66,7 @@ public final class StreamEntryCommands implements CommandFamily {
       throw CommandError.of("ERR The ID specified in XADD must be greater than 0-0");
     }
     StreamValue stream = call.write(1, StreamValue.class);
-    if (stream == null && !trim.mayCreate()) {
+    if (stream == null && !trim.mayCreate) {
       call.reply().nil();
       return;
     }
@@ -95,7 +95,7 @@ public final class StreamEntryCommands implements CommandFamily {
       pairs.add(args.slice(i));
     }
     stream.append(id, pairs, nodeLimit(), nodeEntries.value());
-    StreamReplies.id(call.reply(), id);
+    call.reply().bulk(id.toString());
     call.changed(1, STREAM, "xadd");
     if (trim.propagatesEffects()) {
       call.propagate(args.slice(0), args.slice(1), id, pairs);
@@ -131,7 +131,7 @@ public final class StreamEntryCommands implements CommandFamily {
     }
     List<Object> arguments = CommandArguments.range(call.args(), 0, call.args().count());
     if (id != null) {
-      arguments.set(trim.idArgument(), id);
+      arguments.set(trim.idArgument, id);
     }
     trim.rewrite(arguments, stream);
     call.propagate(arguments);

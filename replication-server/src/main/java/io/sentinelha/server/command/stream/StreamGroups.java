@@ -28,7 +28,6 @@ final class StreamGroups {
         .on("xgroup|destroy", StreamGroups::destroy)
         .on("xgroup|createconsumer", StreamGroups::createConsumer)
         .on("xgroup|delconsumer", StreamGroups::deleteConsumer)
-        .on("xgroup|help", call -> SubcommandHelp.write(call, "XGROUP"))
         .on("xack", StreamGroups::acknowledge);
   }
 

@@ -24,8 +24,7 @@ final class StreamInfo {
     registry
         .on("xinfo|stream", StreamInfo::stream)
         .on("xinfo|groups", StreamInfo::groups)
-        .on("xinfo|consumers", StreamInfo::consumers)
-        .on("xinfo|help", call -> SubcommandHelp.write(call, "XINFO"));
+        .on("xinfo|consumers", StreamInfo::consumers);
   }
 
   private static StreamValue find(DataCall call) {
@@ -54,19 +53,17 @@ final class StreamInfo {
     reply.bulk("length").integer(stream.size());
     reply.bulk("radix-tree-keys").integer(stream.nodeCount());
     reply.bulk("radix-tree-nodes").integer(RadixNodeCounter.of(stream));
-    StreamReplies.id(reply.bulk("last-generated-id"), stream.lastId());
-    StreamReplies.id(reply.bulk("max-deleted-entry-id"), stream.maxDeletedId());
+    reply.bulk("last-generated-id").bulk(stream.lastId().toString());
+    reply.bulk("max-deleted-entry-id").bulk(stream.maxDeletedId().toString());
     reply.bulk("entries-added").integer(stream.entriesAdded());
-    StreamReplies.id(reply.bulk("recorded-first-entry-id"), stream.firstId());
+    reply.bulk("recorded-first-entry-id").bulk(stream.firstId().toString());
     if (full) {
       StreamReplies.range(reply.bulk("entries"), stream, StreamId.MIN, StreamId.MAX, limit, false);
       fullGroups(call, stream, limit);
     } else {
       reply.bulk("groups").integer(stream.groupCount());
-      reply.bulk("first-entry");
-      edge(reply, stream, stream.firstId());
-      reply.bulk("last-entry");
-      edge(reply, stream, stream.lastEntryId());
+      edge(reply.bulk("first-entry"), stream, stream.firstId());
+      edge(reply.bulk("last-entry"), stream, stream.lastEntryId());
     }
   }
 
@@ -81,13 +78,13 @@ final class StreamInfo {
     reply.bulk("groups").array(stream.groupCount());
     for (ConsumerGroup group : stream.groups()) {
       reply.map(7).bulk("name").bulk(group.name());
-      StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
+      reply.bulk("last-delivered-id").bulk(group.lastId().toString());
       position(reply, stream, group);
       reply.bulk("pel-count").integer(group.pendingCount());
       List<PendingEntry> pending = PendingEntry.first(limit, group.pendingFrom(StreamId.MIN));
       reply.bulk("pending").array(pending.size());
       for (PendingEntry each : pending) {
-        StreamReplies.id(reply.array(4), each.id());
+        reply.array(4).bulk(each.id().toString());
         reply.bulk(each.consumer()).integer(each.deliveredAt()).integer(each.count());
       }
       reply.bulk("consumers").array(group.consumerCount());
@@ -102,7 +99,7 @@ final class StreamInfo {
     List<PendingEntry> pending = PendingEntry.first(limit, consumer.pendingFrom(StreamId.MIN));
     reply.bulk("pending").array(pending.size());
     for (PendingEntry each : pending) {
-      StreamReplies.id(reply.array(3), each.id());
+      reply.array(3).bulk(each.id().toString());
       reply.integer(each.deliveredAt()).integer(each.count());
     }
   }
@@ -135,7 +132,7 @@ final class StreamInfo {
       reply.map(6).bulk("name").bulk(group.name());
       reply.bulk("consumers").integer(group.consumerCount());
       reply.bulk("pending").integer(group.pendingCount());
-      StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
+      reply.bulk("last-delivered-id").bulk(group.lastId().toString());
       position(reply, stream, group);
     }
   }

@@ -73,8 +73,7 @@ final class StreamPending {
       reply.nil().nil().nilArray();
       return;
     }
-    StreamReplies.id(reply, first.id());
-    StreamReplies.id(reply, last.id());
+    reply.bulk(first.id().toString()).bulk(last.id().toString());
     List<StreamConsumer> busy = new ArrayList<>();
     group.consumers().forEach(busy::add);
     busy.removeIf(consumer -> consumer.pendingCount() == 0);
@@ -87,9 +86,7 @@ final class StreamPending {
     ReplyBuffer reply = call.reply();
     reply.array(found.size());
     for (PendingEntry each : found) {
-      reply.array(4);
-      StreamReplies.id(reply, each.id());
-      reply.bulk(each.consumer());
+      reply.array(4).bulk(each.id().toString()).bulk(each.consumer());
       boolean isReleased = each.deliveredAt() == 0 && each.consumer().length() == 0;
       reply
           .integer(isReleased ? -1 : Math.max(0, call.now() - each.deliveredAt()))

@@ -5,7 +5,7 @@ import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 
-/** Writes stream entries and IDs into replies. */
+/** Writes stream entries into replies. */
 final class StreamReplies {
 
   private StreamReplies() {}
@@ -28,17 +28,12 @@ final class StreamReplies {
 
   /** Writes the cursor's current entry: its ID, then its fields and values. */
   static void entry(ReplyBuffer reply, StreamCursor cursor) {
-    reply.array(2);
-    id(reply, cursor.id());
+    reply.array(2).bulk(cursor.id().toString());
     int texts = 2 * cursor.fields();
     reply.array(texts);
     for (int i = 0; i < texts; i++) {
       reply.bulk(cursor.nextText());
     }
-  }
-
-  static void id(ReplyBuffer reply, StreamId id) {
-    reply.bulk(id.toString());
   }
 
   /** Writes one entry; returns false and writes nothing if it does not exist. */

@@ -28,13 +28,13 @@ final class StreamTrim {
 
   private long limit;
   private boolean limitGiven;
-  private boolean isIdempotent;
-  private boolean mayCreate = true;
+  boolean isIdempotent;
+  boolean mayCreate = true;
 
   /** The index of the threshold argument; 0 if there is none. */
   private int bound;
 
-  private int idArgument;
+  int idArgument;
   private ReferencePolicy policy = ReferencePolicy.KEEPREF;
 
   /** The index of the policy argument; 0 if there is none. */
@@ -121,18 +121,6 @@ final class StreamTrim {
       long usual = NODES_AT_ONCE * Math.min(nodeEntries, MAX_LIMIT);
       limit = usual <= 0 ? DEFAULT_LIMIT : Math.min(usual, MAX_LIMIT);
     }
-  }
-
-  boolean mayCreate() {
-    return mayCreate;
-  }
-
-  boolean isIdempotent() {
-    return isIdempotent;
-  }
-
-  int idArgument() {
-    return idArgument;
   }
 
   /** Whether {@link #apply} propagates its own effects, because Redis 7.0 lacks the policy. */

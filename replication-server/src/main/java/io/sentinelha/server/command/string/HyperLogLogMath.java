@@ -33,7 +33,6 @@ final class HyperLogLogMath {
     return h ^ (h >>> 47);
   }
 
-  /** Estimates the cardinality from the registers. */
   static long estimate(byte[] registers) {
     int[] histogram = new int[64];
     for (byte register : registers) {

@@ -72,9 +72,6 @@ final class StringEditCommands {
     LongDouble value =
         old == null ? LongDouble.ZERO : LongDouble.parse(Items.text(old), CommandError.NOT_A_FLOAT);
     LongDouble sum = value.plus(LongDouble.parse(args.slice(2), CommandError.NOT_A_FLOAT));
-    if (!sum.isFinite()) {
-      throw CommandError.of("ERR increment would produce NaN or Infinity");
-    }
     byte[] text = sum.text().getBytes(ISO_8859_1);
     call.putString(1, old, text, 0, text.length, expireAt(old), false);
     call.changed(1, STRING, "incrbyfloat");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ScoredSource {
 
   private final @Nullable Value value;
-  private double weight = 1;
+  double weight = 1;
 
   /** Receives a member; returns whether to continue. */
   @FunctionalInterface
@@ -26,14 +26,6 @@ final class ScoredSource {
     if (item != null && !(value instanceof ZsetValue || value instanceof SetValue)) {
       throw CommandError.WRONG_TYPE;
     }
-  }
-
-  double weight() {
-    return weight;
-  }
-
-  void weight(double factor) {
-    weight = factor;
   }
 
   long size() {

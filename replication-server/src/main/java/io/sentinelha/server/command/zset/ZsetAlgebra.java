@@ -38,7 +38,7 @@ final class ZsetAlgebra {
 
     /** COUNT sums the weights of the sources that have the member. */
     double weighted(ScoredSource source, double score) {
-      return this == COUNT ? source.weight() : source.weight() * score;
+      return this == COUNT ? source.weight : source.weight * score;
     }
 
     double of(double one, double other) {
@@ -95,7 +95,7 @@ final class ZsetAlgebra {
         if (weighs && left > sources.size() && args.is(at, "WEIGHTS")) {
           at++;
           for (ScoredSource source : sources) {
-            source.weight(FloatParser.strict(args.slice(at++), BAD_WEIGHT));
+            source.weight = FloatParser.strict(args.slice(at++), BAD_WEIGHT);
           }
         } else if (weighs && left >= 2 && args.is(at, "AGGREGATE")) {
           aggregate =

@@ -17,13 +17,7 @@ import java.util.stream.IntStream;
  * Lua's global functions, such as {@code pcall} and {@code pairs}. Also installs the other
  * libraries. None of them gives access to files, processes or Java.
  */
-public final class BaseLibrary {
-
-  private final LuaState lua;
-
-  private BaseLibrary(LuaState lua) {
-    this.lua = lua;
-  }
+public record BaseLibrary(LuaState lua) {
 
   public static void install(LuaState lua, LuaRandom random) {
     LuaTable globals = lua.globals();
