@@ -121,12 +121,11 @@ final class FakeSupervisor implements AutoCloseable {
     ServerIdentity identity = new ServerIdentity("7.0.15", "sentinel", Optional.empty());
     return new FakeSupervisor(
         group,
-        StandIn.start(
+        new StandIn(
             group,
             identity,
-            0,
             Map.of("requirepass", password),
-            List.of(registry -> register(registry, past))));
+            registry -> register(registry, past)));
   }
 
   private static void register(CommandRegistry registry, Past past) {

@@ -66,8 +66,7 @@ public final class FakeMasters implements AutoCloseable {
   private StandIn listen(String role) throws ListenException {
     ServerIdentity identity = new ServerIdentity("7.0.15", "standalone", Optional.of(role));
     AtomicInteger port = new AtomicInteger();
-    StandIn server =
-        StandIn.start(loops, identity, 0, Map.of(), List.of(registry -> add(registry, port)));
+    StandIn server = new StandIn(loops, identity, Map.of(), registry -> add(registry, port));
     port.set(server.port());
     return server;
   }

@@ -11,7 +11,6 @@ import io.sentinelha.testkit.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -43,7 +42,7 @@ final class SocketTestServer implements AutoCloseable {
    * @param settings directives by name
    */
   SocketTestServer(Map<String, String> settings) throws ListenException {
-    server = StandIn.start(group, IDENTITY, 0, settings, List.of(this::register));
+    server = new StandIn(group, IDENTITY, settings, this::register);
   }
 
   private void register(CommandRegistry registry) {
