@@ -43,7 +43,7 @@ final class AclSelector {
   /** By {@link Command#number}. */
   final BitSet commands = new BitSet();
 
-  /** Commands that are allowed with certain first arguments only. */
+  /** Commands that are allowed with certain first arguments only. No list is ever changed. */
   final Map<Command, List<String>> firstArguments = new HashMap<>();
 
   final Map<String, KeyPattern> keys = new LinkedHashMap<>(2);
@@ -59,8 +59,7 @@ final class AclSelector {
     copy.allCommands = allCommands;
     copy.futureCommands = futureCommands;
     copy.commands.or(commands);
-    firstArguments.forEach(
-        (command, words) -> copy.firstArguments.put(command, List.copyOf(words)));
+    copy.firstArguments.putAll(firstArguments);
     copy.keys.putAll(keys);
     copy.channels.putAll(channels);
     return copy;

@@ -29,10 +29,7 @@ public final class AclSettings {
   private final TextSetting channels =
       TextSetting.oneOf("acl-pubsub-default", "resetchannels", "allchannels", "resetchannels");
   private final LongSetting logLength = LongSetting.of("acllog-max-len", 128, 0, Long.MAX_VALUE);
-  private final AclUserSetting users = new AclUserSetting(this::hasFile);
   private String appliedPassword = "";
-
-  public AclSettings() {}
 
   boolean allChannelsByDefault() {
     return channels.value().equals("allchannels");
@@ -48,8 +45,9 @@ public final class AclSettings {
     registry.setting(file.fixed());
     registry.setting(channels);
     registry.setting(logLength);
-    registry.setting(users.of(acl).fixed());
-    registry.beforeStart(() -> start(acl));
+    AclUserSetting users = new AclUserSetting(() -> hasFile() ? List.of() : acl.lines());
+    registry.setting(users.fixed());
+    registry.beforeStart(() -> start(acl, users.defined()));
   }
 
   /** Ignores an unchanged value, which would otherwise undo later rules for the default user. */
@@ -60,14 +58,14 @@ public final class AclSettings {
     }
   }
 
-  private void start(Acl acl) {
+  private void start(Acl acl, List<List<String>> directives) {
     acl.commandsComplete();
     if (hasFile()) {
-      ignoreDirectives();
+      ignoreDirectives(directives.stream().map(words -> words.get(0)).toList());
       load(acl);
       return;
     }
-    for (List<String> words : users.defined()) {
+    for (List<String> words : directives) {
       try {
         acl.define(words.get(0), words.stream().skip(1).map(ConfigTokens::toBytes).toList());
       } catch (IllegalArgumentException e) {
@@ -80,8 +78,7 @@ public final class AclSettings {
    * {@code user} directives conflict with {@code aclfile}. Those that CONFIG REWRITE of earlier
    * versions wrote are tolerated; they always include the default user.
    */
-  private void ignoreDirectives() {
-    List<String> names = users.defined().stream().map(words -> words.get(0)).toList();
+  private void ignoreDirectives(List<String> names) {
     rejectUserDirectives(names);
     if (!names.isEmpty()) {
       log.warn(
@@ -120,8 +117,7 @@ public final class AclSettings {
     }
   }
 
-  /** Whether {@code aclfile} is set. */
-  public boolean hasFile() {
+  private boolean hasFile() {
     return !file.value().isEmpty();
   }
 

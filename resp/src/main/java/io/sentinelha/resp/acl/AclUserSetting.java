@@ -8,33 +8,22 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The repeatable directive {@code user NAME RULE ...}. */
 final class AclUserSetting extends Setting {
 
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"'\\\\]]+");
 
-  private final BooleanSupplier hasFile;
+  private final Supplier<List<String>> currentUsers;
   private final Map<String, List<String>> defined = new LinkedHashMap<>();
-  private @Nullable Acl acl;
 
-  /**
-   * Creates the setting.
-   *
-   * @param hasFile whether {@code aclfile} is set
-   */
-  AclUserSetting(BooleanSupplier hasFile) {
+  /** The supplier gives the {@code user} lines that CONFIG REWRITE should write, in Latin-1. */
+  AclUserSetting(Supplier<List<String>> currentUsers) {
     super("user");
-    this.hasFile = hasFile;
-  }
-
-  AclUserSetting of(Acl users) {
-    acl = users;
-    return this;
+    this.currentUsers = currentUsers;
   }
 
   /** The name and rules of each directive. */
@@ -62,12 +51,9 @@ final class AclUserSetting extends Setting {
     return "";
   }
 
-  /** The directives for the current users, or none if {@code aclfile} is set. */
   @Override
   public List<String> lines() {
-    return acl == null || hasFile.getAsBoolean()
-        ? List.of()
-        : acl.lines().stream().map(AclUserSetting::quoted).toList();
+    return currentUsers.get().stream().map(AclUserSetting::quoted).toList();
   }
 
   /** Quotes the arguments of a Latin-1 line so that they are read back unchanged. */

@@ -50,7 +50,7 @@ final class CommandRuleFormatter {
       reader.apply(rest, (additive ? "-@" : "+@") + next.word());
       applied.add(next);
     }
-    reader.everyCommand().forEach(this::single);
+    reader.table().withSubcommands().forEach(this::single);
   }
 
   private void add(String rule) {
@@ -68,7 +68,7 @@ final class CommandRuleFormatter {
         continue;
       }
       int[] counts = new int[2];
-      for (Command command : reader.in(category)) {
+      for (Command command : reader.table().in(category)) {
         counts[rest.commands.get(command.number()) == additive ? 0 : 1]++;
       }
       int same = counts[0];

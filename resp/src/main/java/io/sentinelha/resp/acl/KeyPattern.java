@@ -34,7 +34,6 @@ record KeyPattern(String text, boolean read, boolean write, Glob glob) {
     return (!use.reads() || read) && (!use.writes() || write);
   }
 
-  /** Formats it as an ACL rule. */
   String rule() {
     return (read && write ? "~" : read ? "%R~" : "%W~") + text;
   }

@@ -8,7 +8,6 @@ import io.sentinelha.resp.lines.NewerCommands;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.spec.AclCategory;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -18,16 +17,10 @@ import java.util.Locale;
  *
  * @see "redis: src/acl.c, ACLSetSelector"
  */
-final class SelectorRuleParser {
+record SelectorRuleParser(CommandTable table) {
 
   private static final String UNKNOWN = "Unknown command or category name in ACL";
   private static final String SYNTAX = "Syntax error";
-
-  private final CommandTable table;
-
-  SelectorRuleParser(CommandTable table) {
-    this.table = table;
-  }
 
   /**
    * Applies a rule.
@@ -64,10 +57,6 @@ final class SelectorRuleParser {
     selector.allCommands = allow;
     selector.futureCommands = allow;
     selector.firstArguments.clear();
-  }
-
-  List<Command> everyCommand() {
-    return table.withSubcommands();
   }
 
   private void other(AclSelector selector, String rule) {
@@ -173,10 +162,6 @@ final class SelectorRuleParser {
   private void category(AclSelector selector, String name, boolean allow) {
     AclCategory category =
         AclCategory.named(name).orElseThrow(() -> new IllegalArgumentException(UNKNOWN));
-    in(category).forEach(command -> selector.set(command, allow));
-  }
-
-  List<Command> in(AclCategory category) {
-    return table.in(category);
+    table.in(category).forEach(command -> selector.set(command, allow));
   }
 }

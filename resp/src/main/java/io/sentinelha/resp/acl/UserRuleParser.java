@@ -16,34 +16,21 @@ import java.util.stream.Stream;
  * Parses the rules of ACL SETUSER and applies them to a user. An invalid rule throws {@link
  * IllegalArgumentException} with Redis's message.
  *
+ * @param allChannels whether a new selector has all channels: acl-pubsub-default
  * @see "redis: src/acl.c, ACLSetUser"
  */
-final class UserRuleParser {
+record UserRuleParser(SelectorRuleParser selectors, BooleanSupplier allChannels) {
 
   private static final int HASH_DIGITS = 64;
 
-  private final SelectorRuleParser selectors;
-
-  /** Whether a new selector has all channels: acl-pubsub-default. */
-  private final BooleanSupplier allChannels;
-
   UserRuleParser(CommandTable table, BooleanSupplier allChannels) {
     this(new SelectorRuleParser(table), allChannels);
-  }
-
-  private UserRuleParser(SelectorRuleParser selectors, BooleanSupplier allChannels) {
-    this.selectors = selectors;
-    this.allChannels = allChannels;
   }
 
   /** A parser that keeps the current value of {@code acl-pubsub-default}. */
   UserRuleParser snapshot() {
     boolean all = allChannels.getAsBoolean();
     return new UserRuleParser(selectors, () -> all);
-  }
-
-  SelectorRuleParser selectors() {
-    return selectors;
   }
 
   ServerUser newUser(String name) {
