@@ -29,8 +29,6 @@ public final class Args {
 
   private int rawEnd;
 
-  public Args() {}
-
   /** Encodes the arguments into a request with its own buffer. */
   public static Args of(byte[]... arguments) {
     RequestEncoder encoder = new RequestEncoder();

@@ -84,7 +84,6 @@ public final class Glob {
     return step == ANY_ONE || classes[step - FIRST_CLASS].get(unsigned);
   }
 
-  /** Compiles a pattern into steps. */
   private static final class GlobCompiler {
     private final byte[] pattern;
     private final boolean ignoreCase;

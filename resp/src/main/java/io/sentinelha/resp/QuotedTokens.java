@@ -108,7 +108,7 @@ public final class QuotedTokens {
     while (at < end && !endsToken(line[at])) {
       byte c = line[at++];
       if (c == '"' || c == '\'') {
-        boolean closed = c == '"' ? doubleQuoted(word) : singleQuoted(word);
+        boolean closed = readQuoted(c, word);
         return closed && (at == end || isWhitespace(line[at])) ? word.toByteArray() : null;
       }
       word.write(c);
@@ -116,13 +116,15 @@ public final class QuotedTokens {
     return word.toByteArray();
   }
 
-  private boolean doubleQuoted(ByteArrayOutputStream word) {
+  /** Returns whether the quote is closed. */
+  private boolean readQuoted(byte quote, ByteArrayOutputStream word) {
     while (at < end) {
       byte c = line[at++];
-      if (c == '"') {
+      if (c == quote) {
         return true;
       }
-      word.write(c == '\\' && at < end ? escaped() : c);
+      boolean isEscape = c == '\\' && at < end && (quote == '"' || line[at] == quote);
+      word.write(isEscape ? escaped() : c);
     }
     return false;
   }
@@ -145,18 +147,6 @@ public final class QuotedTokens {
       case 'a' -> 7;
       default -> letter;
     };
-  }
-
-  private boolean singleQuoted(ByteArrayOutputStream word) {
-    while (at < end) {
-      byte c = line[at++];
-      if (c == '\'') {
-        return true;
-      }
-      boolean quote = c == '\\' && at < end && line[at] == '\'';
-      word.write(quote ? line[at++] : c);
-    }
-    return false;
   }
 
   /**

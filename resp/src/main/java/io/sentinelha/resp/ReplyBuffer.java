@@ -36,7 +36,6 @@ public final class ReplyBuffer {
   private Runnable onError = () -> {};
   private Limit limit = (reply, bytes) -> {};
 
-  /** Limits the size of replies. */
   @FunctionalInterface
   public interface Limit {
     /**

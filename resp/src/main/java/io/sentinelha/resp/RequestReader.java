@@ -35,8 +35,6 @@ public final class RequestReader {
   /** Whether the request so far is encoded exactly as {@link RequestEncoder} would encode it. */
   private boolean canonical;
 
-  public RequestReader() {}
-
   /** The arguments that {@link #read} found. */
   public Args args() {
     return args;

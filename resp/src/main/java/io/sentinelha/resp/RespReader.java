@@ -203,14 +203,9 @@ public final class RespReader {
   }
 
   /** An incomplete aggregate. Its list grows as elements arrive, whatever size was announced. */
-  private static final class Aggregate {
-    private final char type;
-    private final int size;
-    private final List<RespValue> items = new ArrayList<>();
-
+  private record Aggregate(char type, int size, List<RespValue> items) {
     Aggregate(char type, int size) {
-      this.type = type;
-      this.size = size;
+      this(type, size, new ArrayList<>());
     }
 
     RespValue toValue() {

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Its purpose is to avoid a copy.
 public record Slice(byte[] array, int start, int length) {
 
-  /** All of an array. */
   public static Slice of(byte[] array) {
     return new Slice(array, 0, array.length);
   }
@@ -18,7 +17,6 @@ public record Slice(byte[] array, int start, int length) {
     return Allocations.copyOfRange(array, start, start + length);
   }
 
-  /** Whether both hold the same bytes. */
   public boolean sameAs(Slice other) {
     return Arrays.equals(
         array, start, start + length, other.array, other.start, other.start + other.length);

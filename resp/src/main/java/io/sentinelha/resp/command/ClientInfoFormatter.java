@@ -53,11 +53,8 @@ public final class ClientInfoFormatter {
 
   private static String flags(ServerClient client) {
     StringBuilder flags = new StringBuilder();
-    if (ClientType.of(client) == ClientType.REPLICA) {
-      flags.append(client.isMonitor() ? 'O' : 'S');
-    } else if (client.isMonitor()) {
-      flags.append('O');
-    }
+    append(flags, client.isMonitor(), 'O');
+    append(flags, !client.isMonitor() && ClientType.of(client) == ClientType.REPLICA, 'S');
     append(flags, ClientType.of(client) == ClientType.MASTER, 'M');
     append(flags, client.subscriptions() > 0, 'P');
     append(flags, TrackingOptions.of(client).on(), 't');

@@ -109,15 +109,11 @@ public final class ClientTracking {
     if (tracking.broadcast()) {
       flags.add("bcast");
     }
-    switch (tracking.choice()) {
-      case OPTIN -> flags.add("optin");
-      case OPTOUT -> flags.add("optout");
-      case ALL -> {}
+    if (tracking.choice() != Choice.ALL) {
+      flags.add(tracking.choice() == Choice.OPTIN ? "optin" : "optout");
     }
-    switch (tracking.caching()) {
-      case YES -> flags.add("caching-yes");
-      case NO -> flags.add("caching-no");
-      case UNSET -> {}
+    if (tracking.caching() != Caching.UNSET) {
+      flags.add(tracking.caching() == Caching.YES ? "caching-yes" : "caching-no");
     }
     if (tracking.noLoop()) {
       flags.add("noloop");

@@ -6,7 +6,6 @@ import io.sentinelha.resp.server.docs.ArgumentDocs;
 import io.sentinelha.resp.server.docs.CommandDocs;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.resp.server.spec.KeySpec;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the replies of COMMAND, COMMAND INFO and COMMAND DOCS. */
@@ -120,21 +119,11 @@ final class CommandDescription {
   }
 
   private static void write(ArgumentDocs argument, ReplyBuffer reply) {
-    List<String> marks = new ArrayList<>();
-    if (argument.isOptional()) {
-      marks.add("optional");
-    }
-    if (argument.isMultiple()) {
-      marks.add("multiple");
-    }
-    if (argument.isTokenMultiple()) {
-      marks.add("multiple_token");
-    }
     reply.map(
         2
             + count(!argument.token().isEmpty())
             + count(!argument.since().isEmpty())
-            + count(!marks.isEmpty())
+            + count(!argument.flags().isEmpty())
             + count(!argument.parts().isEmpty()));
     reply.bulk("name").bulk(argument.name());
     reply.bulk("type").bulk(argument.type());
@@ -144,9 +133,9 @@ final class CommandDescription {
     if (!argument.since().isEmpty()) {
       reply.bulk("since").bulk(argument.since());
     }
-    if (!marks.isEmpty()) {
+    if (!argument.flags().isEmpty()) {
       reply.bulk("flags");
-      flags(marks, reply);
+      flags(argument.flags(), reply);
     }
     if (!argument.parts().isEmpty()) {
       arguments(argument.parts(), reply);

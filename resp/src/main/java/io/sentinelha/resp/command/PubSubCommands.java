@@ -5,8 +5,9 @@ import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.PubSub.Kind;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Implements the subscribe and unsubscribe commands and PUBSUB. Each server has its own PUBLISH.
@@ -24,9 +25,8 @@ public final class PubSubCommands {
         .on("punsubscribe", call -> unsubscribe(call, Kind.PATTERN))
         .offer("ssubscribe", call -> subscribe(call, Kind.SHARD))
         .offer("sunsubscribe", call -> unsubscribe(call, Kind.SHARD))
-        .offer("pubsub|channels", call -> channels(call, call.server().pubSub().channels()))
-        .offer(
-            "pubsub|shardchannels", call -> channels(call, call.server().pubSub().shardChannels()))
+        .offer("pubsub|channels", call -> channels(call, Kind.CHANNEL))
+        .offer("pubsub|shardchannels", call -> channels(call, Kind.SHARD))
         .offer("pubsub|numsub", call -> counts(call, Kind.CHANNEL))
         .offer("pubsub|shardnumsub", call -> counts(call, Kind.SHARD))
         .offer("pubsub|numpat", call -> call.reply().integer(call.server().pubSub().patterns()))
@@ -48,12 +48,11 @@ public final class PubSubCommands {
     }
   }
 
-  private static void channels(CommandCall call, Set<Bytes> all) {
+  private static void channels(CommandCall call, Kind kind) {
     SubcommandHelp.requireAtMost(call, 3);
-    List<Bytes> matching = List.copyOf(all);
+    List<Bytes> matching = new ArrayList<>(call.server().pubSub().channels(kind));
     if (call.args().count() == 3) {
-      Glob glob = Glob.of(call.args().value(2));
-      matching = all.stream().filter(glob::matches).toList();
+      matching.removeIf(Predicate.not(Glob.of(call.args().value(2))::matches));
     }
     call.reply().array(matching.size());
     matching.forEach(name -> call.reply().bulk(name));

@@ -45,11 +45,8 @@ public final class SubcommandHelp {
   /** The error for a subcommand with too many arguments. */
   public static CommandError wrongSubcommand(Args args, String container) {
     return CommandError.latin(
-        "ERR unknown subcommand or wrong number of arguments for '"
-            + args.forErrorMessage(1)
-            + "'. Try "
-            + container
-            + " HELP.");
+        "ERR unknown subcommand or wrong number of arguments for '%s'. Try %s HELP."
+            .formatted(args.forErrorMessage(1), container));
   }
 
   private static String indented(Command command) {

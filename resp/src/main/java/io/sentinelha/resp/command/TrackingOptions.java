@@ -24,14 +24,12 @@ public record TrackingOptions(
     List<String> prefixes,
     Caching caching) {
 
-  /** Which reads are tracked. */
   public enum Choice {
     ALL,
     OPTIN,
     OPTOUT
   }
 
-  /** The CLIENT CACHING choice for the next command. */
   public enum Caching {
     UNSET,
     YES,

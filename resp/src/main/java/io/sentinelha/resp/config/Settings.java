@@ -38,8 +38,6 @@ public final class Settings {
 
   private final List<Setting> all = new ArrayList<>();
 
-  public Settings() {}
-
   public <S extends Setting> S add(S setting) {
     List<String> names = new ArrayList<>(setting.aliases());
     names.add(setting.name());

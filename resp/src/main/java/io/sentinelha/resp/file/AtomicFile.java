@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  *
  * <p>An existing file keeps its mode and, where permitted, its owner and group. A new file gets
  * mode 0600, because it may contain passwords.
+ *
+ * @param file must not be a symbolic link, or the link itself is replaced
  */
-public final class AtomicFile {
+public record AtomicFile(FileOps files, Path file) {
 
   static final String TEMPORARY = ".tmp-";
 
@@ -57,15 +59,6 @@ public final class AtomicFile {
 
   private interface Action {
     void run() throws IOException;
-  }
-
-  private final FileOps files;
-  private final Path file;
-
-  /** The path must not be a symbolic link, or the link itself is replaced. */
-  public AtomicFile(FileOps files, Path file) {
-    this.files = files;
-    this.file = file;
   }
 
   /** Replaces a file on the real disk. A symbolic link is kept and its target is replaced. */

@@ -1,8 +1,5 @@
 package io.sentinelha.resp.lines;
 
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,9 +29,9 @@ public final class DataServerDirectives {
           "loadmodule", new int[] {1, ANY},
           "rdma-bind", new int[] {1, 16});
 
-  private static final Map<String, String> BY_TOPIC =
+  private static final Map<String, List<String>> BY_TOPIC =
       Map.ofEntries(
-          Map.entry(
+          topic(
               "persistence",
               """
               aof-disable-auto-gc aof-load-corrupt-tail-max-size aof-load-truncated
@@ -46,7 +43,7 @@ public final class DataServerDirectives {
               rdb-key-save-delay rdb-save-incremental-fsync rdb-version-check rdbchecksum
               rdbcompression sanitize-dump-payload save stop-writes-on-bgsave-error
               """),
-          Map.entry(
+          topic(
               "replication",
               """
               dual-channel-replication-enabled masterauth masteruser min-replicas-max-lag
@@ -62,7 +59,7 @@ public final class DataServerDirectives {
               slave-announce-ip slave-announce-port slave-ignore-maxmemory slave-lazy-flush
               slave-priority slave-read-only slave-serve-stale-data slaveof
               """),
-          Map.entry(
+          topic(
               "memory and expiry",
               """
               active-defrag-cycle-max active-defrag-cycle-min active-defrag-cycle-us
@@ -74,7 +71,7 @@ public final class DataServerDirectives {
               lfu-decay-time lfu-log-factor maxmemory maxmemory-clients maxmemory-eviction-tenacity
               maxmemory-policy maxmemory-samples tracking-table-max-keys
               """),
-          Map.entry(
+          topic(
               "data types",
               """
               array-slice-size array-sparse-kmax array-sparse-kmin databases
@@ -88,7 +85,7 @@ public final class DataServerDirectives {
               vset-force-single-threaded-execution zset-max-listpack-entries
               zset-max-listpack-value zset-max-ziplist-entries zset-max-ziplist-value
               """),
-          Map.entry(
+          topic(
               "cluster",
               """
               availability-zone cluster-allow-pubsubshard-when-down cluster-allow-reads-when-down
@@ -111,13 +108,13 @@ public final class DataServerDirectives {
               cluster-slot-migration-write-pause-timeout cluster-slot-stats-enabled
               slot-migration-max-failover-repl-bytes
               """),
-          Map.entry(
+          topic(
               "scripts and modules",
               """
               busy-reply-threshold enable-module-command loadmodule lua-enable-deprecated-api
               lua-enable-insecure-api lua-replicate-commands lua-time-limit
               """),
-          Map.entry(
+          topic(
               "threads and scheduling",
               """
               aof-rewrite-cpulist aof_rewrite_cpulist bgsave-cpulist bgsave_cpulist bio-cpulist
@@ -128,14 +125,14 @@ public final class DataServerDirectives {
               min-string-size-copy-avoid min-string-size-copy-avoid-threaded oom-score-adj
               oom-score-adj-values prefetch-batch-max-size server-cpulist server_cpulist
               """),
-          Map.entry(
+          topic(
               "network",
               """
               gopher-enabled
               max-new-connections-per-cycle max-new-tls-connections-per-cycle mptcp rdma-bind
               rdma-completion-vector rdma-port rdma-rx-size socket-mark-id unixsocketgroup
               """),
-          Map.entry(
+          topic(
               "TLS",
               """
               tls-auth-clients tls-auth-clients-user tls-auto-reload-interval tls-ca-cert-dir
@@ -145,7 +142,7 @@ public final class DataServerDirectives {
               tls-key-file-pass tls-prefer-server-ciphers tls-protocols tls-session-cache-size
               tls-session-cache-timeout tls-session-caching
               """),
-          Map.entry(
+          topic(
               "statistics and logs",
               """
               acl-pubsub-default commandlog-execution-slower-than commandlog-large-reply-max-len
@@ -156,7 +153,7 @@ public final class DataServerDirectives {
               slowlog-entry-max-argc slowlog-entry-max-string-len slowlog-log-slower-than
               slowlog-max-len
               """),
-          Map.entry(
+          topic(
               "process and debugging",
               """
               always-show-logo client-default-resp crash-log-enabled crash-memcheck-enabled
@@ -166,20 +163,16 @@ public final class DataServerDirectives {
               """));
 
   private static final Set<String> ALL =
-      BY_TOPIC.values().stream()
-          .flatMap(names -> words(names).stream())
-          .collect(Collectors.toUnmodifiableSet());
+      BY_TOPIC.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
 
   private DataServerDirectives() {}
 
   public static Map<String, List<String>> byTopic() {
-    Map<String, List<String>> all = new LinkedHashMap<>();
-    BY_TOPIC.forEach((topic, names) -> all.put(topic, words(names)));
-    return Collections.unmodifiableMap(all);
+    return BY_TOPIC;
   }
 
-  private static List<String> words(String names) {
-    return Arrays.asList(names.strip().split("\\s+"));
+  private static Map.Entry<String, List<String>> topic(String topic, String names) {
+    return Map.entry(topic, List.of(names.strip().split("\\s+")));
   }
 
   /** Whether the lower-case name is a data server directive. */

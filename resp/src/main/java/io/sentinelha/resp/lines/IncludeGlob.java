@@ -84,12 +84,8 @@ public final class IncludeGlob {
         regex.append(Pattern.quote(String.valueOf(c)));
       }
     }
-    return compileRegex(regex.toString(), part);
-  }
-
-  private static Pattern compileRegex(String regex, String part) {
     try {
-      return Pattern.compile(regex, Pattern.DOTALL);
+      return Pattern.compile(regex.toString(), Pattern.DOTALL);
     } catch (PatternSyntaxException e) {
       return Pattern.compile(Pattern.quote(part)); // An invalid range is matched literally.
     }

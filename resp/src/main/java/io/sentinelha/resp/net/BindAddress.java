@@ -1,8 +1,5 @@
 package io.sentinelha.resp.net;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,28 +11,18 @@ import java.util.List;
  */
 public record BindAddress(String host, boolean isOptional) {
 
-  private static final String ALL_IPV4 = "0.0.0.0";
-  private static final String ALL_IPV6 = "::";
-
   public static List<BindAddress> parse(List<String> entries) {
-    List<BindAddress> all = new ArrayList<>();
-    for (String entry : entries) {
-      boolean optional = entry.startsWith("-");
-      String host = optional ? entry.substring(1) : entry;
-      if (host.isEmpty()) {
-        throw new IllegalArgumentException("bind: not an address: '" + entry + "'");
-      }
-      all.add(
-          switch (host) {
-            case "*" -> new BindAddress(ALL_IPV4, optional);
-            case "::*" -> new BindAddress(ALL_IPV6, optional);
-            default -> new BindAddress(host, optional);
-          });
-    }
-    return List.copyOf(all);
+    return entries.stream().map(BindAddress::of).toList();
   }
 
-  public InetAddress resolve() throws UnknownHostException {
-    return InetAddress.getByName(host);
+  private static BindAddress of(String entry) {
+    boolean optional = entry.startsWith("-");
+    String host = optional ? entry.substring(1) : entry;
+    return switch (host) {
+      case "" -> throw new IllegalArgumentException("bind: not an address: '" + entry + "'");
+      case "*" -> new BindAddress("0.0.0.0", optional);
+      case "::*" -> new BindAddress("::", optional);
+      default -> new BindAddress(host, optional);
+    };
   }
 }

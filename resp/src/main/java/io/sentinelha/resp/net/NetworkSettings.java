@@ -35,8 +35,6 @@ public final class NetworkSettings {
    */
   boolean readsAhead = true;
 
-  public NetworkSettings() {}
-
   /** A client's requests are not executed while it has more unread reply bytes than this. */
   int maxUnreadBytes() {
     return maxUnreadBytes;

@@ -24,20 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens on a Unix domain socket and manages its file. */
-public final class UnixListener {
+public record UnixListener(Channel channel, Path file) {
 
   private static final Logger log = LoggerFactory.getLogger(UnixListener.class);
 
   /** The capacity of {@code sockaddr_un}, including the terminating NUL. */
   private static final int MAX_PATH_BYTES = 108;
-
-  private final Channel channel;
-  private final Path file;
-
-  private UnixListener(Channel channel, Path file) {
-    this.channel = channel;
-    this.file = file;
-  }
 
   /**
    * Opens the socket. A stale socket file is replaced, as in Redis, but no other kind of file.

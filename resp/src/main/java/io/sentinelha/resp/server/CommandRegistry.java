@@ -5,19 +5,10 @@ import io.sentinelha.resp.config.Setting;
 /**
  * The interface through which a command module adds its commands, settings, hooks and guards to a
  * server.
+ *
+ * @param server is still under construction
  */
-public final class CommandRegistry {
-
-  private final CommandServer server;
-
-  CommandRegistry(CommandServer server) {
-    this.server = server;
-  }
-
-  /** The server, which is still under construction. */
-  public CommandServer server() {
-    return server;
-  }
+public record CommandRegistry(CommandServer server) {
 
   /**
    * Loads a command table from a class path resource with one line per command (see {@link

@@ -165,7 +165,6 @@ public abstract class CommandServer {
     return stats;
   }
 
-  /** Resets the server and command statistics. */
   public final void resetStats() {
     stats.reset();
     commands.withSubcommands().forEach(command -> command.stats().reset());

@@ -143,7 +143,6 @@ public final class CommandTable {
     return count;
   }
 
-  /** The commands and subcommands of a category. */
   public List<Command> in(AclCategory category) {
     return Collections.unmodifiableList(byCategory.getOrDefault(category, List.of()));
   }

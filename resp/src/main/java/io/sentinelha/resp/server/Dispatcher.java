@@ -247,13 +247,9 @@ public class Dispatcher {
   }
 
   private static CommandError unknownSub(Command command, Args args) {
-    String name = args.forErrorMessage(1);
     return CommandError.latin(
-        "ERR unknown subcommand '"
-            + truncate(name)
-            + "'. Try "
-            + command.name().toUpperCase(Locale.ROOT)
-            + " HELP.");
+        "ERR unknown subcommand '%s'. Try %s HELP."
+            .formatted(truncate(args.forErrorMessage(1)), command.name().toUpperCase(Locale.ROOT)));
   }
 
   private CommandError unknown(Args args) {

@@ -19,7 +19,6 @@ public final class ListenException extends IOException {
     super("cannot listen on " + host + " port " + port + ": " + reason, cause);
   }
 
-  /** Creates the exception for a Unix socket. */
   public ListenException(Path file, String reason, @Nullable Throwable cause) {
     super("cannot listen on Unix socket " + file + ": " + reason, cause);
   }

@@ -161,7 +161,6 @@ public final class PubSub {
     return receivers;
   }
 
-  /** Delivers a message on a shard channel. */
   public int publishShard(Bytes channel, byte[] message) {
     byte[] name = channel.toArray();
     Set<ServerClient> clients = shards.getOrDefault(channel, Set.of());
@@ -174,14 +173,9 @@ public final class PubSub {
     client.transport().scheduleFlush();
   }
 
-  /** Channels with subscribers. */
-  public Set<Bytes> channels() {
-    return Set.copyOf(channels.keySet());
-  }
-
-  /** Shard channels with subscribers. */
-  public Set<Bytes> shardChannels() {
-    return Set.copyOf(shards.keySet());
+  /** The channels or shard channels with subscribers. */
+  public Set<Bytes> channels(Kind kind) {
+    return Set.copyOf((kind == Kind.SHARD ? shards : channels).keySet());
   }
 
   public int channelCount() {

@@ -102,7 +102,6 @@ public final class ServerClient {
     return user;
   }
 
-  /** Sets the authentication state and the user. */
   public void authenticate(boolean in, String as) {
     authenticated = in;
     user = as;
@@ -219,7 +218,6 @@ public final class ServerClient {
     nameBytes += ENTRY_BYTES + length;
   }
 
-  /** Reverses {@link #addNameMemory}. */
   public void releaseNameMemory(int length) {
     nameBytes -= ENTRY_BYTES + length;
   }
@@ -315,7 +313,6 @@ public final class ServerClient {
     blocked = yes;
   }
 
-  /** Whether a deferred reply is outstanding. */
   public boolean isReplyPending() {
     return replyPending;
   }

@@ -2,6 +2,8 @@ package io.sentinelha.resp.server.docs;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The documentation of one command argument, as in COMMAND DOCS.
@@ -11,23 +13,23 @@ import java.util.List;
  *     and {@code block} have parts
  * @param token the keyword that precedes it or that it consists of; empty if there is none
  * @param since the version that added it, if later than the command; otherwise empty
- * @param isOptional whether it may be left out
- * @param isMultiple whether it may be repeated
- * @param isTokenMultiple whether its token is repeated with it
+ * @param flags {@code optional}, {@code multiple} if it may be repeated, and {@code multiple_token}
+ *     if its token is repeated with it
  */
 public record ArgumentDocs(
     String name,
     String type,
     String token,
     String since,
-    boolean isOptional,
-    boolean isMultiple,
-    boolean isTokenMultiple,
+    List<String> flags,
     List<ArgumentDocs> parts) {
 
   private static final String NONE = "-";
+  private static final Map<String, String> FLAG_BY_MARK =
+      Map.of("?", "optional", "*", "multiple", "+", "multiple_token");
 
   public ArgumentDocs {
+    flags = List.copyOf(flags);
     parts = List.copyOf(parts);
   }
 
@@ -72,16 +74,10 @@ public record ArgumentDocs(
         }
       }
       at++;
-      String marks = word(words, 4);
+      List<String> flags =
+          Stream.of("?", "*", "+").filter(word(words, 4)::contains).map(FLAG_BY_MARK::get).toList();
       return new ArgumentDocs(
-          word(words, 0),
-          word(words, 1),
-          word(words, 2),
-          word(words, 3),
-          marks.contains("?"),
-          marks.contains("*"),
-          marks.contains("+"),
-          parts);
+          word(words, 0), word(words, 1), word(words, 2), word(words, 3), flags, parts);
     }
 
     private String word() {
@@ -102,6 +98,7 @@ public record ArgumentDocs(
 
   /** The syntax for HELP, such as {@code [COUNT <n>]}. */
   public String syntax() {
+    boolean isOptional = flags.contains("optional");
     String text = mandatory(!isOptional || !token.isEmpty());
     return isOptional ? "[" + text + "]" : text;
   }
@@ -124,7 +121,7 @@ public record ArgumentDocs(
           default -> "<" + name + ">";
         };
     String once = token.isEmpty() ? value : (token + " " + value).stripTrailing();
-    return isMultiple ? once + " [...]" : once;
+    return flags.contains("multiple") ? once + " [...]" : once;
   }
 
   private String oneOf(boolean bracketed) {

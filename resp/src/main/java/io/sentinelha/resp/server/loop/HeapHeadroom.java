@@ -7,17 +7,27 @@ package io.sentinelha.resp.server.loop;
 public final class HeapHeadroom {
 
   /** Shared by all servers of a process, because they share the heap and its GC pauses. */
-  public static final HeapHeadroom OF_PROCESS = new HeapHeadroom(new JavaHeap());
+  public static final HeapHeadroom OF_PROCESS = new HeapHeadroom(new Heap());
 
-  /** The JVM's heap, which tests can replace. */
-  interface Heap {
-    long usedBytes();
+  /** The JVM's heap and clock, which tests override. */
+  static class Heap {
+    private final Runtime runtime = Runtime.getRuntime();
 
-    long maxBytes();
+    long usedBytes() {
+      return runtime.totalMemory() - runtime.freeMemory();
+    }
 
-    void collect();
+    long maxBytes() {
+      return runtime.maxMemory();
+    }
 
-    long nanoTime();
+    void collect() {
+      runtime.gc();
+    }
+
+    long nanoTime() {
+      return System.nanoTime();
+    }
   }
 
   /** Smaller writes are not checked. */
@@ -134,30 +144,5 @@ public final class HeapHeadroom {
 
   private double usageWith(long bytes) {
     return (double) (heap.usedBytes() + bytes) / heap.maxBytes();
-  }
-
-  private static final class JavaHeap implements Heap {
-
-    private final Runtime runtime = Runtime.getRuntime();
-
-    @Override
-    public long usedBytes() {
-      return runtime.totalMemory() - runtime.freeMemory();
-    }
-
-    @Override
-    public long maxBytes() {
-      return runtime.maxMemory();
-    }
-
-    @Override
-    public void collect() {
-      runtime.gc();
-    }
-
-    @Override
-    public long nanoTime() {
-      return System.nanoTime();
-    }
   }
 }

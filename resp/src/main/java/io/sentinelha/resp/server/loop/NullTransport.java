@@ -5,8 +5,6 @@ package io.sentinelha.resp.server.loop;
  */
 public class NullTransport implements Transport {
 
-  public NullTransport() {}
-
   @Override
   public void write(byte[] bytes, int from, int length) {}
 

@@ -14,7 +14,6 @@ public interface OutputGate {
     return 0;
   }
 
-  /** Bytes that are held back. */
   long held();
 
   /** Whether so much is held back that further requests must wait. */

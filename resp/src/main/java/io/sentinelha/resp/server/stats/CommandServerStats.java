@@ -28,9 +28,6 @@ public class CommandServerStats {
   public long unexpectedErrors;
   private final Map<String, Long> errorKinds = new TreeMap<>();
 
-  public CommandServerStats() {}
-
-  /** Counts an error reply. */
   public final void error(byte[] message) {
     errors++;
     String[] words =

@@ -11,8 +11,6 @@ public final class CommandStats {
   private long failed;
   private @Nullable LatencyHistogram latencies;
 
-  public CommandStats() {}
-
   public void recordCall(long tookNanos, boolean withError, boolean withLatency) {
     calls++;
     nanos += tookNanos;
@@ -20,12 +18,10 @@ public final class CommandStats {
       failed++;
     }
     if (withLatency) {
-      LatencyHistogram all = latencies;
-      if (all == null) {
-        all = new LatencyHistogram();
-        latencies = all;
+      if (latencies == null) {
+        latencies = new LatencyHistogram();
       }
-      all.add(tookNanos);
+      latencies.add(tookNanos);
     }
   }
 

@@ -18,8 +18,6 @@ public final class LatencyHistogram {
   private long[] counts = new long[2 * HALF];
   private long total;
 
-  public LatencyHistogram() {}
-
   public void add(long nanos) {
     int index = index(Math.max(0, Math.min(nanos, MAX_NANOS)));
     if (index >= counts.length) {

@@ -82,7 +82,7 @@ final class HeapHeadroomTest {
     assertThat(heap.collections).isEqualTo(3);
   }
 
-  private static final class ModelHeap implements HeapHeadroom.Heap {
+  private static final class ModelHeap extends HeapHeadroom.Heap {
     long live;
     long garbage;
     long now;
