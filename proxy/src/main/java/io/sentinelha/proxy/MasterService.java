@@ -6,9 +6,7 @@ import io.netty.channel.EventLoop;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.MasterRouter;
-import io.sentinelha.proxy.routing.ServerReport;
 import io.sentinelha.proxy.routing.SessionRoute;
-import io.sentinelha.proxy.routing.SupervisorReport;
 import io.sentinelha.proxy.session.CommandClassifier;
 import io.sentinelha.proxy.session.LinkLoss;
 import io.sentinelha.proxy.session.ScriptRegistry;
@@ -110,33 +108,18 @@ final class MasterService {
     long now = resources.nowMillis();
     List.copyOf(watchers.values()).forEach(watcher -> watcher.tick(now));
     List.copyOf(probes.values()).forEach(probe -> probe.tick(now));
-    update(() -> {});
-  }
-
-  void onSupervisor(HostPort address, SupervisorReport report) {
-    update(() -> router.onSupervisor(address, report));
+    update(unused -> {});
   }
 
   void onSupervisorIdentified(HostPort address, String id) {
     router.onSupervisorIdentified(address, id);
   }
 
-  void onSupervisorLost(HostPort address) {
-    update(() -> router.onSupervisorLost(address));
-  }
-
-  void onServer(HostPort address, ServerReport report) {
-    update(() -> router.onServer(address, report));
-  }
-
-  void onServerDisconnected(HostPort address) {
-    update(() -> router.onServerDisconnected(address));
-  }
-
-  private void update(Runnable change) {
+  /** Passes news to the router, and applies what follows from it. */
+  void update(Consumer<MasterRouter> change) {
     long now = resources.nowMillis();
     router.tick(now);
-    change.run();
+    change.accept(router);
     if (!router.master().equals(master)) {
       switches += master.isPresent() ? 1 : 0;
       master = router.master();
@@ -193,7 +176,7 @@ final class MasterService {
   void onQuiet(long routesNumber) {
     if (routesNumber == routes.number) {
       busyGroups--;
-      update(() -> {});
+      update(unused -> {});
     }
   }
 

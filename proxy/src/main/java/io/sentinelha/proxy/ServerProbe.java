@@ -183,15 +183,15 @@ final class ServerProbe implements AdminConnection.Listener {
     dueAt =
         resources.nowMillis()
             + (isMaster && (isReplica || !ready || lacksReplicas) ? AWAITED_MILLIS : PROBE_MILLIS);
-    service.onServer(
-        address,
+    ServerReport report =
         new ServerReport(
             server,
             ready,
             isReplica,
             info.getOrDefault("master_replid", ""),
             offset.matches("\\d{1,18}") ? Long.parseLong(offset) : -1,
-            lacksReplicas));
+            lacksReplicas);
+    service.update(router -> router.onServer(address, report));
     String role =
         isReplica
             ? "replica of " + info.get("master_host") + " " + info.get("master_port")
@@ -273,7 +273,7 @@ final class ServerProbe implements AdminConnection.Listener {
     loadedScripts = null;
     probing = false;
     dueAt = resources.nowMillis() + (wasUp ? 0 : RETRY_MILLIS);
-    service.onServerDisconnected(address);
+    service.update(router -> router.onServerDisconnected(address));
   }
 
   /** The server has got another role, or no longer belongs to the master. */

@@ -180,7 +180,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       peersDueAt = now + REPORT_MILLIS;
       call(List.of("SENTINEL", "SENTINELS", name), r -> peers = SupervisorReplies.addresses(r));
     }
-    service.onSupervisor(address, report);
+    service.update(router -> router.onSupervisor(address, report));
     asking = false;
     if (askAgain) {
       ask();
@@ -205,7 +205,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     connection = null;
     asking = false;
     dueAt = resources.nowMillis() + RETRY_MILLIS;
-    service.onSupervisorLost(address);
+    service.update(router -> router.onSupervisorLost(address));
   }
 
   /** Deregisters, so that the next switchover does not wait for this proxy. */

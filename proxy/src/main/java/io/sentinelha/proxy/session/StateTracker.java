@@ -5,16 +5,7 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /** Learns from replies what a switch must carry over: settings, scripts and writes. */
-final class StateTracker {
-  private final SessionContext session;
-  private final ScriptRegistry scripts;
-  private final ReplyRelay replies;
-
-  StateTracker(SessionContext session, ScriptRegistry scripts) {
-    this.session = session;
-    this.scripts = scripts;
-    this.replies = session.replies;
-  }
+record StateTracker(SessionContext session, ScriptRegistry scripts) {
 
   /** Records what the current reply says about the session and the server. */
   void learn(CommandKind kind, boolean executed, ServerLink server) {
@@ -26,12 +17,12 @@ final class StateTracker {
     }
     switch (kind) {
       case EVAL, EVAL_RO, SCRIPT -> {
-        if (!replies.isError() || (kind != CommandKind.SCRIPT && mayHaveCompiled())) {
+        if (!session.replies.isError() || (kind != CommandKind.SCRIPT && mayHaveCompiled())) {
           scripts.record(session.requests.oldestArguments(3));
         }
       }
       default -> {
-        if (session.exclusive != null && kind.changesSession() && !replies.isError()) {
+        if (session.exclusive != null && kind.changesSession() && !session.replies.isError()) {
           changeSession(kind, session.exclusive.arguments(), executed, server);
         }
       }
@@ -52,7 +43,7 @@ final class StateTracker {
 
   /** A script that failed is cached too, but a client without permission must not add any. */
   private boolean mayHaveCompiled() {
-    String error = replies.firstText();
+    String error = session.replies.firstText();
     return !error.startsWith("NOAUTH") && !error.startsWith("NOPERM");
   }
 
