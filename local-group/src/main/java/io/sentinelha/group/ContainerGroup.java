@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.testcontainers.images.builder.Transferable;
 
 /**
  * A test group with one Docker container per node, which allows network faults. The test must reach
@@ -18,6 +19,9 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
   private static final int SUPERVISOR_PORT = 26379;
   private static final int FIRST_SERVER = 11;
   private static final int FIRST_SUPERVISOR = 21;
+
+  /** The file is owned by root, but the supervisor runs as another user and must write it. */
+  private static final int WRITABLE = 0666;
 
   /**
    * The container images.
@@ -110,31 +114,24 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
       lines.add("replica-announce-ip redis" + index);
     }
     String program = images.server.equals(images.supervisor) ? "server" : "redis-server";
-    return launch(
-        "redis" + index,
-        images.server,
-        host,
-        SERVER_PORT,
-        conf(program, "/data/redis.conf", lines));
+    var node =
+        new ContainerNode(
+            "redis" + index, images.network, images.server, subnet, host, SERVER_PORT);
+    return launch(node, program, "/data/redis.conf", lines);
   }
 
   private ContainerNode supervisor(int index, int host) {
     String master = (isByName() ? "redis0" : subnet.address(FIRST_SERVER)) + " " + SERVER_PORT;
-    return launch(
-        "supervisor" + index,
-        images.supervisor,
-        host,
-        SUPERVISOR_PORT,
-        conf("run", "/data/sentinel.conf", settings.supervisor(index, master)));
-  }
-
-  private static ContainerNode.Conf conf(String program, String file, List<String> lines) {
-    return new ContainerNode.Conf(file, String.join("\n", lines) + "\n", List.of(program, file));
+    var node =
+        new ContainerNode(
+            "supervisor" + index, images.network, images.supervisor, subnet, host, SUPERVISOR_PORT);
+    return launch(node, "run", "/data/sentinel.conf", settings.supervisor(index, master));
   }
 
   private ContainerNode launch(
-      String name, String image, int host, int port, ContainerNode.Conf conf) {
-    ContainerNode node = new ContainerNode(name, images.network, image, subnet, host, port, conf);
+      ContainerNode node, String program, String file, List<String> lines) {
+    Transferable content = Transferable.of(String.join("\n", lines) + "\n", WRITABLE);
+    node.container().withCopyToContainer(content, file).withCommand(program, file);
     beforeStart.accept(node);
     node.container().start();
     return node;

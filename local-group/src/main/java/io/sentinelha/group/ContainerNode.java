@@ -7,13 +7,11 @@ import com.github.dockerjava.api.model.ContainerNetwork.Ipam;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /** A data node or supervisor in a container with a fixed address, with methods to inject faults. */
@@ -21,9 +19,6 @@ public final class ContainerNode implements Node {
 
   private static final int CONNECT_MILLIS = 500;
   private static final int STOP_TIMEOUT_MILLIS = 20_000;
-
-  /** The file is owned by root, but the supervisor runs as another user and must write it. */
-  private static final int WRITABLE = 0666;
 
   public final String name;
   public final String address;
@@ -37,14 +32,7 @@ public final class ContainerNode implements Node {
   /** A sidecar in the same network namespace that runs iptables; started on first use. */
   private Optional<GenericContainer<?>> rules = Optional.empty();
 
-  ContainerNode(
-      String name,
-      String networkImage,
-      String image,
-      Subnet subnet,
-      int host,
-      int port,
-      Conf conf) {
+  ContainerNode(String name, String networkImage, String image, Subnet subnet, int host, int port) {
     this.name = name;
     this.address = subnet.address(host);
     this.port = port;
@@ -54,13 +42,8 @@ public final class ContainerNode implements Node {
         labelled(image)
             .withNetwork(subnet.network())
             .withNetworkAliases(name, name + ".group")
-            .withCopyToContainer(Transferable.of(conf.text(), WRITABLE), conf.file())
-            .withCommand(conf.command().toArray(String[]::new))
             .withCreateContainerCmdModifier(command -> command.withIpv4Address(address));
   }
-
-  /** A configuration file's path and content, and the command that uses it. */
-  record Conf(String file, String text, List<String> command) {}
 
   private static GenericContainer<?> labelled(String image) {
     GenericContainer<?> made = new GenericContainer<>(DockerImageName.parse(image));

@@ -7,15 +7,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Checks whether a test group is healthy, and adds the supervisors' logs to a timeout. */
-final class GroupHealth {
+record GroupHealth(LocalGroup<?> group) {
 
   private static final int LOG_CHARACTERS = 3_000;
-
-  private final LocalGroup<?> group;
-
-  GroupHealth(LocalGroup<?> group) {
-    this.group = group;
-  }
 
   void await(String what, int millis, Await.Condition condition) {
     try {

@@ -13,23 +13,16 @@ import java.nio.file.Path;
 /**
  * A port range reserved for this process by a file lock, which the OS releases at exit. It keeps
  * parallel test runs of one user from taking the port of each other's stopped servers.
+ *
+ * @param lowest the first of the block's {@link #SIZE} ports
+ * @param lock holds the lock while it is open
  */
-public final class PortBlock {
+record PortBlock(int lowest, FileChannel lock) {
 
   static final int SIZE = 500;
 
   private static final int LOWEST = 11_000;
   private static final int BLOCKS = 38;
-
-  private final int lowest;
-
-  /** Holds the lock while it is open. */
-  private final FileChannel claim;
-
-  private PortBlock(int lowest, FileChannel claim) {
-    this.lowest = lowest;
-    this.claim = claim;
-  }
 
   /** Claims a free block, or throws IllegalStateException if none is left. */
   static PortBlock claim() {
@@ -64,13 +57,5 @@ public final class PortBlock {
     } catch (OverlappingFileLockException e) {
       return false; // This process has it already.
     }
-  }
-
-  /** Returns the first of the block's {@value #SIZE} ports. */
-  int lowest() {
-    if (!claim.isOpen()) {
-      throw new IllegalStateException("the claim of the ports from " + lowest + " is gone");
-    }
-    return lowest;
   }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,7 +30,6 @@ public final class SentinelWriter implements AutoCloseable {
   private static final long POLL_NANOS = 2_000_000;
   private static final int CONNECT_MILLIS = 100;
 
-  /** Keys per MGET. */
   private static final int MGET_BATCH = 1_000;
 
   private final String prefix;
@@ -42,13 +40,7 @@ public final class SentinelWriter implements AutoCloseable {
   private final List<Acknowledged> acknowledged = new ArrayList<>();
   private final Map<String, Long> errors = new ConcurrentHashMap<>();
   private final Thread thread;
-  private final AtomicLong unconfirmed = new AtomicLong();
   private volatile boolean stopped;
-
-  /** Starts writing at full speed. */
-  public SentinelWriter(List<Integer> supervisors, String prefix) {
-    this(supervisors, prefix, 0);
-  }
 
   /** Starts writing once every {@code pauseNanos}; 0 means at full speed. */
   public SentinelWriter(List<Integer> supervisors, String prefix, long pauseNanos) {
@@ -142,9 +134,6 @@ public final class SentinelWriter implements AutoCloseable {
     while (!stopped) {
       try {
         RespValue reply = client.receive(overdueMillis);
-        if (reply instanceof RespValue.ErrorReply error && error.code().equals("UNCONFIRMED")) {
-          unconfirmed.incrementAndGet();
-        }
         if (!RespClient.text(reply).equals("OK")) {
           throw new IOException(RespClient.text(reply));
         }
@@ -196,11 +185,6 @@ public final class SentinelWriter implements AutoCloseable {
 
   public String key(long sequence) {
     return prefix + ":" + sequence;
-  }
-
-  /** Counts the UNCONFIRMED replies: writes that may not have reached a replica. */
-  public long unconfirmed() {
-    return unconfirmed.get();
   }
 
   /** Counts failed writes and connections by error message. */

@@ -127,7 +127,7 @@ public final class FailoverBench implements Callable<Integer> {
 
     Round run(int number) throws IOException, InterruptedException {
       List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
-      try (SentinelWriter writer = new SentinelWriter(ports, "round" + number)) {
+      try (SentinelWriter writer = new SentinelWriter(ports, "round" + number, 0)) {
         // Inject the fault at a random phase of the ping cycle.
         LockSupport.parkNanos((1_000 + random.nextInt(1_000)) * 1_000_000L);
         return measure(writer);
