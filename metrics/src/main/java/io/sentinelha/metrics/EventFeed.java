@@ -17,7 +17,6 @@ final class EventFeed {
   /** Half of the connection limit, so that open browser tabs cannot lock Prometheus out. */
   private static final int MAX_READERS = 32;
 
-  /** An event with its wall-clock time. */
   record Item(long timeMillis, Notice notice) {
 
     /** Formats a server-sent event. JSON escapes line breaks, so a name cannot inject an event. */

@@ -18,7 +18,6 @@ final class Gauges {
 
   static final String MASTER = "master_name";
 
-  /** One gauge. */
   record Family(GaugeSnapshot.Builder builder) {
 
     /** Adds a series. The labels alternate between names and values. */

@@ -39,20 +39,17 @@ public final class HttpAuthorizer {
   }
 
   private static String read(Path file) throws IOException {
+    String subject = "metrics-token-file " + file;
     String text;
     try (InputStream in = Files.newInputStream(file)) {
       text = new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).replace("\uFEFF", "").strip();
     } catch (IOException e) {
       throw new IOException(
-          "metrics-token-file "
-              + file
-              + " cannot be read: it must exist and be readable by this user",
-          e);
+          subject + " cannot be read: it must exist and be readable by this user", e);
     }
     if (!text.matches("[!-~]{" + MIN_TOKEN_LENGTH + ",1024}")) {
       throw new IOException(
-          "metrics-token-file "
-              + file
+          subject
               + " must hold one token of "
               + MIN_TOKEN_LENGTH
               + " to 1024 ASCII characters; make one with 'openssl rand -hex 32'");

@@ -156,11 +156,6 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     return scrape(registry, request);
   }
 
-  /** Returns all metrics in the Prometheus text format. */
-  public String scrape() {
-    return registry.scrape(TEXT);
-  }
-
   @Override
   public void onScripts(int running, int waiting) {
     runningScripts.set(running);

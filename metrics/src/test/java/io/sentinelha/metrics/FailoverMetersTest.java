@@ -16,7 +16,7 @@ final class FailoverMetersTest {
       metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 30));
       metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 100));
 
-      assertThat(metrics.scrape())
+      assertThat(ViewFixtures.scrape(metrics))
           .contains(
               SWITCHED + "1.0",
               "sentinelha_failover_lost_bytes_total 100.0",
@@ -31,7 +31,7 @@ final class FailoverMetersTest {
       metrics.watch(() -> ViewFixtures.of(ViewFixtures.master("orders", false)), () -> 0, "1");
       metrics.onAccount(ViewFixtures.failover(Account.Standing.VOTER, 30));
 
-      assertThat(metrics.scrape())
+      assertThat(ViewFixtures.scrape(metrics))
           .contains(
               SWITCHED + "0.0",
               "sentinelha_failover_lost_bytes_total 0.0",

@@ -43,7 +43,8 @@ final class MetricsPageTest {
       metrics.onCommand("ping", 1, false);
       metrics.onAccount(ViewFixtures.failover(Account.Standing.LEADER, 1));
       metrics.onRejected("maxclients");
-      Stream<String> types = metrics.scrape().lines().filter(line -> line.startsWith(TYPE));
+      Stream<String> types =
+          ViewFixtures.scrape(metrics).lines().filter(line -> line.startsWith(TYPE));
       return types.map(line -> line.substring(TYPE.length()).split(" ")[0]).toList();
     }
   }

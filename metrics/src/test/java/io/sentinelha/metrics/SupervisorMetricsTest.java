@@ -116,9 +116,11 @@ final class SupervisorMetricsTest {
 
   @Test
   void aMasterThatIsNoLongerWatchedIsGoneAtOnce() {
-    assertThat(metrics.scrape()).contains("orders");
+    assertThat(ViewFixtures.scrape(metrics)).contains("orders");
     view.set(ViewFixtures.of());
-    assertThat(metrics.scrape()).doesNotContain("orders").contains("redis_sentinel_masters 0.0");
+    assertThat(ViewFixtures.scrape(metrics))
+        .doesNotContain("orders")
+        .contains("redis_sentinel_masters 0.0");
   }
 
   @Test
@@ -219,6 +221,6 @@ final class SupervisorMetricsTest {
   }
 
   private List<String> lines() {
-    return metrics.scrape().lines().toList();
+    return ViewFixtures.scrape(metrics).lines().toList();
   }
 }

@@ -27,6 +27,11 @@ final class ViewFixtures {
 
   private ViewFixtures() {}
 
+  /** Returns all metrics in the Prometheus text format. */
+  static String scrape(SupervisorMetrics metrics) {
+    return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), "", "")).text();
+  }
+
   static SupervisorView of(PrimaryView... masters) {
     Map<String, PrimaryView> byName = new LinkedHashMap<>();
     for (PrimaryView master : masters) {
