@@ -5,14 +5,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
-import ch.qos.logback.core.ConsoleAppender;
-import ch.qos.logback.core.Layout;
-import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +30,7 @@ final class LoggingSetup {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.detachAndStopAllAppenders();
-    add(root, context, appender(logging, directory, context));
+    add(root, context, appender(logging.file(), directory));
     level(logging.level());
     if (logging.syslog()) {
       Optional<SyslogAppender> appender = SyslogAppender.of(syslog, logging);
@@ -60,29 +56,9 @@ final class LoggingSetup {
     root.addAppender(appender);
   }
 
-  private static Appender<ILoggingEvent> appender(
-      ServerSettings.Logging logging, Path directory, LoggerContext context) {
-    RedisLogLayout layout = new RedisLogLayout();
-    layout.setContext(context);
-    layout.start();
-    String name = logging.file();
-    return name.isEmpty() ? console(layout, context) : file(directory.resolve(name), layout);
-  }
-
-  private static Appender<ILoggingEvent> console(
-      Layout<ILoggingEvent> layout, LoggerContext context) {
-    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-    encoder.setContext(context);
-    encoder.setCharset(StandardCharsets.UTF_8);
-    encoder.setLayout(layout);
-    encoder.start();
-    ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
-    appender.setEncoder(encoder);
-    return appender;
-  }
-
-  private static Appender<ILoggingEvent> file(Path path, Layout<ILoggingEvent> layout) {
-    LogFileAppender appender = new LogFileAppender(path, layout);
+  private static LogAppender appender(String file, Path directory) {
+    var appender =
+        new LogAppender(file.isEmpty() ? Optional.empty() : Optional.of(directory.resolve(file)));
     try {
       appender.write("");
       return appender;

@@ -11,9 +11,6 @@ import ch.qos.logback.core.spi.ContextAwareBase;
  */
 public final class QuietLogging extends ContextAwareBase implements Configurator {
 
-  /** For the service loader. */
-  public QuietLogging() {}
-
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);

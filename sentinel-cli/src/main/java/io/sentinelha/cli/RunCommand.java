@@ -127,7 +127,7 @@ final class RunCommand implements Callable<Integer> {
     try (SupervisorDaemon running = SupervisorDaemon.start(file, recording, end::countDown)) {
       running.notifyReady();
       end.await();
-      running.notifyStopping();
+      running.systemd().stopping();
     }
     log.info("Sentinel is now ready to exit, bye bye...");
     return 0;

@@ -110,10 +110,6 @@ record SupervisorDaemon(
     systemd.ready("watching " + supervisor.view().primaries().size() + " masters");
   }
 
-  void notifyStopping() {
-    systemd.stopping();
-  }
-
   @Override
   public void close() {
     pidFile.close();

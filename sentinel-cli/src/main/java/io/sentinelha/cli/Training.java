@@ -19,18 +19,10 @@ import java.util.List;
  * Runs a typical workload while the JVM records a class-data archive for faster startup. Each kind
  * of process has its own archive, because a whole archive counts as resident memory.
  */
-final class Training {
+record Training(List<String> java, Path directory) {
 
   private static final int TIMEOUT_SECONDS = 180;
   static final int TIMEOUT_MILLIS = 1_000 * TIMEOUT_SECONDS;
-
-  private final List<String> java;
-  private final Path directory;
-
-  private Training(List<String> java, Path directory) {
-    this.java = java;
-    this.directory = directory;
-  }
 
   /** Takes the kind (run, server or ask), then the java command without the main class. */
   public static void main(String[] args) throws IOException, InterruptedException {

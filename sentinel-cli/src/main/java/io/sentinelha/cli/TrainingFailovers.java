@@ -16,8 +16,10 @@ import java.util.Map;
 /**
  * Takes a supervisor through each kind of failover while its class data archive is recorded. Code
  * that is missing from the archive is loaded during the first real failover, while clients wait.
+ *
+ * @param trainee the port of that supervisor
  */
-final class TrainingFailovers {
+record TrainingFailovers(JvmGroup group, int trainee) {
 
   private static final String DETECT_CRASH =
       "sentinel connection-refused-down-after-milliseconds " + NAME + " 200";
@@ -25,14 +27,6 @@ final class TrainingFailovers {
   /** Only a crash counts as a failure, so that a busy machine causes no extra failover. */
   static final GroupSettings SETTINGS =
       GroupSettings.DEFAULT.withDownAfterMillis(30_000).withSupervisorLines(DETECT_CRASH);
-
-  private final JvmGroup group;
-  private final int trainee;
-
-  TrainingFailovers(JvmGroup group, int traineePort) {
-    this.group = group;
-    this.trainee = traineePort;
-  }
 
   /** The sentinel.conf of the supervisor in training. */
   static List<String> configuration(JvmGroup group, int port) {

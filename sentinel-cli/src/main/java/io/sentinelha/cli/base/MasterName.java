@@ -22,7 +22,7 @@ public abstract class MasterName {
       names = {"-m", "--master"},
       paramLabel = "NAME",
       description = "The master's name, instead of the first argument.")
-  private Optional<String> option = Optional.empty();
+  Optional<String> option = Optional.empty();
 
   private MasterName() {}
 
@@ -31,10 +31,6 @@ public abstract class MasterName {
       throw usageError("give the master's name once: as the first argument or with --master");
     }
     return option.or(() -> argument);
-  }
-
-  final Optional<String> option() {
-    return option;
   }
 
   final String require(Optional<String> name) {
@@ -76,13 +72,13 @@ public abstract class MasterName {
   public static final class Leading extends Required {
     @Override
     public String get() {
-      return require(option().or(() -> argument));
+      return require(option.or(() -> argument));
     }
 
     /** The arguments after the name. With --master they begin at index 0. */
     public List<String> following(List<String> fromIndexOne) {
       return Stream.concat(
-              argument.filter(first -> option().isPresent()).stream(), fromIndexOne.stream())
+              argument.filter(first -> option.isPresent()).stream(), fromIndexOne.stream())
           .toList();
     }
   }

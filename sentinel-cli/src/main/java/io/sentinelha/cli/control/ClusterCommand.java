@@ -1,8 +1,6 @@
 package io.sentinelha.cli.control;
 
-import io.sentinelha.cli.base.ConnectionOptions;
-import io.sentinelha.cli.base.ResultPrinter;
-import java.io.PrintWriter;
+import io.sentinelha.cli.base.ClientCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +37,20 @@ public final class ClusterCommand {
   /** Longer than the supervisor's own timeout for a membership change. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** Sends a SENTINEL CLUSTER subcommand and prints the result. */
-  static int send(ConnectionOptions target, PrintWriter out, String done, String... arguments) {
-    if (Set.of("JOIN", "LEAVE", "DISCOVERY").contains(arguments[0])
-        || List.of(arguments).contains("UNSAFE")) {
-      target.requireSingleAddress();
+  /** A command that changes the cluster. */
+  abstract static class Change extends ClientCommand {
+
+    /** Sends a SENTINEL CLUSTER subcommand and prints the result. */
+    final int send(String done, String... arguments) {
+      if (Set.of("JOIN", "LEAVE", "DISCOVERY").contains(arguments[0])
+          || List.of(arguments).contains("UNSAFE")) {
+        target.requireSingleAddress();
+      }
+      List<String> request = Stream.concat(Stream.of("CLUSTER"), Stream.of(arguments)).toList();
+      String reply = target.request(TIMEOUT, request).text();
+      String end = reply.contains("IGNORED") ? "Ignored: that is the supervisor itself." : done;
+      printResult(end, "Done", Map.of("message", end));
+      return 0;
     }
-    String reply =
-        target
-            .request(TIMEOUT, Stream.concat(Stream.of("CLUSTER"), Stream.of(arguments)).toList())
-            .text();
-    String end = reply.contains("IGNORED") ? "Ignored: that is the supervisor itself." : done;
-    if (target.wantsJson()) {
-      ResultPrinter.json(out, "Done", Map.of("message", end));
-    } else {
-      out.println(end);
-    }
-    return 0;
   }
 }

@@ -1,6 +1,5 @@
 package io.sentinelha.cli.control;
 
-import io.sentinelha.cli.base.ClientCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -18,22 +17,22 @@ import picocli.CommandLine.Command;
 public final class DiscoveryCommand {
 
   @Command(name = "enable", description = "Lets the supervisor discover and join a cluster.")
-  static final class Enable extends ClientCommand {
+  static final class Enable extends ClusterCommand.Change {
 
     @Override
     public Integer call() {
-      return ClusterCommand.send(target, out(), "Discovery is enabled.", "DISCOVERY", "ENABLE");
+      return send("Discovery is enabled.", "DISCOVERY", "ENABLE");
     }
   }
 
   @Command(
       name = "disable",
       description = "Stops the supervisor from joining a cluster automatically.")
-  static final class Disable extends ClientCommand {
+  static final class Disable extends ClusterCommand.Change {
 
     @Override
     public Integer call() {
-      return ClusterCommand.send(target, out(), "Discovery is disabled.", "DISCOVERY", "DISABLE");
+      return send("Discovery is disabled.", "DISCOVERY", "DISABLE");
     }
   }
 }

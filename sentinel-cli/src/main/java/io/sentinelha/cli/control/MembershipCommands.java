@@ -1,6 +1,5 @@
 package io.sentinelha.cli.control;
 
-import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,7 +27,7 @@ final class MembershipCommands {
             + " those of the new cluster. If the join fails, nothing changes."
       },
       exitCodeList = "0:the supervisor joined")
-  static final class Join extends ClientCommand {
+  static final class Join extends ClusterCommand.Change {
 
     @Parameters(
         paramLabel = "NODE",
@@ -55,7 +54,7 @@ final class MembershipCommands {
         throw new CommandFailedException(
             "nothing was done: " + masters + " would be forgotten; add --yes to confirm");
       }
-      return ClusterCommand.send(target, out(), "Joined.", arguments("JOIN", node, force));
+      return send("Joined.", arguments("JOIN", node, force));
     }
   }
 
@@ -67,7 +66,7 @@ final class MembershipCommands {
         "It then monitors nothing, and does not discover peers until 'sentinel discovery"
             + " enable' or 'sentinel cluster join'."
       })
-  static final class Leave extends ClientCommand {
+  static final class Leave extends ClusterCommand.Change {
 
     @Option(
         names = "--force",
@@ -77,7 +76,7 @@ final class MembershipCommands {
 
     @Override
     public Integer call() {
-      return ClusterCommand.send(target, out(), "Left the cluster.", arguments("LEAVE", "", force));
+      return send("Left the cluster.", arguments("LEAVE", "", force));
     }
   }
 
@@ -90,7 +89,7 @@ final class MembershipCommands {
             + " status' to remove all unreachable members. If they are still running, this can"
             + " cause a split brain with two masters."
       })
-  static final class ForceLeave extends ClientCommand {
+  static final class ForceLeave extends ClusterCommand.Change {
 
     @Parameters(paramLabel = "NODE", description = "NAME@HOST, as shown by 'cluster status'.")
     private String node = "";
@@ -111,28 +110,20 @@ final class MembershipCommands {
     @Override
     public Integer call() {
       if (!unsafe.isEmpty()) {
-        return ClusterCommand.send(
-            target,
-            out(),
-            "Removed all unreachable members.",
-            "FORCE-LEAVE",
-            node,
-            "UNSAFE",
-            unsafe);
+        return send("Removed all unreachable members.", "FORCE-LEAVE", node, "UNSAFE", unsafe);
       }
-      return ClusterCommand.send(
-          target, out(), node + " is no longer a member.", arguments("FORCE-LEAVE", node, force));
+      return send(node + " is no longer a member.", arguments("FORCE-LEAVE", node, force));
     }
   }
 
   @Command(
       name = "heal",
       description = {"Synchronizes the member list now, for members that missed a change."})
-  static final class Heal extends ClientCommand {
+  static final class Heal extends ClusterCommand.Change {
 
     @Override
     public Integer call() {
-      return ClusterCommand.send(target, out(), "Synchronizing the member list.", "HEAL");
+      return send("Synchronizing the member list.", "HEAL");
     }
   }
 
@@ -143,14 +134,14 @@ final class MembershipCommands {
         "",
         "First send SENTINEL RESET to each remaining Redis Sentinel, 30 seconds apart."
       })
-  static final class Forget extends ClientCommand {
+  static final class Forget extends ClusterCommand.Change {
 
     @Parameters(paramLabel = "ID", description = "Supervisor ID, as shown by 'cluster status'.")
     private String id = "";
 
     @Override
     public Integer call() {
-      return ClusterCommand.send(target, out(), "It is no longer counted.", "FORGET", id);
+      return send("It is no longer counted.", "FORGET", id);
     }
   }
 }

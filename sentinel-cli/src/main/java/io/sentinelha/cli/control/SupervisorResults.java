@@ -9,28 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Applies a change to several supervisors in turn, and reports the result of each. */
-final class SupervisorResults {
+/** The answers of several supervisors to the same change, by address. */
+record SupervisorResults(Map<String, String> answers) {
 
   static final Duration TIMEOUT = Duration.ofSeconds(10);
   static final String OK = "OK";
-
-  private final Map<String, String> answers = new LinkedHashMap<>();
-
-  private SupervisorResults() {}
 
   /** If the first supervisor rejects the change, the command fails and the others are not tried. */
   static SupervisorResults apply(
       ConnectionOptions first,
       List<ConnectionOptions> others,
       Function<ConnectionOptions, String> change) {
-    SupervisorResults results = new SupervisorResults();
+    Map<String, String> answers = new LinkedHashMap<>();
     String answer = change.apply(first);
-    results.answers.put(first.address(), answer);
+    answers.put(first.address(), answer);
     for (ConnectionOptions other : others) {
-      results.answers.computeIfAbsent(other.address(), address -> attempt(other, change));
+      answers.computeIfAbsent(other.address(), address -> attempt(other, change));
     }
-    return results;
+    return new SupervisorResults(answers);
   }
 
   private static String attempt(

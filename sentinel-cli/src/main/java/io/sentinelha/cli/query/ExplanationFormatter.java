@@ -1,5 +1,7 @@
 package io.sentinelha.cli.query;
 
+import static java.util.Map.entry;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
@@ -7,7 +9,6 @@ import io.sentinelha.cli.query.MergedFailoverRecords.TimelineLine;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +19,16 @@ import java.util.stream.Stream;
 /** Formats a failover explanation for the terminal, with the outcome first. */
 final class ExplanationFormatter {
 
-  private static final Map<String, String> PHASES = phases();
+  private static final List<Map.Entry<String, String>> PHASES =
+      List.of(
+          entry("detection", "from the last valid reply until the leader marked it as down"),
+          entry("agreement", "until enough supervisors agreed"),
+          entry("candidacy", "until the leader started the election"),
+          entry("election", "until it was elected, including saving its own vote"),
+          entry("selection", "until a replica was chosen, including fresh INFO replies"),
+          entry("promotion", "until that replica reported that it is the master"),
+          entry("saving", "until the new configuration was saved and announced"),
+          entry("reconfiguration", "until the other replicas were reconfigured"));
   private static final String STAYED = "stayed";
 
   private final PrintWriter out;
@@ -35,19 +45,6 @@ final class ExplanationFormatter {
     this.main = all.main();
     this.start = all.start();
     this.loss = new LossFormatter(all);
-  }
-
-  private static Map<String, String> phases() {
-    Map<String, String> phases = new LinkedHashMap<>();
-    phases.put("detection", "from the last valid reply until the leader marked it as down");
-    phases.put("agreement", "until enough supervisors agreed");
-    phases.put("candidacy", "until the leader started the election");
-    phases.put("election", "until it was elected, including saving its own vote");
-    phases.put("selection", "until a replica was chosen, including fresh INFO replies");
-    phases.put("promotion", "until that replica reported that it is the master");
-    phases.put("saving", "until the new configuration was saved and announced");
-    phases.put("reconfiguration", "until the other replicas were reconfigured");
-    return phases;
   }
 
   /** Without details, the output fits on one screen. */
@@ -80,12 +77,8 @@ final class ExplanationFormatter {
     switch (end.text("outcome")) {
       case "switched" ->
           out.println(
-              name
-                  + " was failed over from "
-                  + end.text("from")
-                  + " to "
-                  + end.text("to")
-                  + took());
+              "%s was failed over from %s to %s%s"
+                  .formatted(name, end.text("from"), end.text("to"), took()));
       case "aborted" -> {
         String result =
             all.promotedDespiteAbort()
@@ -266,13 +259,12 @@ final class ExplanationFormatter {
     }
     out.println();
     out.println("DURATIONS, by the clock of " + main.address());
-    PHASES.forEach(
-        (phase, meaning) -> {
-          if (phases.has(phase)) {
-            double seconds = phases.get(phase).asLong() / 1000.0;
-            ResultPrinter.line(out, "  %-16s%8.3f s  %s", phase, seconds, meaning);
-          }
-        });
+    for (Map.Entry<String, String> phase : PHASES) {
+      if (phases.has(phase.getKey())) {
+        double seconds = phases.get(phase.getKey()).asLong() / 1000.0;
+        ResultPrinter.line(out, "  %-16s%8.3f s  %s", phase.getKey(), seconds, phase.getValue());
+      }
+    }
   }
 
   private void losses() {

@@ -39,11 +39,6 @@ record MergedFailoverRecords(
           "restarted");
   private static final int MAX_MILESTONES = 10;
 
-  MergedFailoverRecords {
-    records = List.copyOf(records);
-  }
-
-  /** One supervisor's record. */
   record SupervisorRecord(String address, JsonNode account) {
 
     String id() {
@@ -60,7 +55,6 @@ record MergedFailoverRecords(
     }
   }
 
-  /** One entry of the merged timeline. */
   record TimelineLine(SupervisorRecord source, Instant at, JsonNode moment) {
 
     String what() {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Formats a group's status for the terminal: problems first, then its members. */
-final class StatusFormatter {
+record StatusFormatter(PrintWriter out, boolean hasColours) {
 
   /** With more masters than this, each healthy one gets a single line. */
   private static final int MAX_DETAILED_MASTERS = 3;
@@ -24,14 +24,6 @@ final class StatusFormatter {
   private static final int RED = 31;
   private static final int GREEN = 32;
   private static final int YELLOW = 33;
-
-  private final PrintWriter out;
-  private final boolean hasColours;
-
-  StatusFormatter(PrintWriter out, boolean hasColours) {
-    this.out = out;
-    this.hasColours = hasColours;
-  }
 
   void problems(List<DiagnosticFinding> problems, String otherwise) {
     if (problems.isEmpty()) {

@@ -41,7 +41,6 @@ record SupervisorStatusReply(String address, JsonNode status, long clockAheadMil
     return status.path("masters").valueStream().toList();
   }
 
-  /** Reads one of its findings. */
   DiagnosticFinding finding(RemedyConnection connection, String master, JsonNode finding) {
     return DiagnosticFinding.of(master, finding).withCommands(text -> complete(connection, text));
   }
