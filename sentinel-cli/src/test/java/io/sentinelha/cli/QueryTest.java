@@ -108,6 +108,17 @@ final class QueryTest {
   }
 
   @Test
+  void prestopPrintsTheSwitchedMastersAsJson() throws Exception {
+    ObjectMapper json = new ObjectMapper();
+    JsonNode master = json.readTree(ask("prestop", "--node", "127.0.0.1:6379", "--json").out());
+    assertThat(master.get("kind").asText()).isEqualTo("Prestop");
+    assertThat(master.get("node").asText()).isEqualTo("127.0.0.1:6379");
+    assertThat(master.get("switched")).extracting(JsonNode::asText).containsExactly("orders");
+    JsonNode replica = json.readTree(ask("prestop", "--node", "127.0.0.1:6380", "--json").out());
+    assertThat(replica.get("switched")).hasToString("[]");
+  }
+
+  @Test
   void failoversArePausedAndResumed() throws Exception {
     assertThat(ask("pause", "orders").out()).isEqualTo("pause|orders|300\n");
     assertThat(ask("pause", "orders", "--for", "60", "--reason", "new racks").out())

@@ -4,7 +4,9 @@ import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.Durations;
 import io.sentinelha.cli.base.EscapingWriter;
+import io.sentinelha.cli.base.ResultPrinter;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
@@ -51,7 +53,8 @@ public final class PrestopCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    PrintWriter out = new EscapingWriter(out());
+    PrintWriter text =
+        new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
     Predicate<Map<String, String>> isTheNode = isTheNode();
     List<String> led =
         target.request("MASTERS").maps().stream()
@@ -60,10 +63,13 @@ public final class PrestopCommand extends ClientCommand {
             .toList();
     for (String name : led) {
       SwitchoverCommand.send(target, List.of("SWITCHOVER", name), timeout);
-      out.println(name + " has a new master.");
+      text.println(name + " has a new master.");
     }
     if (led.isEmpty()) {
-      out.println(node + " is not a master; nothing to do.");
+      text.println(node + " is not a master; nothing to do.");
+    }
+    if (target.wantsJson()) {
+      ResultPrinter.json(out(), "Prestop", Map.of("node", node, "switched", led));
     }
     return 0;
   }
