@@ -14,15 +14,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
  * Applies SENTINEL MONITOR, REMOVE and SET to all cluster members through the shared settings. It
  * validates each command first; script options stay local.
+ *
+ * @param engine submits a request to this supervisor's engine alone
  */
 record ClusterWideCommands(
-    Membership membership, Supplier<SupervisorView> view, Consumer<Event> engine) {
+    Membership membership,
+    Supplier<SupervisorView> view,
+    BiConsumer<LongFunction<Event>, Consumer<EngineReply>> engine) {
 
   private static final Set<String> LOCAL = Set.of("notification-script", "client-reconfig-script");
 
@@ -35,10 +41,7 @@ record ClusterWideCommands(
 
   /** Proposes a command to the cluster; false if the local engine must handle it instead. */
   boolean propose(Event event, Consumer<EngineReply> then) {
-    Consumer<Membership.Outcome> done =
-        outcome ->
-            then.accept(
-                outcome.error().<EngineReply>map(EngineReply.Refused::new).orElse(EngineReply.OK));
+    Consumer<Membership.Outcome> done = outcome -> then.accept(reply(outcome));
     if (event instanceof Event.Monitor monitor && refusal(monitor, List.of()).isEmpty()) {
       membership.monitor(monitor, done);
       return true;
@@ -53,10 +56,14 @@ record ClusterWideCommands(
     // The engine would apply the options before an invalid one, and diverge from the other members.
     Optional<EngineReply> refusal = refusal(set, List.of(set.name()));
     refusal.ifPresent(then);
-    return refusal.isPresent() || set(set, done);
+    return refusal.isPresent() || set(set, then);
   }
 
-  private boolean set(Event.Set event, Consumer<Membership.Outcome> done) {
+  private static EngineReply reply(Membership.Outcome outcome) {
+    return outcome.error().<EngineReply>map(EngineReply.Refused::new).orElse(EngineReply.OK);
+  }
+
+  private boolean set(Event.Set event, Consumer<EngineReply> then) {
     List<String> shared = new ArrayList<>();
     List<String> local = new ArrayList<>();
     List<String> args = event.options();
@@ -69,10 +76,16 @@ record ClusterWideCommands(
     if (shared.isEmpty()) {
       return false;
     }
-    if (!local.isEmpty()) {
-      engine.accept(new Event.Set(0, event.name(), local));
-    }
-    membership.set(new Event.Set(0, event.name(), shared), done);
+    // The local options wait for the cluster's agreement, so that a refusal changes nothing.
+    membership.set(
+        new Event.Set(0, event.name(), shared),
+        outcome -> {
+          if (outcome.refusal().isEmpty() && !local.isEmpty()) {
+            engine.accept(id -> new Event.Set(id, event.name(), local), then);
+          } else {
+            then.accept(reply(outcome));
+          }
+        });
     return true;
   }
 

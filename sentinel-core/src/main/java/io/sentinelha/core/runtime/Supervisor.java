@@ -183,7 +183,8 @@ public final class Supervisor implements AutoCloseable {
                     listener.tls(),
                     this::now,
                     new ClusterHost(settings, engine, loop, links, this::announce)));
-    this.clusterWide = membership.map(m -> new ClusterWideCommands(m, engine::view, this::post));
+    this.clusterWide =
+        membership.map(m -> new ClusterWideCommands(m, engine::view, this::toEngine));
   }
 
   /**
@@ -477,6 +478,12 @@ public final class Supervisor implements AutoCloseable {
     group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS).awaitUninterruptibly(200);
   }
 
+  private void toEngine(LongFunction<Event> request, Consumer<EngineReply> then) {
+    long id = lastRequest.incrementAndGet();
+    pendingRequests.put(id, then);
+    loop.post(request.apply(id));
+  }
+
   private final class Gateway implements EngineGateway {
     @Override
     public void submit(LongFunction<Event> request, Consumer<EngineReply> then) {
@@ -491,12 +498,6 @@ public final class Supervisor implements AutoCloseable {
       } else {
         toEngine(request, then);
       }
-    }
-
-    private void toEngine(LongFunction<Event> request, Consumer<EngineReply> then) {
-      long id = lastRequest.incrementAndGet();
-      pendingRequests.put(id, then);
-      loop.post(request.apply(id));
     }
 
     @Override
