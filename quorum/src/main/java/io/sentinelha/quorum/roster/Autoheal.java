@@ -8,20 +8,12 @@ import java.util.Optional;
  * Roster maintenance: updates outdated members (autoheal), removes members that stay down
  * (autoclean), and adds Redis Sentinels to the voters.
  */
-final class Autoheal {
+record Autoheal(ClusterContext ctx, PaxosProposer proposer) {
 
   private static final int CHECKS_PER_PERIOD = 4;
 
   /** The delay before a non-member is counted; it may be about to join, or have just left. */
   private static final long NON_MEMBER_MILLIS = 5_000;
-
-  private final ClusterContext ctx;
-  private final PaxosProposer proposer;
-
-  Autoheal(ClusterContext ctx, PaxosProposer proposer) {
-    this.ctx = ctx;
-    this.proposer = proposer;
-  }
 
   /** Updates an outdated member: at once if it only missed a message, later if it was down. */
   void onOutdated(ClusterMember who) {
@@ -96,8 +88,7 @@ final class Autoheal {
 
   /** A member that, according to a majority, has been down for at least this long. */
   private Optional<ClusterMember> longestDown(long term) {
-    return ctx.roster().members().stream()
-        .filter(m -> !m.id().equals(ctx.self.id()))
+    return ctx.others()
         .filter(m -> witnesses(m.id(), term) >= Ballot.majority(ctx.roster().members().size()))
         .findFirst();
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The mutable state that the parts of one {@link ClusterNode} share. */
 final class ClusterContext {
@@ -86,6 +87,15 @@ final class ClusterContext {
     return acceptor.roster();
   }
 
+  boolean isAlone() {
+    return roster().members().size() <= 1;
+  }
+
+  /** The members except this node. */
+  Stream<ClusterMember> others() {
+    return roster().members().stream().filter(m -> !m.id().equals(self.id()));
+  }
+
   /** The saved state of a cluster that this node has left. */
   Optional<AcceptorState> former(String cluster) {
     return former.stream().filter(l -> l.roster().cluster().equals(cluster)).findFirst();
@@ -94,11 +104,7 @@ final class ClusterContext {
   /** Tracks the health of exactly the other members of the roster. */
   void trackMembers() {
     SortedMap<String, MemberHealth> after = new TreeMap<>();
-    for (ClusterMember member : roster().members()) {
-      if (!member.id().equals(self.id())) {
-        after.put(member.id(), health.getOrDefault(member.id(), MemberHealth.initial(now)));
-      }
-    }
+    others().forEach(member -> after.put(member.id(), healthOf(member.id())));
     health = after;
   }
 
@@ -115,9 +121,7 @@ final class ClusterContext {
   }
 
   void sendOthers(ClusterMessage message) {
-    roster().members().stream()
-        .filter(m -> !m.id().equals(self.id()))
-        .forEach(m -> send(m.name(), message));
+    others().forEach(m -> send(m.name(), message));
   }
 
   void answer(long request, ClusterError refusal, String text) {
@@ -148,9 +152,7 @@ final class ClusterContext {
 
   /** Whether all reachable members have this roster version or a later one. */
   boolean allHave(long version) {
-    return health.values().stream()
-        .filter(n -> !n.isDown())
-        .allMatch(n -> n.beat().map(ClusterMessage.Heartbeat::version).orElse(0L) >= version);
+    return health.values().stream().filter(n -> !n.isDown()).allMatch(n -> n.version() >= version);
   }
 
   /**
@@ -163,8 +165,7 @@ final class ClusterContext {
         return true;
       }
       MemberHealth other = healthOf(member.id());
-      long has = other.beat().map(ClusterMessage.Heartbeat::version).orElse(0L);
-      if (!other.isDown() && has >= roster().version()) {
+      if (!other.isDown() && other.version() >= roster().version()) {
         return false;
       }
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Forms a cluster from discovered nodes: a node that is alone joins an existing cluster, or founds
  * one with the others. Discovery never removes a member.
  */
-final class ClusterFormation {
+record ClusterFormation(ClusterContext ctx, PaxosProposer proposer, JoinProtocol join) {
 
   /** How long the reply to a probe stays valid. */
   private static final long REPLY_VALID_MILLIS = 15_000;
@@ -21,19 +21,8 @@ final class ClusterFormation {
    */
   private static final long WAIT_FOR_ALL_MILLIS = 5_000;
 
-  private final ClusterContext ctx;
-  private final PaxosProposer proposer;
-  private final JoinProtocol join;
-
-  ClusterFormation(ClusterContext ctx, PaxosProposer proposer, JoinProtocol join) {
-    this.ctx = ctx;
-    this.proposer = proposer;
-    this.join = join;
-  }
-
   void found(List<NodeName> names) {
-    boolean isAlone = ctx.roster().members().size() <= 1;
-    if (ctx.away && !ctx.seek.isEmpty() && isAlone && ctx.pendingJoin.isEmpty()) {
+    if (ctx.away && !ctx.seek.isEmpty() && ctx.isAlone() && ctx.pendingJoin.isEmpty()) {
       // Resume a join that a crash interrupted.
       join.join(0, ctx.seek.get(ctx.random.nextInt(ctx.seek.size())), false);
       return;
@@ -52,9 +41,8 @@ final class ClusterFormation {
   }
 
   void onProbe(ClusterMember by) {
-    boolean isLone = ctx.roster().members().size() <= 1;
     boolean waits = ctx.roster().exists() && ctx.policy.discovers(); // Others may join it.
-    if (!ctx.away || !isLone || waits) {
+    if (!ctx.away || !ctx.isAlone() || waits) {
       ctx.send(
           by.name(),
           new ClusterMessage.ProbeReply(
@@ -66,7 +54,7 @@ final class ClusterFormation {
     boolean isNew = !ctx.discovered.containsKey(who.name());
     ctx.discovered.put(who.name(), new DiscoveredNode(cluster, who.id(), reply, ctx.now));
     boolean isOtherCluster = reply.members() > 1 && !cluster.equals(ctx.roster().cluster());
-    if (isOtherCluster && ctx.roster().members().size() > 1 && isNew) {
+    if (isOtherCluster && !ctx.isAlone() && isNew) {
       ctx.announce(
           "+cluster-conflict",
           who.name()
@@ -78,9 +66,8 @@ final class ClusterFormation {
   }
 
   private void decide() {
-    boolean isAlone = ctx.roster().members().size() <= 1;
     boolean discovers = !ctx.seek.isEmpty() || (ctx.policy.discovers() && !ctx.away);
-    if (ctx.pendingJoin.isPresent() || !isAlone || !discovers) {
+    if (ctx.pendingJoin.isPresent() || !ctx.isAlone() || !discovers) {
       return;
     }
     Optional<NodeName> best =

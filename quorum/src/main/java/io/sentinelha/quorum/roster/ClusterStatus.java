@@ -40,9 +40,8 @@ public record ClusterStatus(
                     return new Row(member, true, 0, ctx.roster().version());
                   }
                   MemberHealth other = ctx.healthOf(member.id());
-                  long version = other.beat().map(ClusterMessage.Heartbeat::version).orElse(0L);
                   boolean isReachable = !other.isDown() && other.beat().isPresent();
-                  return new Row(member, isReachable, other.silence(ctx.now), version);
+                  return new Row(member, isReachable, other.silence(ctx.now), other.version());
                 })
             .toList();
     boolean hasMajority =

@@ -36,10 +36,9 @@ final class JoinProtocol {
   }
 
   void join(long request, NodeName target, boolean force) {
-    Roster roster = ctx.roster();
     if (target.equals(ctx.self.name())) {
       ctx.answer(request, ClusterError.IGNORED, "");
-    } else if (roster.named(target).isPresent() && !force) {
+    } else if (ctx.roster().named(target).isPresent() && !force) {
       ctx.answer(
           request,
           ClusterError.ALREADY_IN_CLUSTER,
@@ -47,7 +46,7 @@ final class JoinProtocol {
     } else if (ctx.pendingJoin.isPresent() && !(force && ctx.pendingJoin.get().isUnattended())) {
       NodeName other = ctx.pendingJoin.get().target();
       ctx.answer(request, ClusterError.BUSY, "this node is already joining " + other);
-    } else if (roster.members().size() > 1 && !ctx.reachesMajority() && !force) {
+    } else if (!ctx.isAlone() && !ctx.reachesMajority() && !force) {
       ctx.answer(request, ClusterError.OLD_CLUSTER_NO_QUORUM, proposer.noMajority());
     } else {
       ctx.pledge = Optional.empty(); // If the pledged cluster returns, it may count this node.
@@ -137,7 +136,7 @@ final class JoinProtocol {
         asking
             .get()
             .withOffer(new DurableClusterState.Pledge(welcome.cluster(), welcome.members()));
-    if (ctx.roster().members().size() > 1 && !entry.force()) {
+    if (!ctx.isAlone() && !entry.force()) {
       ctx.pendingJoin = Optional.of(entry.at(PendingJoin.Phase.LEAVING, ctx.now + TIMEOUT_MILLIS));
       ctx.seek = welcome.members(); // Lets the join resume if this node crashes after leaving.
       proposer.submit(new RosterChange.Remove(ctx.self.id(), RemovalReason.LEFT), 0);

@@ -36,6 +36,11 @@ record MemberHealth(
     return new MemberHealth(now, isDown, returnedAt, beat);
   }
 
+  /** The version of its roster; 0 before its first heartbeat. */
+  long version() {
+    return beat.map(ClusterMessage.Heartbeat::version).orElse(0L);
+  }
+
   long silence(long now) {
     return isDown ? now - lastHeartbeatAt : 0;
   }

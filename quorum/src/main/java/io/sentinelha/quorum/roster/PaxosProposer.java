@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * Agrees on roster changes, one version at a time, with single-decree Paxos. It proposes this
  * node's pending changes and passes other proposers' requests to the local acceptor.
  */
-final class PaxosProposer {
+record PaxosProposer(ClusterContext ctx, RosterInstaller installer) {
 
   private static final long ROUND_MILLIS = 1_000;
 
@@ -28,14 +28,6 @@ final class PaxosProposer {
 
   /** Random delay that keeps two proposers from colliding again. */
   private static final int JITTER_MILLIS = 200;
-
-  private final ClusterContext ctx;
-  private final RosterInstaller installer;
-
-  PaxosProposer(ClusterContext ctx, RosterInstaller installer) {
-    this.ctx = ctx;
-    this.installer = installer;
-  }
 
   /** Queues a change; {@code request} is 0 if no command waits for it. */
   void submit(RosterChange change, long request) {

@@ -149,36 +149,26 @@ public record Roster(
     List<ClusterMember> after = new ArrayList<>(members);
     List<Tombstone> gone = new ArrayList<>(removed);
     TreeSet<String> others = new TreeSet<>(plain);
+    Optional<Tombstone> leaving = Optional.empty();
     if (change instanceof RosterChange.Add add) {
-      named(add.member().name())
-          .ifPresent(m -> removeMember(m, RemovalReason.REPLACED, next, after, gone));
+      leaving = named(add.member().name()).map(m -> new Tombstone(m, next, RemovalReason.REPLACED));
       after.add(add.member());
       others.remove(add.member().id());
     } else if (change instanceof RosterChange.Remove remove) {
-      member(remove.id()).ifPresent(m -> removeMember(m, remove.why(), next, after, gone));
+      leaving = member(remove.id()).map(m -> new Tombstone(m, next, remove.why()));
     } else if (change instanceof RosterChange.AddVoter count) {
       others.add(count.id());
     } else if (change instanceof RosterChange.RemoveVoter forget) {
       others.remove(forget.id());
     }
-    if (isMixed()) { // Redis Sentinel keeps counting removed peers until SENTINEL RESET.
-      members.stream().map(ClusterMember::id).filter(id -> !isIn(after, id)).forEach(others::add);
+    if (leaving.isPresent()) {
+      after.remove(leaving.get().member());
+      gone.add(leaving.get());
+      if (isMixed()) { // Redis Sentinel keeps counting removed peers until SENTINEL RESET.
+        others.add(leaving.get().member().id());
+      }
     }
     List<Tombstone> kept = gone.subList(Math.max(0, gone.size() - MAX_TOMBSTONES), gone.size());
     return new Roster(cluster, next, next, at.max(floor), after, List.copyOf(others), kept, shared);
-  }
-
-  private static boolean isIn(List<ClusterMember> members, String id) {
-    return members.stream().anyMatch(member -> member.id().equals(id));
-  }
-
-  private static void removeMember(
-      ClusterMember member,
-      RemovalReason why,
-      long version,
-      List<ClusterMember> members,
-      List<Tombstone> gone) {
-    members.remove(member);
-    gone.add(new Tombstone(member, version, why));
   }
 }

@@ -9,15 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Replaces the current roster: with a newer version, that of another cluster, or none. */
-final class RosterInstaller {
+record RosterInstaller(ClusterContext ctx) {
 
   private static final int ID_BYTES = 16;
-
-  private final ClusterContext ctx;
-
-  RosterInstaller(ClusterContext ctx) {
-    this.ctx = ctx;
-  }
 
   /** Creates a cluster with this node as its only member. */
   void bootstrap(SortedMap<String, String> shared) {
