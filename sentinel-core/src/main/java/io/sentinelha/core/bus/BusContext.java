@@ -22,6 +22,8 @@ record BusContext(
     BusLimits limits,
     IoEventLoopGroup group,
     Optional<BusTls> certificates,
+    AsyncNodeLocator locator,
+    ClusterBus.Owner owner,
     RejectionLog rejections,
     SecureRandom random) {
 

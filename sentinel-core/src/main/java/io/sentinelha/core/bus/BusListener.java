@@ -52,38 +52,28 @@ final class BusListener implements AutoCloseable {
     }
     listenInRange(ports);
     registration =
-        EpmdRegistration.open(
+        new EpmdRegistration(
             ports.mapper(), self.name(), port(), bus.limits().handshake(), this::startMapper);
+    registration.open();
   }
 
   private void listenByName(BusPorts ports, NodeName self) throws IOException {
     int port = NodeLocator.port(ports, self);
-    try {
-      listen(port);
-    } catch (ListenException e) {
-      if (!isInUse(e)) {
-        throw e;
-      }
+    if (!tryListen(port)) {
       String origin =
           self.port() == 0
               ? " (%s plus the number at the end of %s)".formatted(ports.base(), self.name())
               : "";
       throw new IOException(
           "cluster bus port %s of %s%s is in use: stop the other program, or change node.name"
-              .formatted(port, self, origin),
-          e);
+              .formatted(port, self, origin));
     }
   }
 
   private void listenInRange(BusPorts ports) throws IOException {
     for (int port = ports.lowest(); port <= ports.highest(); port++) {
-      try {
-        listen(port);
+      if (tryListen(port)) {
         return;
-      } catch (ListenException e) {
-        if (!isInUse(e)) {
-          throw e;
-        }
       }
     }
     throw new IOException(
@@ -91,11 +81,8 @@ final class BusListener implements AutoCloseable {
             .formatted(ports.lowest(), ports.highest()));
   }
 
-  private static boolean isInUse(ListenException e) {
-    return String.valueOf(e.getMessage()).contains("in use");
-  }
-
-  private void listen(int port) throws ListenException {
+  /** Returns false if the port is in use. */
+  private boolean tryListen(int port) throws ListenException {
     ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(bus.group())
@@ -113,7 +100,15 @@ final class BusListener implements AutoCloseable {
                         .addLast(new BusFrameDecoder(), new InboundHandshake(bus, pending, owners));
                   }
                 });
-    listeners = TcpListeners.open(bus.group(), bootstrap, bind, port);
+    try {
+      listeners = TcpListeners.open(bus.group(), bootstrap, bind, port);
+      return true;
+    } catch (ListenException e) {
+      if (String.valueOf(e.getMessage()).contains("in use")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   int port() {

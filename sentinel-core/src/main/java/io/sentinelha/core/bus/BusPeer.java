@@ -28,8 +28,6 @@ final class BusPeer implements BusConnection.Owner {
 
   private final NodeName node;
   private final BusContext bus;
-  private final AsyncNodeLocator locator;
-  private final ClusterBus.Owner owner;
   private final BiConsumer<NodeName, BusPeer> unused;
   private final PeerSendQueue queue;
   private final Deque<BusConnection> connections = new ArrayDeque<>();
@@ -43,16 +41,9 @@ final class BusPeer implements BusConnection.Owner {
   /**
    * @param unused called when the last connection has ended and nothing was ever sent
    */
-  BusPeer(
-      NodeName node,
-      BusContext bus,
-      AsyncNodeLocator locator,
-      ClusterBus.Owner owner,
-      BiConsumer<NodeName, BusPeer> unused) {
+  BusPeer(NodeName node, BusContext bus, BiConsumer<NodeName, BusPeer> unused) {
     this.node = node;
     this.bus = bus;
-    this.locator = locator;
-    this.owner = owner;
     this.unused = unused;
     this.queue = new PeerSendQueue(bus.limits().maxQueuedBytes());
     this.delayNanos = bus.limits().firstRetry().toNanos();
@@ -90,7 +81,7 @@ final class BusPeer implements BusConnection.Owner {
 
   private void connect() {
     if (!isTrying()) {
-      attempt = new ConnectAttempt(bus, locator, node, this, this::failed);
+      attempt = new ConnectAttempt(bus, node, this, this::failed);
       attempt.begin();
     }
   }
@@ -107,7 +98,7 @@ final class BusPeer implements BusConnection.Owner {
     if (!why.equals(lastError)) {
       lastError = why;
       try {
-        owner.unreachable(node, why);
+        bus.owner().unreachable(node, why);
       } catch (RuntimeException e) {
         log.error("failed to report an unreachable cluster node", e);
       }
@@ -129,7 +120,6 @@ final class BusPeer implements BusConnection.Owner {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
   public void established(BusConnection connection) {
     if (isOver) {
       var unused = connection.closeGracefully();
@@ -149,7 +139,7 @@ final class BusPeer implements BusConnection.Owner {
       return;
     }
     try {
-      owner.onMessage(node, message);
+      bus.owner().onMessage(node, message);
     } catch (RuntimeException e) {
       log.atError().addKeyValue("from", node).setCause(e).log("failed to handle a bus message");
     }

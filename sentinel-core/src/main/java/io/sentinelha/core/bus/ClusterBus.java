@@ -49,8 +49,6 @@ public final class ClusterBus implements AutoCloseable {
   private static final long CLOSE_TIMEOUT_MILLIS = 1000;
 
   private final BusContext context;
-  private final Owner owner;
-  private final AsyncNodeLocator locator;
   private final BusListener listener;
   private final Map<NodeName, BusPeer> peers = new ConcurrentHashMap<>();
 
@@ -90,11 +88,17 @@ public final class ClusterBus implements AutoCloseable {
     }
     Optional<BusTls> certificates = tls.map(BusTls::new);
     IoEventLoopGroup group = EventLoops.create(1, "bus");
+    AsyncNodeLocator locator = new AsyncNodeLocator(finder, limits.handshake());
     this.context =
         new BusContext(
-            settings, limits, group, certificates, new RejectionLog(), new SecureRandom());
-    this.owner = owner;
-    this.locator = new AsyncNodeLocator(finder, limits.handshake());
+            settings,
+            limits,
+            group,
+            certificates,
+            locator,
+            owner,
+            new RejectionLog(),
+            new SecureRandom());
     this.listener = new BusListener(context, bind, this::peer);
   }
 
@@ -171,7 +175,7 @@ public final class ClusterBus implements AutoCloseable {
   }
 
   private BusPeer create(NodeName node) {
-    return new BusPeer(node, context, locator, owner, this::drop);
+    return new BusPeer(node, context, this::drop);
   }
 
   /** Removes a disconnected peer to which nothing was ever sent. */
@@ -186,7 +190,7 @@ public final class ClusterBus implements AutoCloseable {
       return;
     }
     listener.close();
-    locator.close();
+    context.locator().close();
     List<BusPeer> all = List.copyOf(peers.values());
     peers.clear();
     context

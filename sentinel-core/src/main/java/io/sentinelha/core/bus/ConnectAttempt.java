@@ -20,26 +20,20 @@ import org.jspecify.annotations.Nullable;
 final class ConnectAttempt {
 
   private final BusContext bus;
-  private final AsyncNodeLocator locator;
   private final NodeName node;
   private final BusConnection.Owner owner;
   private final Consumer<String> failed;
   private final Deque<BusAddress> addresses = new ArrayDeque<>();
   private @Nullable String reason;
-  private @Nullable Attempt current;
+  private @Nullable Channel channel;
   private boolean isOver;
 
   /**
    * @param failed called once with the error if no connection results
    */
   ConnectAttempt(
-      BusContext bus,
-      AsyncNodeLocator locator,
-      NodeName node,
-      BusConnection.Owner owner,
-      Consumer<String> failed) {
+      BusContext bus, NodeName node, BusConnection.Owner owner, Consumer<String> failed) {
     this.bus = bus;
-    this.locator = locator;
     this.node = node;
     this.owner = owner;
     this.failed = failed;
@@ -47,22 +41,21 @@ final class ConnectAttempt {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback handles every result.
   void begin() {
-    var unused =
-        locator
-            .find(node)
-            .whenComplete(
-                (found, failure) -> {
-                  if (!bus.loop().isShuttingDown()) {
-                    bus.loop().execute(() -> found(found, failure));
-                  }
-                });
+    bus.locator()
+        .find(node)
+        .whenComplete(
+            (found, failure) -> {
+              if (!bus.loop().isShuttingDown()) {
+                bus.loop().execute(() -> found(found, failure));
+              }
+            });
   }
 
   private void found(@Nullable List<BusAddress> found, @Nullable Throwable failure) {
     if (found != null) {
       addresses.addAll(found);
     } else if (failure != null) {
-      reason = locator.reason(node, failure);
+      reason = bus.locator().reason(node, failure);
     }
     next();
   }
@@ -73,8 +66,7 @@ final class ConnectAttempt {
     }
     BusAddress address = addresses.poll();
     if (address != null) {
-      current = new Attempt(address);
-      current.connect();
+      connect(address);
       return;
     }
     isOver = true;
@@ -86,71 +78,52 @@ final class ConnectAttempt {
   }
 
   /** Stops the attempt without any callback. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
   void cancel() {
     isOver = true;
-    if (current != null) {
-      current.end();
+    if (channel != null) {
+      channel.close();
     }
   }
 
-  /** The attempt on one address. TLS may report a failure twice; only the first counts. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
-  private final class Attempt implements OutboundHandshake.Outcome {
-    private final BusAddress address;
-    private @Nullable Channel channel;
+  private void connect(BusAddress address) {
+    OutboundHandshake handshake =
+        new OutboundHandshake(bus, address, owner, this::established, this::addressFailed);
+    int millis = (int) bus.limits().handshake().toMillis();
+    ChannelFuture connecting =
+        new Bootstrap()
+            .group(bus.group())
+            .channelFactory(EventLoops.connector(bus.group()))
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)
+            .option(ChannelOption.TCP_NODELAY, true)
+            .handler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    bus.certificates()
+                        .ifPresent(
+                            tls -> channel.pipeline().addLast(tls.calling(channel, node.host())));
+                    channel.pipeline().addLast(new BusFrameDecoder(), handshake);
+                  }
+                })
+            .connect(address.socket());
+    channel = connecting.channel();
+    connecting.addListener(
+        done -> {
+          if (!done.isSuccess()) {
+            handshake.fail(address.connectError(done.cause(), bus.limits().handshake()));
+          }
+        });
+  }
 
-    private Attempt(BusAddress address) {
-      this.address = address;
-    }
+  private void established(BusConnection connection) {
+    isOver = true;
+    owner.established(connection);
+  }
 
-    private void connect() {
-      OutboundHandshake handshake = new OutboundHandshake(bus, address, owner, this);
-      int millis = (int) bus.limits().handshake().toMillis();
-      ChannelFuture connecting =
-          new Bootstrap()
-              .group(bus.group())
-              .channelFactory(EventLoops.connector(bus.group()))
-              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)
-              .option(ChannelOption.TCP_NODELAY, true)
-              .handler(
-                  new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                      bus.certificates()
-                          .ifPresent(
-                              tls -> channel.pipeline().addLast(tls.calling(channel, node.host())));
-                      channel.pipeline().addLast(new BusFrameDecoder(), handshake);
-                    }
-                  })
-              .connect(address.socket());
-      channel = connecting.channel();
-      connecting.addListener(
-          done -> {
-            if (!done.isSuccess()) {
-              failed(address.connectError(done.cause(), bus.limits().handshake()));
-            }
-          });
-    }
-
-    @Override
-    public void established(BusConnection connection) {
-      isOver = true;
-      owner.established(connection);
-    }
-
-    @Override
-    public void failed(String why) {
-      if (current == this) {
-        current = null;
-        reason = reason == null ? why : reason;
-        next();
-      }
-    }
-
-    private void end() {
-      if (channel != null) {
-        channel.close();
-      }
-    }
+  private void addressFailed(String why) {
+    channel = null;
+    reason = reason == null ? why : reason;
+    next();
   }
 }

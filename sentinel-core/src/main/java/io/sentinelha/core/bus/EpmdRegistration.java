@@ -6,12 +6,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +32,15 @@ final class EpmdRegistration implements AutoCloseable {
   private final Duration limit;
   private final MapperStarter starter;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final CompletableFuture<Boolean> first = new CompletableFuture<>();
-  private volatile @Nullable Socket socket;
+  private volatile Socket socket = new Socket();
   private String lastError = "";
 
-  private EpmdRegistration(
-      int mapper, String name, int port, Duration limit, MapperStarter starter) {
+  /**
+   * @param mapper the mapper's port
+   * @param port this node's bus port
+   * @param limit the timeout of one reply
+   */
+  EpmdRegistration(int mapper, String name, int port, Duration limit, MapperStarter starter) {
     this.mapper = new InetSocketAddress(InetAddress.getLoopbackAddress(), mapper);
     this.name = name;
     this.port = port;
@@ -50,32 +49,27 @@ final class EpmdRegistration implements AutoCloseable {
   }
 
   /**
-   * Registers a name, and waits until that has succeeded.
+   * Registers the name, and then keeps it registered in the background.
    *
-   * @param mapper the mapper's port
-   * @param port this node's bus port
-   * @param limit the timeout of one reply
    * @throws IOException if the name is taken or no mapper can be reached or started
    */
-  static EpmdRegistration open(
-      int mapper, String name, int port, Duration limit, MapperStarter starter) throws IOException {
-    EpmdRegistration registration = new EpmdRegistration(mapper, name, port, limit, starter);
-    Thread thread = new Thread(registration::run, "bus-port-mapper");
+  void open() throws IOException {
+    register();
+    Thread thread = new Thread(this::run, "bus-port-mapper");
     thread.setDaemon(true);
     thread.start();
-    try {
-      registration.first.get(2 * limit.toMillis(), TimeUnit.MILLISECONDS);
-      return registration;
-    } catch (ExecutionException e) {
-      registration.close();
-      throw new IOException(e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
-    } catch (TimeoutException e) {
-      registration.close();
-      throw new IOException("the port mapper at port " + mapper + " does not answer", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      registration.close();
-      throw new IOException("interrupted while registering with the port mapper", e);
+  }
+
+  private void register() throws IOException {
+    socket = connect();
+    if (closed.getCount() == 0) {
+      throw new IOException("the bus is closed");
+    }
+    if (!EpmdClient.register(socket, name, port)) {
+      throw new IOException(
+          "the port mapper of this host already knows the name "
+              + name
+              + ": stop the other program that has it, or give this node another one");
     }
   }
 
@@ -89,30 +83,22 @@ final class EpmdRegistration implements AutoCloseable {
     }
   }
 
-  /** Registers the name, and returns when the registration ends. */
+  /** Registers the name again if necessary, and returns when the registration ends. */
   private void keep() {
-    try (Socket connection = connect()) {
-      socket = connection;
-      if (closed.getCount() == 0) {
-        return;
-      }
-      if (!EpmdClient.register(connection, name, port)) {
-        throw new IOException(
-            "the port mapper of this host already knows the name "
-                + name
-                + ": stop the other program that has it, or give this node another one");
-      }
-      first.complete(true);
-      if (!lastError.isEmpty()) {
+    try {
+      if (socket.isClosed()) {
+        register();
         log.atInfo().addKeyValue("name", name).log("registered with the port mapper again");
         lastError = "";
       }
-      connection.setSoTimeout(0);
-      if (connection.getInputStream().read() < 0) {
+      socket.setSoTimeout(0);
+      if (socket.getInputStream().read() < 0) {
         throw new IOException("the port mapper has ended");
       }
     } catch (IOException e) {
       report(e);
+    } finally {
+      disconnect();
     }
   }
 
@@ -136,9 +122,8 @@ final class EpmdRegistration implements AutoCloseable {
   }
 
   private void report(IOException e) {
-    boolean isFirst = first.completeExceptionally(e);
     String reason = String.valueOf(e.getMessage());
-    if (!isFirst && closed.getCount() > 0 && !reason.equals(lastError)) {
+    if (closed.getCount() > 0 && !reason.equals(lastError)) {
       lastError = reason;
       log.atWarn()
           .addKeyValue("name", name)
@@ -150,13 +135,14 @@ final class EpmdRegistration implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    Socket open = socket;
-    if (open != null) {
-      try {
-        open.close();
-      } catch (IOException e) {
-        log.debug("the connection to the port mapper did not close", e);
-      }
+    disconnect();
+  }
+
+  private void disconnect() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      log.debug("the connection to the port mapper did not close", e);
     }
   }
 }

@@ -9,7 +9,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.sentinelha.core.cluster.Hmac;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.concurrent.ScheduledFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,28 +19,27 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class OutboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
 
-  /** Receives the result of the handshake, once. */
-  interface Outcome {
-    void established(BusConnection connection);
-
-    void failed(String why);
-  }
-
   private final BusContext bus;
   private final BusAddress address;
   private final BusConnection.Owner owner;
-  private final Outcome outcome;
+  private final Consumer<BusConnection> established;
+  private final Consumer<String> failed;
   private final byte[] greeting;
+  private @Nullable ChannelHandlerContext active;
   private @Nullable HandshakeProof proof;
-  private @Nullable ScheduledFuture<?> limit;
   private boolean isOver;
 
   OutboundHandshake(
-      BusContext bus, BusAddress address, BusConnection.Owner owner, Outcome outcome) {
+      BusContext bus,
+      BusAddress address,
+      BusConnection.Owner owner,
+      Consumer<BusConnection> established,
+      Consumer<String> failed) {
     this.bus = bus;
     this.address = address;
     this.owner = owner;
-    this.outcome = outcome;
+    this.established = established;
+    this.failed = failed;
     this.greeting =
         new HandshakeRequest(
                 HandshakeRequest.VERSION,
@@ -52,9 +51,9 @@ final class OutboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    limit =
-        bus.onHandshakeTimeout(
-            context.channel(), () -> fail(context, address.timeoutError(bus.limits().handshake())));
+    active = context;
+    bus.onHandshakeTimeout(
+        context.channel(), () -> fail(address.timeoutError(bus.limits().handshake())));
     BusFrameDecoder.send(context, greeting);
   }
 
@@ -70,73 +69,69 @@ final class OutboundHandshake extends SimpleChannelInboundHandler<ByteBuf> {
       proof = new HandshakeProof(bus.settings().secret(), greeting, bytes);
       BusFrameDecoder.send(context, proof.ofCaller());
     } else {
-      fail(context, address.protocolError());
+      fail(address.protocolError());
     }
   }
 
   private void onReply(ChannelHandlerContext context, HandshakeProof proof, byte[] bytes) {
     int length = bytes.length - Hmac.LENGTH;
     if (Arrays.equals(bytes, HandshakeReply.REFUSED)) {
-      fail(context, address.secretError());
+      fail(address.secretError());
       return;
     }
     if (length <= 0) {
-      fail(context, address.protocolError());
+      fail(address.protocolError());
       return;
     }
     byte[] replyBytes = Arrays.copyOf(bytes, length);
     byte[] shown = Arrays.copyOfRange(bytes, length, bytes.length);
     if (!MessageDigest.isEqual(shown, proof.ofListener(replyBytes))) {
-      fail(context, address.proofError());
+      fail(address.proofError());
       return;
     }
     HandshakeReply reply = HandshakeReply.read(replyBytes);
     if (!reply.isAccepted()) {
-      fail(context, address.mismatchError(reply, bus.settings().name()));
+      fail(address.mismatchError(reply, bus.settings().name()));
       return;
     }
-    end();
+    isOver = true;
     BusConnection connection =
         new BusConnection(bus, proof.fromCaller(), proof.fromListener(), owner);
     BusContext.completeHandshake(context, this, connection);
-    outcome.established(connection);
+    established.accept(connection);
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof SslHandshakeCompletionEvent tls && !tls.isSuccess()) {
-      fail(context, address.tlsError(tls.cause()));
+      fail(address.tlsError(tls.cause()));
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (BusAddress.isTls(cause)) {
-      fail(context, address.tlsError(cause));
+      fail(address.tlsError(cause));
     } else if (cause instanceof DecoderException) {
-      fail(context, address.protocolError());
+      fail(address.protocolError());
     } else {
-      fail(context, address.closedError());
+      fail(address.closedError());
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    fail(context, address.closedError());
+    fail(address.closedError());
   }
 
-  private void fail(ChannelHandlerContext context, String why) {
+  /** TLS may report a failure twice; only the first counts. */
+  void fail(String why) {
     if (!isOver) {
-      end();
-      context.close();
-      outcome.failed(why);
-    }
-  }
-
-  private void end() {
-    isOver = true;
-    if (limit != null) {
-      limit.cancel(false);
+      isOver = true;
+      if (active != null) {
+        active.close();
+      }
+      failed.accept(why);
     }
   }
 }
