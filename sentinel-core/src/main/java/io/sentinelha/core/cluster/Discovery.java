@@ -67,17 +67,6 @@ public sealed interface Discovery {
     public Etcd {
       endpoints = List.copyOf(endpoints);
     }
-
-    /** Without a passphrase or a login. */
-    public Etcd(
-        List<URI> endpoints,
-        String prefix,
-        Duration ttl,
-        Optional<Path> authority,
-        Optional<Path> certificate,
-        Optional<Path> key) {
-      this(endpoints, prefix, ttl, authority, certificate, key, Optional.empty(), Optional.empty());
-    }
   }
 
   /** The credentials for an etcd that has authentication enabled. */

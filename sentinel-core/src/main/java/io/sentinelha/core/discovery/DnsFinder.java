@@ -30,7 +30,7 @@ import javax.naming.directory.InitialDirContext;
 final class DnsFinder implements NodeFinder {
 
   /** The name servers of the machine. */
-  private static final String SYSTEM = "dns:";
+  static final String SYSTEM = "dns:";
 
   /** The initial timeout; it doubles with each retry. */
   private static final String TIMEOUT_MILLIS = "1000";
@@ -42,10 +42,6 @@ final class DnsFinder implements NodeFinder {
   private final String servers;
   private final WarnOnceLog warnings = new WarnOnceLog();
   private final NodeNameExtractor extractor = new NodeNameExtractor();
-
-  DnsFinder(Discovery.Dns settings) {
-    this(settings, SYSTEM);
-  }
 
   /**
    * @param servers {@code dns://address:port}, several with spaces between them

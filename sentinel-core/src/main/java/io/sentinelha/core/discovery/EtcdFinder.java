@@ -20,16 +20,12 @@ import java.util.List;
  */
 final class EtcdFinder implements NodeFinder {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final String prefix;
   private final EtcdClient etcd;
   private final LeaseRefresher registration;
   private final NodeNameExtractor extractor = new NodeNameExtractor();
-
-  EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings) {
-    this(cluster, settings, TIMEOUT);
-  }
 
   /**
    * @param timeout the timeout of one request to one endpoint
@@ -89,11 +85,6 @@ final class EtcdFinder implements NodeFinder {
   @Override
   public void register() throws IOException {
     registration.begin();
-  }
-
-  @Override
-  public void unregister() {
-    registration.end();
   }
 
   @Override

@@ -10,17 +10,13 @@ import java.util.List;
 /** Discovers nodes from the endpoints of a Kubernetes service. */
 final class KubernetesFinder implements NodeFinder {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Discovery.Kubernetes settings;
   private final boolean isOwnAddressV6;
   private final ServiceEndpoints endpoints;
   private final NodeNameExtractor extractor = new NodeNameExtractor();
   private final WarnOnceLog warnings = new WarnOnceLog();
-
-  KubernetesFinder(NodeName self, Discovery.Kubernetes settings) {
-    this(self, settings, TIMEOUT);
-  }
 
   KubernetesFinder(NodeName self, Discovery.Kubernetes settings, Duration timeout) {
     this.settings = settings;

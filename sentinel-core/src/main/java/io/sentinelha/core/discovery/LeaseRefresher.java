@@ -82,14 +82,15 @@ final class LeaseRefresher {
   }
 
   /** Revokes the lease, waiting only briefly because this node may be shutting down. */
-  void end() {
+  void close() {
+    if (thread.isShutdown()) {
+      return;
+    }
     try {
       await(
           () -> {
             if (next != null) {
               next.cancel(false);
-              next = null;
-              isFailing = false;
               lease.revoke();
             }
             return null;
@@ -100,13 +101,7 @@ final class LeaseRefresher {
           .addKeyValue("reason", e.getMessage())
           .log("cannot remove the etcd registration; it will expire");
     }
-  }
-
-  void close() {
-    if (!thread.isShutdown()) {
-      end();
-      thread.shutdown(); // A revocation in progress may still complete.
-    }
+    thread.shutdown(); // A revocation in progress may still complete.
   }
 
   private void await(Callable<?> work, Duration timeout) throws IOException {

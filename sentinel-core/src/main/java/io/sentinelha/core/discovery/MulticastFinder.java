@@ -68,10 +68,6 @@ final class MulticastFinder implements NodeFinder {
     }
   }
 
-  MulticastFinder(ClusterSettings cluster, Discovery.Multicast settings) {
-    this(cluster, settings, Timing.DEFAULT);
-  }
-
   MulticastFinder(ClusterSettings cluster, Discovery.Multicast settings, Timing timing) {
     this.timing = timing;
     this.self = cluster.self();

@@ -21,17 +21,14 @@ public interface NodeFinder extends AutoCloseable {
   List<NodeName> find() throws IOException;
 
   /**
-   * Registers this node, if the method needs that, and keeps it registered until {@link
-   * #unregister()}, also across outages of the service.
+   * Registers this node, if the method needs that, and keeps it registered until {@link #close()},
+   * also across outages of the service.
    *
    * @throws IOException if the first attempt failed; it is retried in the background
    */
   default void register() throws IOException {}
 
-  /** Removes the registration; if the service is unreachable, it expires instead. */
-  default void unregister() {}
-
-  /** Unregisters and stops all background work. */
+  /** Stops all background work, and removes the registration or else lets it expire. */
   @Override
   default void close() {}
 
@@ -45,16 +42,16 @@ public interface NodeFinder extends AutoCloseable {
       return () -> list.seeds().stream().distinct().sorted().toList();
     }
     if (where instanceof Discovery.Multicast group) {
-      return new MulticastFinder(settings, group);
+      return new MulticastFinder(settings, group, MulticastFinder.Timing.DEFAULT);
     }
     if (where instanceof Discovery.Dns dns) {
-      return new DnsFinder(dns);
+      return new DnsFinder(dns, DnsFinder.SYSTEM);
     }
     if (where instanceof Discovery.Etcd etcd) {
-      return new EtcdFinder(settings, etcd);
+      return new EtcdFinder(settings, etcd, EtcdFinder.TIMEOUT);
     }
     if (where instanceof Discovery.Kubernetes kubernetes) {
-      return new KubernetesFinder(settings.self(), kubernetes);
+      return new KubernetesFinder(settings.self(), kubernetes, KubernetesFinder.TIMEOUT);
     }
     throw new AssertionError("no finder for " + where);
   }

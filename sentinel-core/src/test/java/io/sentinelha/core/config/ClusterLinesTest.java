@@ -239,6 +239,8 @@ class ClusterLinesTest {
                 Duration.ofMinutes(1),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
 
     home.with("ca.pem", "").with("own.pem", "").with("key.pem", "");

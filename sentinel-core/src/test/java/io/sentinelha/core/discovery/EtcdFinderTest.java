@@ -84,6 +84,8 @@ final class EtcdFinderTest {
         ttl,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -183,13 +185,10 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void unregisteringIsImmediateAndADeadNodeExpires() throws IOException {
+  void closingUnregistersAtOnceAndADeadNodeExpires() throws IOException {
     EtcdFinder first = node("s1@10.0.0.1", LONG);
     EtcdFinder second = node("s2@10.0.0.2", LONG);
     first.register();
-    second.register();
-    second.unregister();
-    assertThat(first.find()).hasToString("[s1@10.0.0.1]");
     second.register();
     second.close();
     assertThat(first.find()).hasToString("[s1@10.0.0.1]");
@@ -300,7 +299,9 @@ final class EtcdFinderTest {
         LONG,
         Optional.of(authority.certificateFile()),
         own.map(TestAuthority::certificateFile),
-        own.map(TestAuthority::keyFile));
+        own.map(TestAuthority::keyFile),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Test
