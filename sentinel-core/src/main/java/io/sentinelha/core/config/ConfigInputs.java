@@ -14,22 +14,11 @@ import java.util.List;
 /**
  * Resolves the paths and extra lines of a {@link ConfigSource} once, for loading and every save.
  */
-final class ConfigInputs {
+record ConfigInputs(
+    ConfigSource source, FileOps files, IncludeExpander expander, List<ExtraLines> appendices) {
 
   private static final String SUFFIX = ".state.json";
   private static final String NAME_WITHOUT_FILE = "sentinel.conf";
-
-  private final ConfigSource source;
-  private final FileOps files;
-  private final IncludeExpander expander;
-  private final List<ExtraLines> appendices;
-
-  private ConfigInputs(ConfigSource source, FileOps files, List<ExtraLines> appendices) {
-    this.source = source;
-    this.files = files;
-    this.expander = new IncludeExpander(files, source.workingDirectory());
-    this.appendices = List.copyOf(appendices);
-  }
 
   static ConfigInputs open(ConfigSource source, FileOps files) throws ConfigException {
     if (source.file().isEmpty() && source.stateDirectory().isEmpty()) {
@@ -48,7 +37,8 @@ final class ConfigInputs {
       appendices.add(new ExtraLines(setting.variable(), List.of(line), false));
     }
     appendices.add(new ExtraLines(Origin.COMMAND_LINE.file(), commandLine.lines(), false));
-    return new ConfigInputs(source, files, appendices);
+    IncludeExpander expander = new IncludeExpander(files, source.workingDirectory());
+    return new ConfigInputs(source, files, expander, List.copyOf(appendices));
   }
 
   private static List<String> readStdin(ConfigSource source) throws ConfigException {
@@ -57,14 +47,6 @@ final class ConfigInputs {
     } catch (IOException e) {
       throw ConfigException.ofFile("stdin", IoReason.unreadable(e));
     }
-  }
-
-  Variables variables() {
-    return source.variables();
-  }
-
-  FileOps files() {
-    return files;
   }
 
   /** The main file as the operator named it. */

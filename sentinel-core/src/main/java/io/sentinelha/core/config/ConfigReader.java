@@ -52,7 +52,7 @@ final class ConfigReader {
     problems.addAll(result.problems());
     problems.addAll(StateFileOverlay.apply(stateFile, stateFileName(), result));
     problems.addAll(
-        StartupChecks.cluster(result, sources.variables(), sources.name(), forOtherHost));
+        StartupChecks.cluster(result, sources.source().variables(), sources.name(), forOtherHost));
     problems.addAll(StartupChecks.unsafeToIgnore(result));
     if (forOtherHost) {
       problems.stream().filter(HostDependentErrors::isHostDependent).forEach(result.warnings::add);

@@ -1,7 +1,7 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.cluster.ClusterConfigProblem;
 import io.sentinelha.core.config.cluster.ClusterConfigValidator;
+import io.sentinelha.core.config.cluster.ClusterProblems;
 import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.resp.acl.AclSettings;
@@ -30,7 +30,7 @@ final class StartupChecks {
     List<Problem> errors = new ArrayList<>();
     variables.errors().forEach((name, rule) -> errors.add(Problem.ofFile(name, rule)));
     variables.warnings().forEach((name, rule) -> result.warnings.add(Problem.ofFile(name, rule)));
-    for (ClusterConfigProblem finding :
+    for (ClusterProblems.Entry finding :
         ClusterConfigValidator.of(result.server.cluster, result.server.directory, forOtherHost)) {
       String directive = finding.directive();
       Origin origin = origin(result.origins, directive, file);

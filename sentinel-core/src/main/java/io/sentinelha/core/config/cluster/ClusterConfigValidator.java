@@ -4,27 +4,17 @@ import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.quorum.roster.NodeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
 /** Validates the cluster directives as a whole: missing, conflicting and unsafe values. */
-public final class ClusterConfigValidator implements ClusterProblems {
+public record ClusterConfigValidator(
+    ClusterDraft draft, boolean forOtherHost, ClusterProblems problems) {
 
   private static final int SHORT_SECRET = 16;
-
-  private final ClusterDraft draft;
-  private final boolean forOtherHost;
-  private final List<ClusterConfigProblem> found = new ArrayList<>();
-
-  private ClusterConfigValidator(ClusterDraft draft, boolean forOtherHost) {
-    this.draft = draft;
-    this.forOtherHost = forOtherHost;
-  }
 
   /**
    * Returns all errors and warnings. Values that failed to parse are skipped.
@@ -32,13 +22,14 @@ public final class ClusterConfigValidator implements ClusterProblems {
    * @param directory the base of relative paths
    * @param forOtherHost whether a missing directive or file is only a warning
    */
-  public static List<ClusterConfigProblem> of(
+  public static List<ClusterProblems.Entry> of(
       ClusterDraft draft, Path directory, boolean forOtherHost) {
-    ClusterConfigValidator check = new ClusterConfigValidator(draft, forOtherHost);
+    ClusterProblems problems = new ClusterProblems();
+    ClusterConfigValidator check = new ClusterConfigValidator(draft, forOtherHost, problems);
     if (draft.isEnabled()) {
       draft
           .badNode()
-          .ifPresent(bad -> check.error(ClusterKeys.NODE, bad.rule(), bad.value().orElse("")));
+          .ifPresent(bad -> problems.error(ClusterKeys.NODE, bad.rule(), bad.value().orElse("")));
       check.secret();
       check.ports();
       check.unusedDiscoveryOptions();
@@ -48,11 +39,11 @@ public final class ClusterConfigValidator implements ClusterProblems {
       check.thresholds();
       draft
           .find(ClusterKeys.NODE)
-          .ifPresent(self -> new NodeNameValidator(draft, self, check).check());
+          .ifPresent(self -> new NodeNameValidator(draft, self, problems).check());
     } else if (draft.isSet(ClusterKeys.NODE) || draft.isInvalid(ClusterKeys.NODE)) {
-      check.warn(ClusterKeys.NODE, "has no effect without a 'cluster.*' directive", "");
+      problems.warn(ClusterKeys.NODE, "has no effect without a 'cluster.*' directive", "");
     }
-    return check.found;
+    return problems.found;
   }
 
   private void secret() {
@@ -61,7 +52,7 @@ public final class ClusterConfigValidator implements ClusterProblems {
     draft
         .find(ClusterKeys.SECRET)
         .filter(secret -> secret.text().length() < SHORT_SECRET)
-        .ifPresent(secret -> warn(ClusterKeys.SECRET, rule, ""));
+        .ifPresent(secret -> problems.warn(ClusterKeys.SECRET, rule, ""));
   }
 
   private void ports() {
@@ -75,10 +66,10 @@ public final class ClusterConfigValidator implements ClusterProblems {
               : Set.of(ClusterKeys.BASE_PORT);
       ClusterKeys.ALL.stream()
           .filter(key -> unused.contains(key) && draft.isSet(key))
-          .forEach(key -> warn(key, "has no effect: " + mode, ""));
+          .forEach(key -> problems.warn(key, "has no effect: " + mode, ""));
     }
     if (!computed && ports.lowest() > ports.highest()) {
-      error(
+      problems.error(
           ClusterKeys.LISTEN_MIN,
           "must not be above " + ClusterKeys.LISTEN_MAX.name() + " (" + ports.highest() + ")",
           Integer.toString(ports.lowest()));
@@ -108,7 +99,7 @@ public final class ClusterConfigValidator implements ClusterProblems {
                   .formatted(port.getAsInt(), other, seed);
           String remedy =
               "end one name with a different number, or specify the port: Name@Host:Port";
-          warn(ClusterKeys.SEEDS, rule + ": " + remedy, "");
+          problems.warn(ClusterKeys.SEEDS, rule + ": " + remedy, "");
         }
       }
     }
@@ -122,7 +113,8 @@ public final class ClusterConfigValidator implements ClusterProblems {
                   ClusterValueParsers.HIGHEST_PORT,
                   ClusterKeys.BASE_PORT.name(),
                   draft.ports().base());
-      error(key, rule + "; choose a smaller number, or specify the port: Name@Host:Port", node);
+      problems.error(
+          key, rule + "; choose a smaller number, or specify the port: Name@Host:Port", node);
     }
   }
 
@@ -135,7 +127,9 @@ public final class ClusterConfigValidator implements ClusterProblems {
     ClusterKeys.ALL.stream()
         .filter(key -> draft.isSet(key) && !key.appliesTo(search))
         .forEach(
-            key -> warn(key, "has no effect: cluster.discovery is " + search.configName(), ""));
+            key ->
+                problems.warn(
+                    key, "has no effect: cluster.discovery is " + search.configName(), ""));
   }
 
   private void missing() {
@@ -144,13 +138,13 @@ public final class ClusterConfigValidator implements ClusterProblems {
       String search = draft.get(ClusterKeys.DISCOVERY).configName();
       String why = always ? "in a cluster" : "with cluster.discovery " + search;
       String reason =
-          key.is(ClusterKeys.BOOTSTRAP)
+          key.equals(ClusterKeys.BOOTSTRAP)
               ? " (a majority of all planned members, so that two separate clusters cannot form)"
               : "";
       String line = "'" + key.directive().form() + "'";
       String rule =
           "must be given " + why + reason + ": add " + line + ", or set " + Variables.nameOf(key);
-      add(forOtherHost, key, rule, "");
+      problems.add(forOtherHost, key, rule, "");
     }
   }
 
@@ -163,7 +157,7 @@ public final class ClusterConfigValidator implements ClusterProblems {
       draft
           .find(key)
           .filter(file -> !Files.isReadable(directory.resolve(file)))
-          .ifPresent(file -> add(forOtherHost, key, "must name a readable file", file));
+          .ifPresent(file -> problems.add(forOtherHost, key, "must name a readable file", file));
     }
     together(ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY);
     together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
@@ -180,7 +174,7 @@ public final class ClusterConfigValidator implements ClusterProblems {
         .filter(url -> !draft.get(ClusterKeys.K8S_INSECURE))
         .ifPresent(
             url ->
-                error(
+                problems.error(
                     ClusterKeys.K8S_SERVER,
                     "must begin with https://, or the token is sent in clear text; '"
                         + ClusterKeys.K8S_INSECURE.name()
@@ -190,7 +184,7 @@ public final class ClusterConfigValidator implements ClusterProblems {
 
   private void together(ClusterKey<?> one, ClusterKey<?> other) {
     if (draft.isSet(one) && !draft.isSet(other) && !draft.isInvalid(other)) {
-      error(one, "needs " + other.name() + " too", "");
+      problems.error(one, "needs " + other.name() + " too", "");
     }
   }
 
@@ -211,21 +205,6 @@ public final class ClusterConfigValidator implements ClusterProblems {
     draft
         .find(key)
         .filter(number -> number < least)
-        .ifPresent(n -> warn(key, "should be at least " + least + ": " + reason, n));
-  }
-
-  @Override
-  public void warn(ClusterKey<?> key, String rule, Object value) {
-    add(true, key, rule, value);
-  }
-
-  @Override
-  public void error(ClusterKey<?> key, String rule, Object value) {
-    add(false, key, rule, value);
-  }
-
-  private void add(boolean isWarning, ClusterKey<?> key, String rule, Object value) {
-    Optional<String> shown = Optional.of(value.toString()).filter(text -> !text.isEmpty());
-    found.add(new ClusterConfigProblem(isWarning, key.name(), rule, shown));
+        .ifPresent(n -> problems.warn(key, "should be at least " + least + ": " + reason, n));
   }
 }

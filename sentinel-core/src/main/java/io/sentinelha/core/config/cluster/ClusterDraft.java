@@ -25,7 +25,7 @@ public final class ClusterDraft {
     try {
       store(key, text);
     } catch (InvalidValueException e) {
-      if (!key.is(ClusterKeys.NODE)) {
+      if (!key.equals(ClusterKeys.NODE)) {
         throw e;
       }
       badNode = Optional.of(e);
@@ -87,7 +87,7 @@ public final class ClusterDraft {
         .filter(
             key ->
                 key.directive().required()
-                    || (key.is(ClusterKeys.BOOTSTRAP) && search.hasUnknownSize()))
+                    || (key.equals(ClusterKeys.BOOTSTRAP) && search.hasUnknownSize()))
         .toList();
   }
 

@@ -16,10 +16,6 @@ public record ClusterKey<T>(Directive directive, ClusterValueParser<T> parser) {
     return directive.name();
   }
 
-  boolean is(ClusterKey<?> other) {
-    return name().equals(other.name());
-  }
-
   /** Whether it has an effect with this discovery method. */
   boolean appliesTo(DiscoveryMethod method) {
     return discoveryMethod().isEmpty() || discoveryMethod().equals(method.configName());

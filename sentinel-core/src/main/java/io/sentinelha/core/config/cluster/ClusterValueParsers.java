@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Parses the values of the directives that configure the supervisors' own cluster. */
 final class ClusterValueParsers {
@@ -118,18 +117,13 @@ final class ClusterValueParsers {
 
   /** An enum constant, case-insensitive. */
   static <E extends Enum<E>> ClusterValueParser<E> choice(E[] values) {
-    List<E> all = List.of(values);
+    List<String> names = Arrays.stream(values).map(v -> v.name().toLowerCase(Locale.ROOT)).toList();
+    String rule = "must be one of " + String.join(", ", names);
     return text ->
-        all.stream()
+        Arrays.stream(values)
             .filter(value -> value.name().equalsIgnoreCase(text))
             .findFirst()
-            .orElseThrow(() -> new InvalidValueException("must be one of " + words(all), text));
-  }
-
-  private static String words(List<? extends Enum<?>> values) {
-    return values.stream()
-        .map(value -> value.name().toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining(", "));
+            .orElseThrow(() -> new InvalidValueException(rule, text));
   }
 
   /** A list separated by commas or spaces. */

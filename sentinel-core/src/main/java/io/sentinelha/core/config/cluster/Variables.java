@@ -85,7 +85,7 @@ public final class Variables {
     if (value == null) {
       return;
     }
-    if (!key.is(ClusterKeys.NODE) && !key.is(ClusterKeys.SECRET)) {
+    if (!key.equals(ClusterKeys.NODE) && !key.equals(ClusterKeys.SECRET)) {
       warnings.put(other, "is ignored: write each dot as two underscores, as in " + name);
     } else if (!given.containsKey(name)) {
       add(other, key.name(), value);
