@@ -85,8 +85,12 @@ public final class FailoverHistory implements AutoCloseable {
   public void start() {
     rendering.lock();
     try {
-      file.read().ifPresent(this::load);
+      Optional<byte[]> content = file.read();
+      if (content.isPresent()) {
+        load(content.get());
+      }
     } catch (IOException e) {
+      entries.clear();
       setAside(String.valueOf(e.getMessage())); // The next write would replace it.
     } finally {
       rendering.unlock();
@@ -94,23 +98,18 @@ public final class FailoverHistory implements AutoCloseable {
     writer.start();
   }
 
-  private void load(byte[] content) {
-    try {
-      JsonNode accounts = new ObjectMapper().readTree(content).path(ACCOUNTS);
-      if (!accounts.isArray()) {
-        throw new IOException("the file has no list of failover records");
-      }
-      for (JsonNode account : accounts) {
-        if (!(account instanceof ObjectNode object)) {
-          throw new IOException("a failover record is not a JSON object");
-        }
-        entries.add(FailoverHistoryEntry.loaded(HistoryV1Upgrade.upgrade(object)));
-      }
-      trim();
-    } catch (IOException e) {
-      entries.clear();
-      setAside(String.valueOf(e.getMessage()));
+  private void load(byte[] content) throws IOException {
+    JsonNode accounts = new ObjectMapper().readTree(content).path(ACCOUNTS);
+    if (!accounts.isArray()) {
+      throw new IOException("the file has no list of failover records");
     }
+    for (JsonNode account : accounts) {
+      if (!(account instanceof ObjectNode object)) {
+        throw new IOException("a failover record is not a JSON object");
+      }
+      entries.add(FailoverHistoryEntry.loaded(HistoryV1Upgrade.upgrade(object)));
+    }
+    trim();
   }
 
   private void setAside(String reason) {
@@ -238,7 +237,7 @@ public final class FailoverHistory implements AutoCloseable {
     int at = lastOf(account.id());
     if (at >= 0 && entries.get(at).isLoaded()) {
       FailoverHistoryEntry old = entries.get(at);
-      ObjectNode update = FailoverRecordJson.of(account, pending.offset());
+      ObjectNode update = new FailoverRecordJson(pending.offset()).write(account);
       if (old.isContinuedBy(update)) {
         entries.set(at, old.continuedBy(update, pending.offset()).withKnownCause(old.cause()));
         return;
@@ -246,8 +245,8 @@ public final class FailoverHistory implements AutoCloseable {
       at = -1; // A different attempt in the same epoch.
     }
     long when = at >= 0 ? entries.get(at).offset() : pending.offset();
-    FailoverHistoryEntry entry =
-        FailoverHistoryEntry.of(FailoverRecordJson.of(account, when), when);
+    ObjectNode json = new FailoverRecordJson(when).write(account);
+    FailoverHistoryEntry entry = FailoverHistoryEntry.of(json, when, Optional.empty());
     if (at >= 0) {
       entries.set(at, entry.withKnownCause(entries.get(at).cause()));
     } else {

@@ -32,12 +32,7 @@ record FailoverHistoryEntry(
 
   private static final String UNDER_WAY = "under-way";
 
-  static FailoverHistoryEntry of(ObjectNode json, long offset) {
-    return of(json, offset, Optional.empty());
-  }
-
-  private static FailoverHistoryEntry of(
-      ObjectNode json, long offset, Optional<ObjectNode> earlier) {
+  static FailoverHistoryEntry of(ObjectNode json, long offset, Optional<ObjectNode> earlier) {
     String id = json.path("id").asText();
     String master = json.path("primary").asText();
     return new FailoverHistoryEntry(id, master, summary(json), offset, earlier, json.toString());

@@ -11,24 +11,17 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a failover record to the JSON that is stored and shown. The keys are a public API. */
-final class FailoverRecordJson {
+/**
+ * Converts a failover record to the JSON that is stored and shown. The keys are a public API.
+ *
+ * @param offset wall-clock time minus engine time, in milliseconds
+ */
+record FailoverRecordJson(long offset) {
 
   private static final DateTimeFormatter MILLIS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** Wall-clock time minus engine time, in milliseconds. */
-  private final long offset;
-
-  private FailoverRecordJson(long offset) {
-    this.offset = offset;
-  }
-
-  static ObjectNode of(Account account, long offset) {
-    return new FailoverRecordJson(offset).write(account);
-  }
-
-  private ObjectNode write(Account account) {
+  ObjectNode write(Account account) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("id", account.id());
     json.put("primary", account.primary());
