@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * An immutable snapshot of a supervisor's state, safe to read from any thread. Times are on the
@@ -207,6 +208,11 @@ public record SupervisorView(
           ignoredHellos,
           proxies,
           leftAlone);
+    }
+
+    /** The master's node, and then its replicas. */
+    public Stream<NodeView> nodes() {
+      return Stream.concat(Stream.of(node), replicas.stream());
     }
 
     /** Whether a replica could replace the master. */

@@ -32,7 +32,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -223,8 +222,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private boolean hasInfoOlderThan(String name, long moment) {
     PrimaryView master = view().primaries().get(name);
     return master != null
-        && Stream.concat(Stream.of(master.node()), master.replicas().stream())
-            .anyMatch(n -> !n.isDown() && n.link().connected() && n.infoAt() < moment);
+        && master.nodes().anyMatch(n -> !n.isDown() && n.link().connected() && n.infoAt() < moment);
   }
 
   @Override

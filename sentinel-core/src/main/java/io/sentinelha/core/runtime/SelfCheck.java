@@ -5,6 +5,8 @@ import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Rejections;
 import java.io.IOException;
@@ -109,12 +111,10 @@ final class SelfCheck {
 
   private static Stream<Endpoint> addresses(SupervisorView view) {
     return view.primaries().values().stream()
-        .mapMulti(
-            (master, each) -> {
-              each.accept(master.node().address());
-              master.replicas().forEach(replica -> each.accept(replica.address()));
-              master.peers().forEach(peer -> each.accept(peer.address()));
-            });
+        .flatMap(
+            m ->
+                Stream.concat(
+                    m.nodes().map(NodeView::address), m.peers().stream().map(PeerView::address)));
   }
 
   private static boolean isSwapped() {

@@ -41,8 +41,7 @@ public final class CertificateFindings {
     }
     CertificateFindings all = new CertificateFindings(facts, now);
     PrimaryView master = facts.master();
-    all.node(master, master.node());
-    master.replicas().forEach(replica -> all.node(master, replica));
+    master.nodes().filter(node -> !node.isDown()).forEach(node -> all.node(master, node));
     master.peers().stream()
         .filter(peer -> !peer.isDown())
         .forEach(peer -> all.check("supervisor", peer.address(), Impact.NONE, REPLACE_FILES));
@@ -67,9 +66,6 @@ public final class CertificateFindings {
   }
 
   private void node(PrimaryView master, NodeView node) {
-    if (node.isDown()) {
-      return;
-    }
     Endpoint at = node.address();
     String remedy =
         "replace the certificate's files there, and load them with CONFIG SET tls-cert-file on a"

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds what keeps a lossless group from confirming writes, or weakens its guarantee. */
 final class LosslessFindings {
@@ -53,7 +52,8 @@ final class LosslessFindings {
       return Optional.empty();
     }
     List<String> running =
-        nodes(master)
+        master
+            .nodes()
             .filter(node -> !node.isDown())
             .flatMap(node -> report(node).map(Report::id).stream())
             .toList();
@@ -77,7 +77,7 @@ final class LosslessFindings {
   /** Present if the replicas that are up would be too few for a view change without the master. */
   static Optional<Finding> obstacle(PrimaryView master) {
     Optional<View> view =
-        nodes(master).flatMap(node -> report(node).flatMap(Report::view).stream()).findFirst();
+        master.nodes().flatMap(node -> report(node).flatMap(Report::view).stream()).findFirst();
     if (!master.settings().isLossless() || view.isEmpty()) {
       return Optional.empty();
     }
@@ -102,10 +102,6 @@ final class LosslessFindings {
                         : "add a replica, and wait until it has caught up"));
   }
 
-  private static Stream<NodeView> nodes(PrimaryView master) {
-    return Stream.concat(Stream.of(master.node()), master.replicas().stream());
-  }
-
   private static Report asPromise(Report last) {
     return new Report(
         last.id(), Term.NONE, last.view(), last.rank(), last.position(), last.witness(), false);
@@ -127,7 +123,8 @@ final class LosslessFindings {
                   + ", but its guarantees are not in effect",
               "run the bundled server of this release on every node, and let all replicas connect. On Redis and Valkey, only writes confirmed by WAIT or by a proxy with wait-replicas are protected"));
     }
-    return nodes(master)
+    return master
+        .nodes()
         .flatMap(node -> persistence(node).map(found -> found.about(node.address())).stream())
         .toList();
   }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Builds the shell commands in remedies, complete with names and addresses. */
-public final class RemedyCommands {
+/** Builds the shell commands in remedies for one master's group, with names and addresses. */
+public record RemedyCommands(String name, Credentials nodeLogin, Observations observed) {
 
   /** Makes the shell stop, and not send an empty password, if the variable is unset. */
   static final String PASSWORD = "\"${MASTER_PASSWORD:?}\"";
@@ -16,17 +16,6 @@ public final class RemedyCommands {
   static final String REPLICATION_PASSWORD = "\"${REPLICATION_PASSWORD:?}\"";
 
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
-
-  private final String name;
-  private final Credentials nodeLogin;
-  private final Observations observed;
-
-  /** Builds the commands for one master's group. */
-  public RemedyCommands(String masterName, Credentials nodeLogin, Observations observed) {
-    this.nodeLogin = nodeLogin;
-    this.name = masterName;
-    this.observed = observed;
-  }
 
   /** Quotes an argument for a POSIX shell, if necessary. */
   public static String quote(String argument) {

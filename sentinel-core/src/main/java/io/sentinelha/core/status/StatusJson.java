@@ -19,15 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Renders one supervisor's status as JSON. The keys are a public API. */
-public final class StatusJson {
-
-  private final SupervisorView view;
-  private final long now;
-
-  private StatusJson(SupervisorView view, long now) {
-    this.view = view;
-    this.now = now;
-  }
+public record StatusJson(SupervisorView view, long now) {
 
   /** Renders a report; {@code wallMillis} is the time of day. */
   public static String of(HealthReport report, String version, long wallMillis) {

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Finds weaknesses in how a group is spread over zones. A group without zones has none. */
 final class ZoneFindings {
@@ -53,7 +52,9 @@ final class ZoneFindings {
   private static void nodes(PrimaryView master, RemedyCommands commands, List<Finding> found) {
     ZoneSettings settings = master.settings().zones();
     if (settings.policy() != Policy.NONE || !settings.failbackZone().isEmpty()) {
-      addresses(master)
+      master
+          .nodes()
+          .map(NodeView::address)
           .filter(address -> master.zoneOf(address).isEmpty())
           .forEach(address -> found.add(unknownZone(master, address, commands)));
     }
@@ -102,7 +103,7 @@ final class ZoneFindings {
 
   private static void failback(PrimaryView master, RemedyCommands commands, List<Finding> found) {
     String zone = master.settings().zones().failbackZone();
-    if (!zone.isEmpty() && addresses(master).map(master::zoneOf).noneMatch(zone::equals)) {
+    if (!zone.isEmpty() && master.nodes().noneMatch(n -> master.zoneOf(n.address()).equals(zone))) {
       found.add(
           Finding.advice(
               "failback-zone-empty",
@@ -110,10 +111,5 @@ final class ZoneFindings {
               "add a replica there, or name another ZONE in: "
                   + commands.set("failback-zone", "ZONE")));
     }
-  }
-
-  private static Stream<Endpoint> addresses(PrimaryView master) {
-    return Stream.concat(Stream.of(master.node()), master.replicas().stream())
-        .map(NodeView::address);
   }
 }

@@ -112,7 +112,7 @@ final class DryRun {
     this.engine = new SupervisorEngine(state(view, master), 0, fixedRandom, START);
     long infoPeriod = view.periods().getOrDefault(TunablePeriod.INFO_PERIOD.wireName(), 10_000L);
     Endpoint dead = master.node().address();
-    OffsetEstimator furthest = OffsetEstimator.among(master);
+    OffsetEstimator furthest = new OffsetEstimator(master.nodes().toList());
     Event.Cause end = lost.contains(dead) ? Event.Cause.UNREACHABLE : Event.Cause.REFUSED;
     nodes.put(dead, SimulatedNode.dead(master, end));
     for (NodeView replica : master.replicas()) {

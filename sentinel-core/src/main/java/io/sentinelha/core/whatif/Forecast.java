@@ -3,36 +3,30 @@ package io.sentinelha.core.whatif;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The result of what-if: what would happen if a master failed now, as one supervisor sees it.
  *
- * @param address the current master
+ * @param master as it is before the failure
  * @param agreeing supervisors that would mark it as down, including this one
- * @param quorum as configured: how many must agree
  * @param voters all voters, including those that are down
  * @param votes that this supervisor would get, including its own; 0 if it would start no election
  * @param needed votes needed to lead: the majority or the quorum, whichever is higher
- * @param downAfterMillis time without a reply until it is marked as down
- * @param refusedDownAfterMillis the same for refused connections; 0 if that rule is off
  * @param tiltMillis the remaining time in tilt mode, which would delay the failover
  * @param obstacle what would hold back the failover; its time counts from now
  * @param peers the other supervisors, in the order of discovery
  * @param replicas the selection result for each, in the order of discovery
  */
 public record Forecast(
-    String name,
-    Endpoint address,
+    PrimaryView master,
     Outcome outcome,
     int agreeing,
-    int quorum,
     int voters,
     int votes,
     int needed,
-    long downAfterMillis,
-    long refusedDownAfterMillis,
     long tiltMillis,
     Optional<Restraint> obstacle,
     List<PeerForecast> peers,
@@ -115,6 +109,7 @@ public record Forecast(
   /** The outcome in one sentence. */
   public String headline() {
     String no = "would NOT be failed over: ";
+    int quorum = master.settings().quorum();
     return switch (outcome) {
       case PROMOTION ->
           "would be failed over to "

@@ -2,6 +2,7 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,19 +14,21 @@ public final class ForecastFields {
 
   public static Map<String, Object> of(Forecast f) {
     Map<String, Object> all = new LinkedHashMap<>();
-    put(all, "name", f.name());
-    put(all, "ip", f.address().host());
-    put(all, "port", f.address().port());
+    PrimaryView master = f.master();
+    put(all, "name", master.name());
+    put(all, "ip", master.address().host());
+    put(all, "port", master.address().port());
     put(all, "outcome", f.outcome().wireName());
     put(all, "headline", f.headline());
     put(all, "promoted", f.promoted().map(Object::toString).orElse(""));
     put(all, "agreeing", f.agreeing());
-    put(all, "quorum", f.quorum());
+    put(all, "quorum", master.settings().quorum());
     put(all, "votes", f.votes());
     put(all, "votes-needed", f.needed());
     put(all, "voters", f.voters());
-    put(all, "down-after-milliseconds", f.downAfterMillis());
-    put(all, "connection-refused-down-after-milliseconds", f.refusedDownAfterMillis());
+    put(all, "down-after-milliseconds", master.settings().downAfterMillis());
+    long refused = master.settings().refusedDownAfterMillis();
+    put(all, "connection-refused-down-after-milliseconds", refused);
     put(all, "tilt-milliseconds", f.tiltMillis());
     put(all, "master-awaited-milliseconds", f.awaitedMillis());
     put(all, "obstacle", f.obstacle().map(Restraint::reason).orElse(""));
@@ -33,7 +36,7 @@ public final class ForecastFields {
     put(
         all,
         "obstacle-command",
-        f.obstacle().map(o -> "sentinel " + o.subcommand() + " " + f.name()).orElse(""));
+        f.obstacle().map(o -> "sentinel " + o.subcommand() + " " + master.name()).orElse(""));
     boolean promotes = f.isFailover() || f.outcome() == Forecast.Outcome.WRITES_REFUSED;
     all.put("sentinels", f.peers().stream().map(ForecastFields::peer).toList());
     all.put("replicas", f.replicas().stream().map(r -> replica(r, promotes)).toList());

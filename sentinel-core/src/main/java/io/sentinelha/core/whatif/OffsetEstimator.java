@@ -2,10 +2,8 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
-import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Estimates a connected replica's offset at the master's failure. Healthy replicas are polled less
@@ -17,11 +15,6 @@ record OffsetEstimator(List<NodeView> nodes) {
 
   /** Replication delay up to this time does not count as lag. */
   private static final long REPLICATION_DELAY_MILLIS = 1_000;
-
-  static OffsetEstimator among(PrimaryView master) {
-    return new OffsetEstimator(
-        Stream.concat(Stream.of(master.node()), master.replicas().stream()).toList());
-  }
 
   /** The expected offset of a replica whose link is up. */
   long of(NodeView replica) {

@@ -57,16 +57,12 @@ public final class WhatIf {
       int votes,
       List<PeerForecast> peers) {
     return new Forecast(
-        master.name(),
-        master.address(),
+        master,
         outcome,
         agreeing,
-        master.settings().quorum(),
         view.voters(master),
         votes,
         needed(view, master),
-        master.settings().downAfterMillis(),
-        master.settings().refusedDownAfterMillis(),
         0,
         Optional.empty(),
         peers,
@@ -83,16 +79,12 @@ public final class WhatIf {
             ? 1 + (int) peers.stream().filter(PeerForecast::votes).count()
             : 0;
     return new Forecast(
-        master.name(),
-        master.address(),
+        master,
         outcome(view, master, end, agreeing, votes),
         agreeing,
-        master.settings().quorum(),
         view.voters(master),
         votes,
         needed(view, master),
-        master.settings().downAfterMillis(),
-        master.settings().refusedDownAfterMillis(),
         tiltMillis(view, now),
         end.obstacle(),
         peers,

@@ -57,16 +57,12 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
     played.ifPresent(peer -> lost.add(peer.address()));
     Forecast f = WhatIf.forecast(view, master, lost, now);
     return new Forecast(
-        f.name(),
-        f.address(),
+        master,
         outcome(f),
         f.agreeing(),
-        f.quorum(),
         f.voters(),
         f.votes(),
         f.needed(),
-        f.downAfterMillis(),
-        f.refusedDownAfterMillis(),
         isSelfLost() ? 0 : f.tiltMillis(),
         f.obstacle(),
         f.peers().stream().map(peer -> describe(peer, played, f.votes() > 0)).toList(),
