@@ -160,16 +160,12 @@ class RecordOutput {
     return false;
   }
 
-  final void append(RecordOutput other) {
-    for (int i = 0; i < other.size; i++) {
-      octet(other.bytes[i]);
-    }
-  }
-
   /** Writes a record: the body's length, the body and its checksum. */
   void frame(RecordOutput body) {
     count(body.size);
-    append(body);
+    for (int i = 0; i < body.size; i++) {
+      octet(body.bytes[i]);
+    }
     fixed(body.checksum());
   }
 

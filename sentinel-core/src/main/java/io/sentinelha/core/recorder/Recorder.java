@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,16 +25,6 @@ import org.slf4j.LoggerFactory;
  * how many are missing.
  */
 public final class Recorder implements AutoCloseable {
-
-  /** Receives statistics from two threads. Must not block or throw. */
-  public interface Observer {
-
-    Observer NONE = new Observer() {};
-
-    default void onWritten(long bytes) {}
-
-    default void onDropped(long events) {}
-  }
 
   /**
    * The location and size limit of a recording.
@@ -76,10 +68,9 @@ public final class Recorder implements AutoCloseable {
 
   private final Settings settings;
   private final String version;
-  private final Observer observer;
+  private final LongConsumer onDropped;
   private final SecureRandom seeds = new SecureRandom();
   private final long runId = seeds.nextLong();
-  private final SplitMix64 random = new SplitMix64();
   private final RecordBuffer buffer = new RecordBuffer(MAX_BUFFERED_BYTES);
   private final SegmentWriter writer;
 
@@ -91,6 +82,7 @@ public final class Recorder implements AutoCloseable {
   private final EffectHash hash;
   private final RecordOutput body;
   private final RecordOutput frame;
+  private SplittableRandom random = new SplittableRandom(seeds.nextLong());
   private boolean recording;
   private boolean broken;
   private long segmentSize;
@@ -103,38 +95,45 @@ public final class Recorder implements AutoCloseable {
   /** The events dropped since the last recorded one. */
   private final AtomicLong dropped = new AtomicLong();
 
-  private Recorder(Settings settings, String version, Observer observer, SegmentDirectory folder) {
+  private Recorder(
+      Settings settings,
+      String version,
+      SegmentDirectory folder,
+      LongConsumer onWritten,
+      LongConsumer onDropped) {
     this.settings = settings;
     this.version = version;
-    this.observer = observer;
-    this.writer = new SegmentWriter(buffer, folder, observer);
+    this.onDropped = onDropped;
+    this.writer = new SegmentWriter(buffer, folder, onWritten);
     byte[] key = new byte[KEY_BYTES];
     seeds.nextBytes(key);
     Redaction redaction = Redaction.with(key);
     this.hash = new EffectHash(codecs, redaction);
     this.body = new RecordOutput(redaction);
     this.frame = new RecordOutput(redaction);
-    random.seed(seeds.nextLong());
   }
 
   /**
    * Locks the directory; writing starts with the first event.
    *
    * @param version of this software
+   * @param onWritten receives byte counts on the writer's thread; must not block or throw
+   * @param onDropped the same for unrecorded events, on the engine thread
    * @throws IOException if the directory cannot be used
    */
-  public static Recorder open(Settings settings, String version, Observer observer)
+  public static Recorder open(
+      Settings settings, String version, LongConsumer onWritten, LongConsumer onDropped)
       throws IOException {
     SegmentDirectory folder =
         SegmentDirectory.open(settings.folder(), settings.maxBytes(), settings.segmentBytes());
-    Recorder recorder = new Recorder(settings, version, observer, folder);
+    Recorder recorder = new Recorder(settings, version, folder, onWritten, onDropped);
     recorder.writer.start();
     return recorder;
   }
 
-  /** The random generator that the recorded engine must use. */
+  /** The generator that the engine must use; each segment reseeds it, and records the seed. */
   public RandomGenerator random() {
-    return random;
+    return () -> random.nextLong();
   }
 
   /** Runs and records one step of the engine. */
@@ -166,7 +165,7 @@ public final class Recorder implements AutoCloseable {
 
   private void tryBegin(SupervisorEngine engine, long now) {
     long seed = seeds.nextLong();
-    random.seed(seed);
+    random = new SplittableRandom(seed);
     last = now;
     body.clearTables();
     frame.clear();
@@ -213,7 +212,7 @@ public final class Recorder implements AutoCloseable {
     if (!recording || !record(kind, now, event, effects)) {
       recording = false;
       dropped.incrementAndGet();
-      observer.onDropped(1);
+      onDropped.accept(1);
     }
   }
 

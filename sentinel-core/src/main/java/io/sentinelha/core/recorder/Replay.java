@@ -15,8 +15,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
  * Runs an engine on a recording, and checks that each step has the recorded effects and that the
@@ -143,7 +145,7 @@ public final class Replay {
   }
 
   private void segment(Path file) throws IOException {
-    SegmentReader reader = SegmentReader.open(file);
+    SegmentReader reader = new SegmentReader(file);
     Optional<SegmentHeader> header = reader.header();
     header.ifPresent(h -> continuity(name(file), h));
     seen = header.or(() -> seen);
@@ -164,8 +166,9 @@ public final class Replay {
   }
 
   private void replaySegment(String name, SegmentHeader header, SegmentReader reader) {
-    SplitMix64 random = new SplitMix64();
-    random.seed(header.seed());
+    // As in the recorder, all other kinds of random values are derived from nextLong.
+    SplittableRandom source = new SplittableRandom(header.seed());
+    RandomGenerator random = () -> source.nextLong();
     Optional<SupervisorEngine> engine = reader.engine(codecs, random);
     if (engine.isEmpty()) {
       unreadable(name, reader);

@@ -52,13 +52,9 @@ final class SegmentReader {
   private Tail tail = Tail.WHOLE;
   private String problem = "";
 
-  private SegmentReader(Path file, byte[] bytes) {
+  SegmentReader(Path file) throws IOException {
     this.file = file;
-    this.bytes = bytes;
-  }
-
-  static SegmentReader open(Path file) throws IOException {
-    return new SegmentReader(file, RecordingFiles.bytes(file));
+    this.bytes = RecordingFiles.bytes(file);
   }
 
   /** The header; empty if it cannot be read, see {@link #problem}. */

@@ -4,6 +4,7 @@ import io.sentinelha.resp.file.WriterThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,13 +15,13 @@ final class SegmentWriter {
 
   private final RecordBuffer buffer;
   private final SegmentDirectory directory;
-  private final Recorder.Observer observer;
+  private final LongConsumer onWritten;
   private final Thread thread = new Thread(this::run, "recorder");
 
-  SegmentWriter(RecordBuffer buffer, SegmentDirectory directory, Recorder.Observer observer) {
+  SegmentWriter(RecordBuffer buffer, SegmentDirectory directory, LongConsumer onWritten) {
     this.buffer = buffer;
     this.directory = directory;
-    this.observer = observer;
+    this.onWritten = onWritten;
     thread.setDaemon(true); // A hanging disk must not keep the process from ending.
   }
 
@@ -63,7 +64,7 @@ final class SegmentWriter {
   private void write(ByteArrayOutputStream together) throws IOException {
     if (together.size() > 0) {
       directory.write(together.toByteArray());
-      observer.onWritten(together.size());
+      onWritten.accept(together.size());
       together.reset();
     }
   }

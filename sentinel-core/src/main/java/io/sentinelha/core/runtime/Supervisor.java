@@ -217,7 +217,10 @@ public final class Supervisor implements AutoCloseable {
     }
     Optional<Recorder> recorder = Optional.empty();
     if (recording.isPresent()) {
-      recorder = Optional.of(Recorder.open(recording.get(), owner.version(), forward(observer)));
+      recorder =
+          Optional.of(
+              Recorder.open(
+                  recording.get(), owner.version(), observer::onRecorded, observer::onUnrecorded));
     }
     Supervisor supervisor;
     try {
@@ -233,20 +236,6 @@ public final class Supervisor implements AutoCloseable {
       supervisor.close();
       throw e;
     }
-  }
-
-  private static Recorder.Observer forward(SupervisorObserver observer) {
-    return new Recorder.Observer() {
-      @Override
-      public void onWritten(long bytes) {
-        observer.onRecorded(bytes);
-      }
-
-      @Override
-      public void onDropped(long events) {
-        observer.onUnrecorded(events);
-      }
-    };
   }
 
   private void post(Event event) {

@@ -34,7 +34,7 @@ final class CollectingListenerTest {
   private void changeFingerprint(int formatVersion) throws IOException {
     Path file = SegmentDirectory.list(folder).get(0);
     byte[] bytes = Files.readAllBytes(file);
-    SegmentHeader h = SegmentReader.open(file).header().orElseThrow();
+    SegmentHeader h = new SegmentReader(file).header().orElseThrow();
     RecordOutput body = new RecordOutput(Redaction.done());
     body.octet(SegmentFormat.HEADER);
     new SegmentHeader(

@@ -37,14 +37,9 @@ final class RecordedEngineFixture implements AutoCloseable {
   private RecordedEngineFixture(Path folder, int megabytes, DurableState state) throws IOException {
     AtomicLong count = new AtomicLong();
     this.dropped = count;
-    Recorder.Observer observer =
-        new Recorder.Observer() {
-          @Override
-          public void onDropped(long events) {
-            count.addAndGet(events);
-          }
-        };
-    this.recorder = Recorder.open(new Recorder.Settings(folder, megabytes), "1.2.3", observer);
+    this.recorder =
+        Recorder.open(
+            new Recorder.Settings(folder, megabytes), "1.2.3", bytes -> {}, count::addAndGet);
     this.engine = new SupervisorEngine(state, 26379, recorder.random(), now);
     feed(new Event.Started());
   }

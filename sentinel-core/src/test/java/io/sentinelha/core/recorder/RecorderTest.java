@@ -176,14 +176,9 @@ final class RecorderTest {
   @Test
   void closeWaitsForASlowWriteButAnEmergencyExitDoesNot() throws Exception {
     SlowWrite write = new SlowWrite();
-    Recorder.Observer slow =
-        new Recorder.Observer() {
-          @Override
-          public void onWritten(long bytes) {
-            write.block();
-          }
-        };
-    Recorder recorder = Recorder.open(new Recorder.Settings(folder, 1), "1.2.3", slow);
+    Recorder recorder =
+        Recorder.open(
+            new Recorder.Settings(folder, 1), "1.2.3", bytes -> write.block(), events -> {});
     DurableState state =
         new DurableState("a".repeat(40), Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
     recorder.step(new SupervisorEngine(state, 26379, recorder.random(), 0), 0, new Event.Started());

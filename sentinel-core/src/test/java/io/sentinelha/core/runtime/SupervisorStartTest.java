@@ -26,6 +26,6 @@ final class SupervisorStartTest {
             () -> Supervisor.start(file, SupervisorObserver.NONE, owner, Optional.of(recording)))
         .hasMessageContaining("is damaged");
 
-    Recorder.open(recording, "test", Recorder.Observer.NONE).close();
+    Recorder.open(recording, "test", bytes -> {}, events -> {}).close();
   }
 }

@@ -41,7 +41,7 @@ final class RecordedSimulationTest {
     List<Recorder> recorders = new ArrayList<>();
     for (SimulatedSupervisor supervisor : world.supervisors()) {
       Recorder.Settings settings = new Recorder.Settings(folder.resolve(supervisor.name), 1);
-      Recorder recorder = Recorder.open(settings, "1", Recorder.Observer.NONE);
+      Recorder recorder = Recorder.open(settings, "1", bytes -> {}, events -> {});
       recorders.add(recorder);
       supervisor.recordWith(recorder);
     }
