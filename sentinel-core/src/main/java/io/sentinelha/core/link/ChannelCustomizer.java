@@ -11,9 +11,8 @@ import io.netty.util.AttributeKey;
 import io.sentinelha.resp.net.TlsFiles;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Configures Lettuce's Netty channels: TLS, source address, buffers and early error capture. */
 final class ChannelCustomizer implements NettyCustomizer {
@@ -28,7 +27,7 @@ final class ChannelCustomizer implements NettyCustomizer {
 
   private final Optional<String> sourceAddress;
   private final Optional<Supplier<SslContext>> tls;
-  private final Set<EventLoop> loops = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable EventLoop loop;
 
   ChannelCustomizer(Optional<String> sourceAddress, Optional<Supplier<SslContext>> tls) {
     this.sourceAddress = sourceAddress;
@@ -56,14 +55,14 @@ final class ChannelCustomizer implements NettyCustomizer {
     sourceAddress.ifPresent(host -> bootstrap.localAddress(new InetSocketAddress(host, 0)));
   }
 
-  /** The event loops that have connections. */
-  Set<EventLoop> loops() {
-    return loops;
+  /** The one event loop of all connections; null before the first. */
+  @Nullable EventLoop loop() {
+    return loop;
   }
 
   @Override
   public void afterChannelInitialized(Channel channel) {
-    loops.add(channel.eventLoop());
+    loop = channel.eventLoop();
     Target target = channel.attr(TARGET).get();
     if (target != null) {
       channel.pipeline().addFirst(target.listener());

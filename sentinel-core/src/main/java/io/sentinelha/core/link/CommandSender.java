@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 record CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeErrorLog errorLog) {
 
-  /** A reply value or an error. */
-  record Answer<T>(Optional<T> value, Optional<String> error) {}
-
   private static final StringCodec CODEC = StringCodec.UTF8;
   private static final Set<String> WITH_SUBCOMMANDS =
       Set.of("CLIENT", "CONFIG", "SCRIPT", "FUNCTION", "SENTINEL");

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -17,17 +18,12 @@ final class ConnectLimiter {
   private static final int MAX_CONCURRENT = 64;
   private static final long SLOT_MILLIS = 50;
 
-  interface Attempt {
-
-    /** Whether the connection is still needed. */
-    boolean isWanted();
-
-    /** Whether TCP is connected, so that the remaining work is local. */
-    boolean isConnected();
-
-    /** Starts connecting; {@code release} frees the slot and may be called more than once. */
-    void begin(Runnable release);
-  }
+  /**
+   * @param isWanted whether the connection is still needed
+   * @param isConnected whether TCP is connected, so that the remaining work is local
+   * @param begin starts connecting; its argument frees the slot and may be run more than once
+   */
+  record Attempt(BooleanSupplier isWanted, BooleanSupplier isConnected, Consumer<Runnable> begin) {}
 
   private final Timer timer;
   private final Consumer<Runnable> ioBarrier;
@@ -63,12 +59,12 @@ final class ConnectLimiter {
         };
     Runnable look =
         () -> {
-          if (!attempt.isConnected()) {
+          if (!attempt.isConnected().getAsBoolean()) {
             release.run();
           }
         };
     timer.newTimeout(t -> ioBarrier.accept(look), SLOT_MILLIS, TimeUnit.MILLISECONDS);
-    attempt.begin(release);
+    attempt.begin().accept(release);
   }
 
   private void next() {
@@ -76,7 +72,7 @@ final class ConnectLimiter {
     synchronized (this) {
       do {
         attempt = waiting.poll();
-      } while (attempt != null && !attempt.isWanted());
+      } while (attempt != null && !attempt.isWanted().getAsBoolean());
       if (attempt == null) {
         active--;
         return;

@@ -21,7 +21,6 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
-import io.sentinelha.core.link.CommandSender.Answer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -35,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -45,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * Carries out the engine's connection effects with Lettuce. One thread calls it and never blocks;
  * results and failures are reported as events, from any thread.
  *
- * <p>One Lettuce client serves all links over RESP2. It does not reconnect, queue while
- * disconnected, or send commands of its own.
+ * <p>One Lettuce client, with one I/O thread, serves all links over RESP2. It does not reconnect,
+ * queue while disconnected, or send commands of its own.
  */
 public final class LettuceLinks implements AutoCloseable {
 
@@ -63,7 +61,6 @@ public final class LettuceLinks implements AutoCloseable {
       String myId,
       Optional<String> ownPassword,
       Optional<String> sourceAddress,
-      int threads,
       Map<String, String> addresses,
       Optional<Supplier<SslContext>> tls) {}
 
@@ -100,7 +97,7 @@ public final class LettuceLinks implements AutoCloseable {
     this.customizer = new ChannelCustomizer(settings.sourceAddress(), settings.tls());
     this.resources =
         DefaultClientResources.builder()
-            .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(settings.threads()))
+            .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(1))
             .computationThreadPoolSize(2)
             .commandLatencyRecorder(CommandLatencyRecorder.disabled())
             .nettyCustomizer(customizer)
@@ -175,22 +172,10 @@ public final class LettuceLinks implements AutoCloseable {
             owner);
     connections.put(key, conversation);
     limiter.submit(
-        new ConnectLimiter.Attempt() {
-          @Override
-          public boolean isWanted() {
-            return !conversation.isOver();
-          }
-
-          @Override
-          public boolean isConnected() {
-            return conversation.earlyErrors().isConnected();
-          }
-
-          @Override
-          public void begin(Runnable leave) {
-            connect(conversation, leave);
-          }
-        });
+        new ConnectLimiter.Attempt(
+            () -> !conversation.isOver(),
+            conversation.earlyErrors()::isConnected,
+            release -> connect(conversation, release)));
   }
 
   private void connect(LinkConnection conversation, Runnable then) {
@@ -272,20 +257,11 @@ public final class LettuceLinks implements AutoCloseable {
   }
 
   /**
-   * Sends a command to a data node. The reply bypasses the engine; it is empty if the node refuses
-   * or is not connected. Such replies are never recorded, so they may contain passwords, as those
-   * for SENTINEL PRECHECK do.
+   * Sends a command to a data node. The reply bypasses the engine; it is empty if the node is not
+   * connected. Such replies are never recorded, so they may contain passwords, as those for
+   * SENTINEL PRECHECK do.
    */
-  public void query(Endpoint node, List<String> args, Consumer<Optional<List<String>>> then) {
-    ask(node, args, answer -> then.accept(answer.value()));
-  }
-
-  /** Like {@link #query}, but reports the error reply; empty if there is none. */
-  public void errorOf(Endpoint node, List<String> args, Consumer<Optional<String>> then) {
-    ask(node, args, answer -> then.accept(answer.error()));
-  }
-
-  private void ask(Endpoint node, List<String> args, Consumer<Answer<List<String>>> then) {
+  public void query(Endpoint node, List<String> args, Consumer<Answer<List<String>>> then) {
     for (LinkConnection conversation : connections.values()) {
       Effect.Open effect = conversation.effect();
       if (effect.kind() == ChannelKind.COMMAND
@@ -294,16 +270,16 @@ public final class LettuceLinks implements AutoCloseable {
         return;
       }
     }
-    then.accept(new Answer<>(Optional.empty(), Optional.empty()));
+    then.accept(Answer.none());
   }
 
   public void lookUp(Effect.LookUp effect) {
     resolver.resolveAndReport(effect.name());
   }
 
-  /** Resolves a host name, and calls back on any thread. */
-  public void lookUp(String name, Consumer<Optional<String>> then) {
-    resolver.find(name).thenAccept(then);
+  /** Resolves a host name, and completes on any thread; empty if that fails. */
+  public CompletionStage<Optional<String>> lookUp(String name) {
+    return resolver.find(name);
   }
 
   /**
@@ -311,18 +287,12 @@ public final class LettuceLinks implements AutoCloseable {
    * then have been reported.
    */
   public void ioBarrier(Runnable back) {
-    List<EventLoop> loops = List.copyOf(customizer.loops());
-    AtomicInteger missing = new AtomicInteger(loops.size());
-    if (loops.isEmpty()) {
+    EventLoop loop = customizer.loop();
+    if (loop == null) {
       back.run();
+    } else {
+      loop.execute(() -> afterPendingReads(loop, back));
     }
-    Runnable through =
-        () -> {
-          if (missing.decrementAndGet() == 0) {
-            back.run();
-          }
-        };
-    loops.forEach(loop -> loop.execute(() -> afterPendingReads(loop, through)));
   }
 
   private static void afterPendingReads(EventLoop loop, Runnable then) {

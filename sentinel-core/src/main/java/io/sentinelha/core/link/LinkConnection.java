@@ -212,7 +212,7 @@ final class LinkConnection {
   }
 
   /** Sends a query; false if not connected. */
-  boolean query(List<String> words, Consumer<CommandSender.Answer<List<String>>> then) {
+  boolean query(List<String> words, Consumer<Answer<List<String>>> then) {
     CommandSender to = commands;
     if (to == null || stage.get() != Stage.CONNECTED) {
       return false;

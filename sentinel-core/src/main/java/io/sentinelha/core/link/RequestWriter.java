@@ -9,10 +9,11 @@ import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.link.CommandSender.Answer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -347,29 +348,31 @@ final class RequestWriter {
 
   /** Sends two CONFIG GETs, because servers before version 7 take only one pattern. */
   private void readGuard() {
-    List<String> args = new ArrayList<>(); // Filled before the second reply is handled.
-    to.list(answer -> add(args, answer), "CONFIG", "GET", "sync-re*");
+    Map<String, String> values = new HashMap<>(); // Filled before the second reply is handled.
+    to.list(answer -> add(values, answer), "CONFIG", "GET", "sync-re*");
     to.list(
         answer -> {
-          add(args, answer);
-          sink.accept(guard(args));
+          add(values, answer);
+          sink.accept(guard(values));
         },
         "CONFIG",
         "GET",
         "min-*");
   }
 
-  private static void add(List<String> args, Answer<List<Object>> answer) {
-    answer.value().orElse(List.of()).forEach(part -> args.add(String.valueOf(part)));
+  private static void add(Map<String, String> values, Answer<List<Object>> answer) {
+    List<Object> pairs = answer.value().orElse(List.of());
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      values.put(String.valueOf(pairs.get(i)), String.valueOf(pairs.get(i + 1)));
+    }
   }
 
-  private Event guard(List<String> args) {
-    Optional<Integer> replicas = setting(args, MIN_REPLICAS, OLD_MIN_REPLICAS);
-    Optional<Integer> lag = setting(args, MAX_LAG, OLD_MAX_LAG);
-    int synced = setting(args, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
+  private Event guard(Map<String, String> values) {
+    Optional<Integer> replicas = setting(values, MIN_REPLICAS, OLD_MIN_REPLICAS);
+    Optional<Integer> lag = setting(values, MAX_LAG, OLD_MAX_LAG);
+    int synced = setting(values, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
     // A server without the directive has nothing to correct.
-    int at = args.indexOf(SYNC_READS);
-    boolean reads = at < 0 || args.subList(at + 1, args.size()).indexOf("no") != 0;
+    boolean reads = !"no".equals(values.get(SYNC_READS));
     Optional<Guard> guard =
         replicas.flatMap(
             n ->
@@ -384,16 +387,11 @@ final class RequestWriter {
     return lagSeconds > 0 && replicas > 0 ? new Guard(replicas, lagSeconds) : Guard.OFF;
   }
 
-  private static Optional<Integer> setting(List<String> args, String name, String oldName) {
-    for (int i = 0; i + 1 < args.size(); i += 2) {
-      if (args.get(i).equals(name) || args.get(i).equals(oldName)) {
-        try {
-          return Optional.of(Integer.parseInt(args.get(i + 1)));
-        } catch (NumberFormatException e) {
-          return Optional.empty();
-        }
-      }
+  private static Optional<Integer> setting(Map<String, String> values, String name, String old) {
+    try {
+      return Optional.ofNullable(values.getOrDefault(name, values.get(old))).map(Integer::valueOf);
+    } catch (NumberFormatException e) {
+      return Optional.empty();
     }
-    return Optional.empty();
   }
 }

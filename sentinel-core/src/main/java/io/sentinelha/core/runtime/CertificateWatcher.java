@@ -6,7 +6,6 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.link.LettuceLinks;
@@ -108,26 +107,21 @@ final class CertificateWatcher implements AutoCloseable {
             .toList();
     for (Endpoint target : due) {
       triedAt.put(target, clock.getAsLong());
-      links.lookUp(
-          target.host(),
-          address -> address.ifPresent(ip -> probe.run(target, ip, found -> keep(target, found))));
+      links
+          .lookUp(target.host())
+          .thenAccept(
+              address ->
+                  address.ifPresent(ip -> probe.run(target, ip, found -> keep(target, found))));
     }
   }
 
   private static Set<Endpoint> connected(SupervisorView view) {
     Set<Endpoint> all = new HashSet<>();
     for (PrimaryView master : view.primaries().values()) {
-      addIfConnected(all, master.node().address(), master.node().link());
-      master.replicas().forEach(node -> addIfConnected(all, node.address(), node.link()));
-      master.peers().forEach(peer -> addIfConnected(all, peer.address(), peer.link()));
+      master.nodes().filter(n -> n.link().connected()).forEach(n -> all.add(n.address()));
+      master.peers().stream().filter(p -> p.link().connected()).forEach(p -> all.add(p.address()));
     }
     return all;
-  }
-
-  private static void addIfConnected(Set<Endpoint> all, Endpoint address, LinkView link) {
-    if (link.connected()) {
-      all.add(address);
-    }
   }
 
   private boolean isDue(Endpoint target) {

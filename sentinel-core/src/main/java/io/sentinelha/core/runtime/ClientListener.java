@@ -1,7 +1,6 @@
 package io.sentinelha.core.runtime;
 
 import io.netty.channel.IoEventLoopGroup;
-import io.netty.handler.ssl.SslContext;
 import io.sentinelha.core.command.SentinelCommands;
 import io.sentinelha.core.command.SentinelServer;
 import io.sentinelha.core.config.SentinelConfig;
@@ -21,7 +20,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -169,22 +167,8 @@ final class ClientListener implements AutoCloseable {
     return server;
   }
 
-  /** The TLS context for connections to nodes and peers. */
-  SslContext clientContext() {
-    return net.settings().tls().clientContext();
-  }
-
-  /** The TLS files, if outbound connections use TLS. */
-  Optional<TlsFiles> tls() {
-    return settings.tls().onLinks() ? Optional.of(net.settings().tls().files()) : Optional.empty();
-  }
-
-  TlsSettings tlsSettings() {
+  TlsSettings tls() {
     return net.settings().tls();
-  }
-
-  SslContext tlsContext() {
-    return net.settings().tls().context();
   }
 
   /** Whether the status is available without authentication. Server thread only. */

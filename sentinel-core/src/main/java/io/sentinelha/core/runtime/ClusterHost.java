@@ -62,11 +62,13 @@ record ClusterHost(
         loop.view().primaries().values().stream()
             .anyMatch(master -> master.peers().stream().noneMatch(p -> p.runId().equals(id)));
     if (isNew && address.isReachable()) {
-      links.lookUp(
-          address.host(),
-          found ->
-              found.ifPresent(
-                  host -> loop.execute(() -> introduce(id, new Endpoint(host, address.port())))));
+      links
+          .lookUp(address.host())
+          .thenAccept(
+              found ->
+                  found.ifPresent(
+                      host ->
+                          loop.execute(() -> introduce(id, new Endpoint(host, address.port())))));
     }
   }
 

@@ -116,14 +116,9 @@ final class HealthProbe {
     return CompletableFuture.allOf(
         masters.stream()
             .filter(m -> m.replicas().stream().anyMatch(r -> !r.isDown() && !r.replicationUp()))
-            .map(master -> resolve(master.address().host()))
+            .map(
+                master -> nodes.get().links().lookUp(master.address().host()).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new));
-  }
-
-  private CompletableFuture<?> resolve(String host) {
-    CompletableFuture<Optional<String>> address = new CompletableFuture<>();
-    nodes.get().links().lookUp(host, address::complete);
-    return address;
   }
 
   /** The values last read. */

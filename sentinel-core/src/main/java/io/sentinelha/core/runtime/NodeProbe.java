@@ -3,6 +3,7 @@ package io.sentinelha.core.runtime;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.status.NodeConfig;
 import io.sentinelha.core.status.NodePermission;
@@ -19,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Reads the configuration of a group's nodes for a {@link Precheck}, on the links that are open.
@@ -31,8 +31,7 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
   private static final long TIMEOUT_MILLIS = 1_500;
 
   CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary, Observations observed) {
-    List<NodeView> nodes =
-        Stream.concat(Stream.of(primary.node()), primary.replicas().stream()).toList();
+    List<NodeView> nodes = primary.nodes().toList();
     // During a failover, clients are already sent to a node that is still listed as a replica.
     boolean isPromoted = nodes.stream().anyMatch(n -> n.address().equals(primary.address()));
     Endpoint master = isPromoted ? primary.address() : primary.node().address();
@@ -66,7 +65,7 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
     for (NodePermission permission : NodePermission.values()) {
       permission
           .probe()
-          .map(words -> errorOf(node, words))
+          .map(words -> ask(node, words).thenApply(Answer::error))
           .map(reply -> reply.thenAccept(e -> e.ifPresent(text -> errors.put(permission, text))))
           .ifPresent(asked::add);
     }
@@ -74,27 +73,22 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
   }
 
   private CompletableFuture<Optional<List<String>>> query(NodeView node, List<String> words) {
-    return ask(node, then -> links.query(node.address(), words, then));
+    return ask(node, words).thenApply(Answer::value);
   }
 
-  private CompletableFuture<Optional<String>> errorOf(NodeView node, List<String> words) {
-    return ask(node, then -> links.errorOf(node.address(), words, then));
-  }
-
-  private <T> CompletableFuture<Optional<T>> ask(
-      NodeView node, Consumer<Consumer<Optional<T>>> request) {
-    CompletableFuture<Optional<T>> reply = new CompletableFuture<>();
+  private CompletableFuture<Answer<List<String>>> ask(NodeView node, List<String> words) {
+    CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();
     if (node.isDown()) {
-      reply.complete(Optional.empty());
+      reply.complete(Answer.none());
     } else {
-      engineThread.execute(() -> request.accept(reply::complete));
+      engineThread.execute(() -> links.query(node.address(), words, reply::complete));
     }
-    return reply.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    return reply.completeOnTimeout(Answer.none(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Sends any command whose reply bypasses the engine; {@code then} may run on any thread. */
   void send(Endpoint node, List<String> words, Consumer<Optional<List<String>>> then) {
-    engineThread.execute(() -> links.query(node, words, then));
+    engineThread.execute(() -> links.query(node, words, reply -> then.accept(reply.value())));
   }
 
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {

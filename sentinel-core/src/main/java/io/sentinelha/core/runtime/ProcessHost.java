@@ -79,7 +79,7 @@ final class ProcessHost implements ProcessAccess {
 
   @Override
   public void lookUp(String name, Consumer<Boolean> then) {
-    links.get().lookUp(name, address -> then.accept(address.isPresent()));
+    links.get().lookUp(name).thenAccept(address -> then.accept(address.isPresent()));
   }
 
   @Override

@@ -28,6 +28,7 @@ import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.net.EventLoops;
+import io.sentinelha.resp.net.TlsSettings;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -78,7 +79,6 @@ public final class Supervisor implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
   private static final int SERVER_THREADS = 1;
-  private static final int LINK_THREADS = 1;
   private static final int ID_BYTES = 20;
   private static final long TICK_MILLIS = 100;
 
@@ -143,15 +143,16 @@ public final class Supervisor implements AutoCloseable {
       listener.server().acl().persistTo(new UserKeeper());
     }
     this.addresses = new AddressCheck(settings, () -> !view().identity().announceIp().isEmpty());
+    Optional<TlsSettings> linkTls =
+        Optional.of(listener.tls()).filter(any -> settings.tls().onLinks());
     this.links =
         new LettuceLinks(
             new LettuceLinks.Settings(
                 state.myId(),
                 settings.requirePass(),
                 settings.listen().sourceAddress(),
-                LINK_THREADS,
                 state.addresses(),
-                settings.tls().onLinks() ? Optional.of(listener::clientContext) : Optional.empty()),
+                linkTls.map(tls -> tls::clientContext)),
             event -> {
               addresses.inspect(event);
               post(event);
@@ -171,8 +172,7 @@ public final class Supervisor implements AutoCloseable {
     this.certificates =
         settings.tls().isOn()
             ? Optional.of(
-                new CertificateWatcher(
-                    this::view, settings, listener.tlsSettings(), links, this::now))
+                new CertificateWatcher(this::view, settings, listener.tls(), links, this::now))
             : Optional.empty();
     this.membership =
         settings.cluster().isEmpty()
@@ -180,7 +180,7 @@ public final class Supervisor implements AutoCloseable {
             : Optional.of(
                 new Membership(
                     file,
-                    listener.tls(),
+                    linkTls.map(TlsSettings::files),
                     this::now,
                     new ClusterHost(settings, engine, loop, links, this::announce)));
     this.clusterWide =
@@ -373,7 +373,7 @@ public final class Supervisor implements AutoCloseable {
 
   /** The TLS context for new client connections; requires a {@code tls-port}. */
   public SslContext tlsContext() {
-    return listener.tlsContext();
+    return listener.tls().context();
   }
 
   /** The clock of the view's timestamps, in milliseconds. */

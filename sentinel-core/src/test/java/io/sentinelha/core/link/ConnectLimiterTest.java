@@ -20,23 +20,7 @@ final class ConnectLimiterTest {
   private boolean busy;
 
   private void enter(boolean wanted) {
-    turnstile.submit(
-        new ConnectLimiter.Attempt() {
-          @Override
-          public boolean isWanted() {
-            return wanted;
-          }
-
-          @Override
-          public boolean isConnected() {
-            return busy;
-          }
-
-          @Override
-          public void begin(Runnable leave) {
-            begun.add(leave);
-          }
-        });
+    turnstile.submit(new ConnectLimiter.Attempt(() -> wanted, () -> busy, begun::add));
   }
 
   @AfterEach

@@ -37,7 +37,6 @@ final class LinksUnderTest implements AutoCloseable {
               "0".repeat(40),
               Optional.of(OWN_PASSWORD),
               Optional.empty(),
-              1,
               Map.of(),
               Optional.empty()),
           events::add);
