@@ -41,6 +41,8 @@
     <!-- The JUnit tags of each test tier (docs/testing.md). Without -Dtier, all tests run. -->
     <second-tier.tags>slow | redis | linux</second-tier.tags>
     <first-tier.tags>!(${second-tier.tags})</first-tier.tags>
+    <!-- The number of test JVMs in the modules whose tests often wait for a server or a timeout. -->
+    <unit.forks>1</unit.forks>
     <jit.test.args/>
     <errorprone.args>-XepDisableWarningsInGeneratedCode</errorprone.args>
 

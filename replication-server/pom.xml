@@ -12,6 +12,10 @@
   <name>Sentinel HA: replication-server</name>
   <description>The bundled in-memory server: data, commands, persistence, replication.</description>
 
+  <properties>
+    <forkCount>${unit.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.sentinelha</groupId>
