@@ -132,7 +132,8 @@ final class BucketTableTest {
         growing = !growing;
       }
     } while (cursor != 0);
-    assertThat(seen).containsAll(stable);
+    stable.removeAll(seen); // AssertJ's containsAll would search linearly for each key.
+    assertThat(stable).as("keys that the scan missed").isEmpty();
   }
 
   @Test
