@@ -142,9 +142,15 @@ public record Images(String supervisor, String redis, String network) {
     if (!isPresent(client, name, tag)) {
       try (ScratchDirectory context = ScratchDirectory.create()) {
         rootfs.archive(context.directory().resolve("root.tar"));
-        Path recipe = context.directory().resolve("Dockerfile");
-        Files.writeString(recipe, "FROM scratch\nADD root.tar /\n");
-        build(client.buildImageCmd(recipe.toFile()), name, tag);
+        // A build would compress the archive, which for the JDK takes longer than the rest.
+        CheckedCommand.run(
+            context.directory(),
+            "docker",
+            "import",
+            "--change",
+            "ENV PATH=" + String.join(":", Rootfs.FOLDERS),
+            "root.tar",
+            PREFIX + name + ":" + tag);
       }
       removeOld(client, name);
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class Rootfs {
 
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
-  private static final List<String> FOLDERS =
+  static final List<String> FOLDERS =
       List.of("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin");
 
   /** Source files by their path in the image. */
