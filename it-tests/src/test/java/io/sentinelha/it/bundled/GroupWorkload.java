@@ -15,19 +15,21 @@ import java.util.stream.IntStream;
 /** Helpers that start writing clients on a group and compare the data of its servers. */
 final class GroupWorkload {
 
+  /** By default, a writer reconnects so often during an outage that it keeps a core busy. */
+  private static final Duration RETRY = Duration.ofMillis(20);
+
   private GroupWorkload() {}
 
   /** Starts writers, each with its own key prefix. */
   static List<SentinelWriter> writers(ProcessGroup group, int count, String prefix) {
     return IntStream.range(0, count)
-        .mapToObj(i -> new SentinelWriter(group, prefix + ":" + i, Duration.ZERO))
+        .mapToObj(i -> new SentinelWriter(group, prefix + ":" + i, Duration.ZERO, RETRY))
         .toList();
   }
 
   static void awaitWrites(List<SentinelWriter> writers, int each) {
     until(
-        "each writer has written " + each,
-        () -> writers.stream().allMatch(w -> w.acknowledged().size() >= each));
+        "each writer has written " + each, () -> writers.stream().allMatch(w -> w.count() >= each));
   }
 
   /**
@@ -35,7 +37,7 @@ final class GroupWorkload {
    * that it is marked as down.
    */
   static SentinelWriter rateLimitedWriter(ProcessGroup group, String prefix) {
-    return new SentinelWriter(group, prefix, Duration.ofMillis(1));
+    return new SentinelWriter(group, prefix, Duration.ofMillis(1), RETRY);
   }
 
   /** Waits until a server other than the failed one has acknowledged a write of every writer. */

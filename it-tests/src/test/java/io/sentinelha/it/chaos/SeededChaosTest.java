@@ -57,7 +57,8 @@ final class SeededChaosTest {
   }
 
   private void live(ContainerGroup group, SupervisorMounts machines) throws Exception {
-    SentinelWriter writer = new SentinelWriter(group, "chaos", Duration.ofMillis(20));
+    Duration pause = Duration.ofMillis(20);
+    SentinelWriter writer = new SentinelWriter(group, "chaos", pause, pause);
     try (writer) {
       strike(new ContainerFaults(group, machines, writer, new Random(SEED)));
     }

@@ -39,7 +39,7 @@ final class SwitchoverFaultsTest {
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     group = Product.group(DOWN_AFTER_MILLIS).start(directory);
-    writer = new SentinelWriter(group, "key", Duration.ofMillis(1));
+    writer = new SentinelWriter(group, "key", Duration.ofMillis(1), Duration.ofMillis(20));
     leader = group.supervisors().get(0);
     former = group.primary();
     target = group.servers().get(1);
