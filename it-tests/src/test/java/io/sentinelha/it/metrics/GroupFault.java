@@ -294,24 +294,28 @@ enum GroupFault {
       group.detectQuickly();
       group.send(stalled, "SENTINEL DEBUG tilt-trigger 500 tilt-period 300000");
       group.onRepair(() -> group.tune(stalled));
-      // A stall in the first seconds of a process does not count.
+      // A stall in the first ten seconds of a process does not count.
       eventually(
-          () -> {
-            stall(group, stalled);
-            assertThat(RespClient.text(group.attempt(stalled, "INFO sentinel")))
-                .contains("sentinel_tilt:1");
-          });
+          () -> assertThat(infoField(group, stalled, "uptime_in_seconds")).isGreaterThan(15));
+      awaitUsable(group, 3);
+      stalled.pause();
+      awaitUsable(group, 2);
+      stalled.resume();
+      eventually(() -> assertThat(infoField(group, stalled, "sentinel_tilt")).isOne());
     }
 
-    private void stall(BreakableGroup group, ServerProcess stalled) throws Exception {
-      stalled.pause();
+    private void awaitUsable(BreakableGroup group, int supervisors) {
       eventually(
           () ->
               assertThat(
                       RespClient.text(
                           group.attempt(group.supervisor(0), "SENTINEL CKQUORUM " + NAME)))
-                  .contains("2 usable"));
-      stalled.resume();
+                  .contains(supervisors + " usable"));
+    }
+
+    private long infoField(BreakableGroup group, ServerProcess process, String name)
+        throws IOException {
+      return Long.parseLong(RespClient.info(group.send(process, "INFO")).getOrDefault(name, ""));
     }
   },
   SUPERVISOR_DEAD(

@@ -98,15 +98,11 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
     String command = finding.path("command").asText();
     assertThat(finding.path("remedy").asText()).endsWith(command);
 
-    AtomicReference<String> output = new AtomicReference<>(paste(command));
+    String output = paste(command);
     eventually(
         () -> {
           JsonNode findings = status().findings();
           boolean persists = findings.findValues("code").contains(finding.path("code"));
-          // On a busy machine, a supervisor can miss the command's timeout.
-          if (persists && output.toString().contains("timed out")) {
-            output.set(paste(command));
-          }
           assertThat(persists).as("%s%nafter %s%n%s", findings, command, output).isFalse();
         });
   }

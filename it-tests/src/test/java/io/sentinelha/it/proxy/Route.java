@@ -92,7 +92,7 @@ interface Route {
 
     private void replace(ServerProcess dead) throws Exception {
       int leader = group.supervisors().get(0).port;
-      until(() -> Query.text(leader, "SENTINEL", "FAILOVER", LocalGroup.NAME).equals("OK"));
+      Query.ok(leader, "SENTINEL", "FAILOVER", LocalGroup.NAME);
       int next = group.awaitFailover(dead).port;
       for (ServerProcess server : group.servers()) {
         until(() -> !server.isAlive() || server.port == next || group.follows(server.port, next));

@@ -66,10 +66,20 @@ final class SecuredProxyTest {
             "masteruser proxy",
             "masterauth secret-of-proxy",
             "wait-replicas 1",
-            "wait-timeout 500");
+            "wait-timeout 2000");
 
-    awaitReply(proxy, "--user app --pass secret-of-app SET key one", "OK");
-    awaitReply(proxy, "GET key", "NOAUTH");
+    awaitReply(
+        proxy, "--user app --pass secret-of-app CLIENT INFO", "laddr=127.0.0.1:" + master.port);
+    call(master, "--pass secret-of-admin SET probe replicated");
+    awaitReply(replica, "--pass secret-of-admin GET probe", "replicated");
+    awaitReply(
+        sentinel,
+        "--pass secret-of-sentinel SENTINEL REPLICAS orders",
+        "flags\nslave\n",
+        "master-link-status\nok\n");
+
+    assertThat(call(proxy, "--user app --pass secret-of-app SET key one")).startsWith("OK");
+    assertThat(call(proxy, "GET key")).startsWith("NOAUTH");
     String sha = call(proxy, "--user app --pass secret-of-app SCRIPT LOAD return(42)").strip();
     replica.pause();
     assertThat(call(proxy, "--user app --pass secret-of-app SET key two"))
@@ -78,7 +88,8 @@ final class SecuredProxyTest {
     assertThat(call(master, "--user proxy --pass secret-of-proxy CLIENT UNBLOCK 999999 ERROR"))
         .startsWith("0");
 
-    awaitReply(sentinel, "--pass secret-of-sentinel SENTINEL FAILOVER orders", "OK");
+    assertThat(call(sentinel, "--pass secret-of-sentinel SENTINEL FAILOVER orders"))
+        .startsWith("OK");
     awaitReply(
         proxy, "--user app --pass secret-of-app CLIENT INFO", "laddr=127.0.0.1:" + replica.port);
     assertThat(call(proxy, "--user app --pass secret-of-app EVALSHA_RO " + sha + " 0"))
@@ -168,12 +179,13 @@ final class SecuredProxyTest {
     return resources.add(Standalone.startWithTls(home, command, certificate, lines));
   }
 
-  private void awaitReply(ServerProcess to, String arguments, String part) {
+  /** Waits until a command that changes nothing shows this. */
+  private void awaitReply(ServerProcess to, String arguments, String... parts) {
     await(arguments)
         .atMost(Duration.ofMinutes(4))
         .pollInterval(Duration.ofMillis(250))
         .ignoreException(IOException.class)
-        .untilAsserted(() -> assertThat(call(to, arguments)).contains(part));
+        .untilAsserted(() -> assertThat(call(to, arguments)).contains(parts));
   }
 
   private String call(ServerProcess to, String arguments) throws IOException {

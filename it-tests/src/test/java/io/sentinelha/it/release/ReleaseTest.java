@@ -110,7 +110,8 @@ final class ReleaseTest {
         tar --strip-components=1 -xf /dist/*.tar.gz
         echo 'sentinel monitor mymaster 127.0.0.1 6379 2' >sentinel.conf
         bin/sentinel run sentinel.conf --record recording &
-        until bin/sentinel set mymaster quorum 1; do kill -0 $!; done
+        until bin/sentinel master-addr mymaster; do kill -0 $!; done
+        bin/sentinel set mymaster quorum 1
         kill $!
         wait $!
         bin/sentinel replay recording
