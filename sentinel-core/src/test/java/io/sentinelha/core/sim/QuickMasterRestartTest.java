@@ -109,6 +109,22 @@ final class QuickMasterRestartTest {
   }
 
   @Test
+  void aSupervisorWhosePeersHaveJustDiedDoesNotPauseAMasterThatItCannotReplace() {
+    SimulationRun world = SimulationRun.of(1, 3, 1, SETTINGS);
+    world.addClient(MASTER, true, 100);
+    world.run(25_000);
+    world.network.cut(world.data(2), world.data(1));
+
+    world.supervisors().stream().skip(1).forEach(SimulatedSupervisor::kill);
+    world.data(1).kill();
+    world.data(1).restart(StartupData.EMPTY);
+    world.run(3_000);
+
+    assertThat(world.supervisor(1).master(MASTER).node().isDown()).isTrue();
+    assertThat(world.supervisor(1).notices).noneMatch(notice -> notice.event().equals("+fence"));
+  }
+
+  @Test
   void anEarlierRestartDoesNotUseUpTheProtection() {
     long saved =
         seeds()

@@ -51,7 +51,8 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
    */
   private boolean isBeingReplaced() {
     boolean mayBeAgreed =
-        master.isObjectivelyDown() || master.hasMajority(o -> o.peer.isSentinelHa && !o.isDown());
+        master.isObjectivelyDown()
+            || master.hasMajority(o -> o.peer.isSentinelHa && !o.isDown() && o.peer.link.isOpen());
     return !master.isIdle()
         || (mayBeAgreed
             && ctx.now < master.node().health.downSince + Timings.STALE_MASTER_PAUSE / 2
