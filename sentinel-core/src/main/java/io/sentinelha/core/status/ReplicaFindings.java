@@ -81,8 +81,12 @@ final class ReplicaFindings {
             .filter(change -> change.former().equals(at.toString()))
             .map(change -> "; it was the master until the failover " + ago(change.age()))
             .orElse("");
-    return Finding.warning(
-            "replica-down", "replica " + at + " is down" + past, "start it; if it is gone for good")
+    String text = "replica " + at + " is down" + past;
+    if (facts.master().node().isDown()) {
+      // Only a working master would show a removed replica to the supervisors again.
+      return Finding.warning("replica-down", text, "start it, so that it can replace the master");
+    }
+    return Finding.warning("replica-down", text, "start it; if it is gone for good")
         .withCommand(remove(facts, replica));
   }
 

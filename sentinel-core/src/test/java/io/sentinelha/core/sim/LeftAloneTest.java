@@ -387,4 +387,17 @@ final class LeftAloneTest extends StockScenario {
     assertThat(other.isMaster()).isTrue();
     assertThat(status()).contains("left-alone");
   }
+
+  @Test
+  void statusAdvisesRemovingADeadReplicaOnlyWhileTheMasterWorks() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    world.data(2).kill();
+    world.run(FAILOVER_MILLIS);
+    assertThat(status()).contains("replica-down", "remove-replica");
+
+    master.kill();
+    world.run(FAILOVER_MILLIS);
+
+    assertThat(status()).contains("replica-down").doesNotContain("remove-replica");
+  }
 }
