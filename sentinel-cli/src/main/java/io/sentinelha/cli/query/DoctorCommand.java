@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
     exitCodeList = {
       "0:no findings",
       ClientCommand.NO_SUCH_MASTER,
-      "5:critical: writes fail, or no failover would happen",
+      "5:critical: writes fail, or a fault prevents failovers",
       "6:other findings"
     },
     footer = {"  sentinel doctor", "  sentinel doctor mymaster --json"})

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:healthy",
       ClientCommand.NO_SUCH_MASTER,
-      "5:critical: writes fail, or no failover would happen",
+      "5:critical: writes fail, or a fault prevents failovers",
       "6:degraded: something has failed, but the group still works"
     },
     footer = {"  sentinel status", "  sentinel status mymaster -h 10.0.0.11 --watch"})
