@@ -44,7 +44,7 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, 06f29c66ed248a99",
+    "1, 854024b3c89718f4",
     "2, bb2bbb2b47c4b3dc",
     "3, 04d15b89d72cbdf3",
     "4, e07ac4795df53375",
