@@ -102,8 +102,15 @@ final class ReplicaData {
     return c.master().isDown() && r.info().promotedAt() > c.master().link().lastValidReply();
   }
 
+  /**
+   * How much of the group's history a replica has. It reports the offset at which it joined its
+   * history as the fork, so another replica in that history may show that it has more.
+   */
   static long progress(NodeSnapshot r, SelectionContext c) {
-    return r.progress(c.groupData(), c.byRank());
+    return c.summary().furthest().stream()
+        .filter(o -> o.data().hasIdOf(r.data()))
+        .mapToLong(o -> Math.min(o.progress(c.groupData(), c.byRank()), r.offset()))
+        .reduce(r.progress(c.groupData(), c.byRank()), Math::max);
   }
 
   /** Whether another replica has more, and this one is not known to be within priority-max-lag. */

@@ -115,6 +115,7 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
                     !hasLostData
                         && r.wasLinkedTo(current.address())
                         && r.info().linkedUntil() >= current.info().receivedAt())
+            .filter(r -> r.data().progressIn(seen).isPresent() || hasSyncedSinceRepointed(r))
             .map(NodeSnapshot::data)
             .toList();
     boolean isConfirmed = later.stream().anyMatch(seen::hasIdOf);
@@ -122,6 +123,10 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
         .filter(data -> data.progressIn(seen).isPresent() ? seen.continuesIn(data) : !isConfirmed)
         .max(Comparator.comparingLong(NodeData::offset))
         .orElse(seen);
+  }
+
+  private boolean hasSyncedSinceRepointed(NodeSnapshot replica) {
+    return master.replica(replica.address()).filter(DataNode::wasLinkedSinceRepointed).isPresent();
   }
 
   /**

@@ -290,6 +290,14 @@ public final class DataNode {
     return role.reported == Role.REPLICA && followsMaster();
   }
 
+  /**
+   * Whether its link was up while it named its current master. The downtime in INFO is rounded down
+   * to seconds, and REPLICAOF does not reset it.
+   */
+  public boolean wasLinkedSinceRepointed() {
+    return info.isLinked() || info.linkedUntil() > role.followsSince + 1_000;
+  }
+
   public boolean followsMaster() {
     return info.replicatesFrom().equals(Optional.of(group.master));
   }
