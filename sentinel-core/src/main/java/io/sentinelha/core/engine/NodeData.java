@@ -124,6 +124,11 @@ public record NodeData(
         : OptionalLong.empty();
   }
 
+  /** Whether the other has all of this data. Within one history, its offset may just be older. */
+  public boolean isContainedIn(NodeData other) {
+    return hasIdOf(other) || other.progressIn(this).orElse(-1) >= offset();
+  }
+
   /** Whether the other's history was forked from this one, by a promotion or a restart. */
   public boolean continuesIn(NodeData other) {
     return history.isPresent()

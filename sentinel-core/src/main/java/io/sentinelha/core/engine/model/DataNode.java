@@ -108,7 +108,8 @@ public final class DataNode {
 
   /**
    * As {@link #holdsOnlyCopyFor}, when the other node becomes the master. The keys that it has
-   * taken since its promotion do not count, because news of a failover may come late.
+   * taken since its promotion do not count, because news of a failover may come late. A node that
+   * has never reported its data counts until it does.
    */
   boolean holdsOnlyCopyAfterSwitchTo(DataNode next) {
     // It may have synchronized since it was seen empty; it then took over a replication ID.
@@ -116,7 +117,7 @@ public final class DataNode {
         next.data().wasEmptied()
             && next.info.history().stream().noneMatch(own -> data().hasId(own.previousId()));
     return holdsOnlyCopyFor(next)
-        || (hasNeverSynced && data().hasKeys() && !data().sharesIdWith(next.data()));
+        || (hasNeverSynced && !data().isEmpty() && !data().sharesIdWith(next.data()));
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */

@@ -233,8 +233,8 @@ public final class Topology {
     NodeData data = reporting.data();
     boolean hasNewData =
         (reporting.info().isLinked() && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
-            || !data.hasKeys()
-            || (reporting != master && data.progressIn(master.data()).isPresent())
+            || data.isEmpty()
+            || (reporting != master && data.isContainedIn(master.data()))
             || (hasJustLoaded && reporting.affiliation.isNew() && data.startedEmpty());
     reporting.holdsOnlyCopy &= !hasNewData;
     for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {

@@ -3,8 +3,11 @@ package io.sentinelha.core.engine.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class OnlyCopyTest {
 
@@ -40,5 +43,38 @@ final class OnlyCopyTest {
 
     assertThat(subject.master().node().isDown()).isFalse();
     assertThat(subject.master().leftAlone()).isEmpty();
+  }
+
+  /** The empty replica is promoted, and then restarts from a snapshot of the group's data. */
+  @ParameterizedTest
+  @CsvSource({"true, 400, true", "false, 400, true", "true, 800, false", "false, 800, false"})
+  void aFormerMasterHoldsTheOnlyCopyUntilTheMasterHasAllOfIt(
+      boolean wasSeen, int snapshot, boolean isLeftAlone) {
+    String former = MASTER + "run_id:1 master_replid:a master_repl_offset:800";
+    subject.connect(EngineFixture.MASTER);
+    if (wasSeen) {
+      reports(EngineFixture.MASTER, former, 50);
+    } else {
+      subject.answerInfo(EngineFixture.MASTER, MASTER.replace(" ", "\r\n") + "loading:1");
+    }
+    subject.connect(REPLICA);
+    reports(
+        REPLICA,
+        "run_id:r role:slave master_host:10.0.0.1 master_port:6379 master_replid:x"
+            + " slave_repl_offset:1 master_link_status:down master_link_down_since_seconds:-1",
+        0);
+    reports(REPLICA, "run_id:r role:master master_replid:b master_repl_offset:0", 0);
+    String hello = "10.0.1.2,26379,%s,1,p,10.0.0.2,6379,1".formatted("b".repeat(40));
+    subject.feed(new Event.HelloTold(hello));
+
+    reports(
+        REPLICA,
+        "run_id:s role:master master_replid:c master_replid2:a"
+            + " master_repl_offset:%d second_repl_offset:%d".formatted(snapshot, snapshot + 1),
+        30);
+    reports(EngineFixture.MASTER, former, 50);
+
+    assertThat(subject.master().leftAlone().containsKey(EngineFixture.MASTER))
+        .isEqualTo(isLeftAlone);
   }
 }

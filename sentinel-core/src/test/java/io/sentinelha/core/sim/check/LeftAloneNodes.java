@@ -28,6 +28,7 @@ public final class LeftAloneNodes implements SimulationObserver {
   public static final String RULE = "an unrelated server is left alone";
 
   private final SimulationRun world;
+  private final LossWindowChecker lossWindow;
 
   /** By supervisor: the unrelated servers that its current process has seen arrive. */
   private final Map<SimulatedSentinel, Set<SimulatedDataServer>> restarts = new HashMap<>();
@@ -35,8 +36,9 @@ public final class LeftAloneNodes implements SimulationObserver {
   private final Set<SimulatedDataServer> formerMasters = new HashSet<>();
   private final Set<SimulatedDataServer> promotedAsUnrelated = new HashSet<>();
 
-  public LeftAloneNodes(SimulationRun world) {
+  public LeftAloneNodes(SimulationRun world, LossWindowChecker lossWindow) {
     this.world = world;
+    this.lossWindow = lossWindow;
     world.servers().stream().filter(SimulatedDataServer::isMaster).forEach(formerMasters::add);
   }
 
@@ -91,7 +93,9 @@ public final class LeftAloneNodes implements SimulationObserver {
               || promotedAsUnrelated.contains(master);
       if (master.isMaster()
           && node != master
-          && (looksUnrelated || !writesOf(node).intersects(writesOf(master)))) {
+          && (looksUnrelated
+              || !lossWindow.protectedFrom(master, node).isEmpty()
+              || !writesOf(node).intersects(writesOf(master)))) {
         node.replicaOf(Optional.of(master.address));
       }
     }

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * Checks that no node is told to discard data for a node with less of the same history, except
@@ -61,8 +62,9 @@ public final class LossWindowChecker implements SimulationObserver {
   private final Map<SimulatedDataServer, Map<SimulatedDataServer, BitSet>> protectedWrites =
       new HashMap<>();
 
-  /** The process of each supervisor at the last selection; -1 if it lacked the facts. */
-  private final Map<SimulatedSentinel, Integer> incarnations = new HashMap<>();
+  /** By selected replica: the process of each supervisor that had the facts at that selection. */
+  private final Map<SimulatedDataServer, Map<SimulatedSentinel, Integer>> informed =
+      new HashMap<>();
 
   public LossWindowChecker(SimulationRun world) {
     this.world = world;
@@ -97,15 +99,11 @@ public final class LossWindowChecker implements SimulationObserver {
       byNode.put(other, writes);
     }
     protectedWrites.put(chosen, byNode);
-    world
-        .members()
-        .forEach(
-            member ->
-                incarnations.put(
-                    member,
-                    selection.isWronglyEmpty() && !hasSeenEmpty(member, chosen)
-                        ? -1
-                        : member.incarnation()));
+    informed.put(
+        chosen,
+        world.members().stream()
+            .filter(member -> !selection.isWronglyEmpty() || hasSeenEmpty(member, chosen))
+            .collect(Collectors.toMap(member -> member, SimulatedSentinel::incarnation)));
   }
 
   @Override
@@ -115,14 +113,15 @@ public final class LossWindowChecker implements SimulationObserver {
     // Only a supervisor that saw an empty replica take over can know that for good.
     if (master.isEmpty()
         || !master.get().isMaster()
-        || who.incarnation() != incarnations.getOrDefault(who, 0)) {
+        || who.incarnation()
+            != informed.getOrDefault(master.get(), Map.of()).getOrDefault(who, -1)) {
       return;
     }
     if (node.follows().equals(order.master())) {
       return; // The command changes nothing: an operator or an earlier one has decided that.
     }
     BitSet lost = onlyOn(node, master.get());
-    lost.and(protectedWrites.getOrDefault(master.get(), Map.of()).getOrDefault(node, new BitSet()));
+    lost.and(protectedFrom(master.get(), node));
     if (!lost.isEmpty()) {
       throw new InvariantViolation(
           world,
@@ -137,6 +136,11 @@ public final class LossWindowChecker implements SimulationObserver {
               + " ms: "
               + master.get().describe());
     }
+  }
+
+  /** The writes of a node that its sync from this master must not discard. */
+  BitSet protectedFrom(SimulatedDataServer master, SimulatedDataServer node) {
+    return protectedWrites.getOrDefault(master, Map.of()).getOrDefault(node, new BitSet());
   }
 
   private static boolean hasSeenEmpty(SimulatedSentinel member, SimulatedDataServer node) {

@@ -46,14 +46,15 @@ public final class SeedRun {
     EpochDurabilityChecker promises = new EpochDurabilityChecker(world);
     this.leadership = new ElectionSafetyChecker(world, promises, plan.quorum());
     this.ledger = new WriteLedger(world);
-    this.leftAlone = new LeftAloneNodes(world);
+    LossWindowChecker lossWindow = new LossWindowChecker(world);
+    this.leftAlone = new LeftAloneNodes(world, lossWindow);
     this.settlement = new ConvergenceChecker(world);
     world.observe(promises);
     world.observe(leadership);
     world.observe(new QuorumAgreementChecker(world, plan.quorum(), FaultPlan.LONGEST_FAULT_MILLIS));
     world.observe(new ReplicationHistoryChecker(world));
     world.observe(new ReplicaPreferenceChecker(world));
-    world.observe(new LossWindowChecker(world));
+    world.observe(lossWindow);
     world.observe(new WritePauseChecker(world));
     world.observe(new FailoverDelayChecker(world));
     world.observe(leftAlone);
