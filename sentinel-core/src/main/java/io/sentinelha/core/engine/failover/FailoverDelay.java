@@ -26,10 +26,10 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * A failover is due, by this supervisor's count or a candidate's: starts the clock for a wait.
-   * Without an eligible replica there is nothing to hold back, so no time is used up.
+   * Starts the clock if a wait holds back a failover that is due, by this supervisor's count or a
+   * candidate's. Without an eligible replica there is nothing to hold back, so no time is used up.
    */
-  void failoverIsDue() {
+  void startClock() {
     if (master.heldBackSince == EngineTime.NEVER
         && reason().isPresent()
         && new SelectionContextFactory(ctx, master).bestReplica().isPresent()) {

@@ -34,7 +34,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether a failover that is due is blocked; publishes that once per outage. */
   boolean blocksNow() {
-    new FailoverDelay(ctx, master).failoverIsDue();
+    new FailoverDelay(ctx, master).startClock();
     Optional<Restraint> restraint = restraint();
     if (restraint.isPresent()) {
       ctx.wakeAt(restraint.get().until());

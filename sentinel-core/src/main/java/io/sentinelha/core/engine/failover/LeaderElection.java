@@ -50,7 +50,7 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
       notElected("the quorum no longer agrees that the master is down");
       return;
     }
-    new FailoverDelay(ctx, master).failoverIsDue();
+    new FailoverDelay(ctx, master).startClock();
     Optional<Restraint> restraint = new FailoverInhibitors(ctx, master).restraint();
     if (!electing.forced() && restraint.isPresent()) {
       notElected("automatic failover became blocked: " + restraint.get().reason());

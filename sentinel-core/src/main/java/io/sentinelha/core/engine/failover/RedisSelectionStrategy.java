@@ -61,7 +61,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
       return;
     }
     // A reason to wait can arise after the election, as when the first replica returns just now.
-    new FailoverDelay(ctx, master).failoverIsDue();
+    new FailoverDelay(ctx, master).startClock();
     Optional<Restraint> wait = new FailoverDelay(ctx, master).restraint();
     if (!selecting.forced() && wait.isPresent()) {
       new FailoverAbort(ctx, master).abort(EventName.ABORT_NO_GOOD_SLAVE, wait.get().reason());

@@ -56,7 +56,7 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
   }
 
   private boolean mayVote(MonitoredMaster master, Event.IsDownAsked query, Epoch asked) {
-    new FailoverDelay(ctx, master).failoverIsDue();
+    new FailoverDelay(ctx, master).startClock();
     if (!query.ordered() && new FailoverInhibitors(ctx, master).restraint().isPresent()) {
       return false;
     }
