@@ -34,6 +34,9 @@ final class OutageRecoveryTest {
       execute("set mymaster quorum 3", 0, "OK");
       expect("doctor", 6, "quorum differs", "above the majority", "write-safety guarded");
       execute("set --all mymaster quorum 3", 0, "" + group.supervisors().get(2).port);
+      execute("set mymaster write-safety guarded", 0, "OK");
+      expect("status", 6, "write-safety differs", "sentinel set --all mymaster write-safety VALUE");
+      execute("set mymaster write-safety none", 0, "OK");
 
       group.supervisors().get(2).kill();
       expect("status", 5, "no failover would happen", "sentinel set --all mymaster quorum 2");

@@ -119,9 +119,12 @@ final class Diagnosis {
       String remedy =
           "choose one VALUE: sentinel set --all %s %s VALUE %s"
               .formatted(RemedyCommands.quote(name), key, connection.to(views.get(0).supervisor()));
+      // Supervisors would undo each other's settings on the servers, and any of them may lead.
+      String severity =
+          key.equals("write-safety") ? DiagnosticFinding.WARNING : DiagnosticFinding.ADVICE;
       difference(views, "/settings/" + key)
           .map(values -> key + " differs: " + values)
-          .ifPresent(text -> add(DiagnosticFinding.ADVICE, "settings-differ", name, text, remedy));
+          .ifPresent(text -> add(severity, "settings-differ", name, text, remedy));
     }
   }
 
