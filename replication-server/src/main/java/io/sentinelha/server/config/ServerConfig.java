@@ -3,6 +3,7 @@ package io.sentinelha.server.config;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.lines.CommandLineOption;
+import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.DataServerDirectives;
 import io.sentinelha.resp.lines.SettingLine;
 import java.io.InputStream;
@@ -119,9 +120,14 @@ public final class ServerConfig {
         && DataServerDirectives.isKnown(statement.name());
   }
 
-  /** Warnings about values that look like copy-and-paste or template errors. */
+  /**
+   * Warnings about exposed passwords, and values that look like copy-and-paste or template errors.
+   */
   public List<String> warnings() {
-    return statements.stream().flatMap(statement -> statement.lint().stream()).toList();
+    return Stream.concat(
+            statements.stream().flatMap(statement -> statement.lint().stream()),
+            reader.exposedFiles.stream().map(file -> file + ": " + ConfigLint.WORLD_READABLE))
+        .toList();
   }
 
   /** The directives that are set but have no effect on this server. */

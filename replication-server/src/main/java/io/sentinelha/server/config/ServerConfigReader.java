@@ -2,6 +2,7 @@ package io.sentinelha.server.config;
 
 import static io.sentinelha.resp.lines.SettingLine.COMMAND_LINE;
 
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigTokens;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +43,10 @@ final class ServerConfigReader implements StatementReader.Listener, StatementRea
 
   final List<SettingLine> statements = new ArrayList<>();
   final List<String> problems = new ArrayList<>();
+
+  /** The files with a password that every user of the machine can read. */
+  final Set<String> exposedFiles = new LinkedHashSet<>();
+
   private final StatementReader reader = new StatementReader(this, Integer.MAX_VALUE, this);
   private Path directory = Path.of("");
 
@@ -81,10 +87,20 @@ final class ServerConfigReader implements StatementReader.Listener, StatementRea
     boolean isText = ConfigTokens.toText(name + " " + String.join(" ", arguments)).isPresent();
     if (isText || WITH_PASSWORDS.contains(name)) {
       add(SettingLine.of(file, line, name, arguments));
+      if (hasPassword(name, arguments)
+          && reader.currentFile().filter(FileOps.DISK::isReadableByAll).isPresent()) {
+        exposedFiles.add(file);
+      }
     } else {
       onInvalidLine(
           file, line, ConfigTokens.toText(name).orElse("its name") + ": must be UTF-8 text");
     }
+  }
+
+  private static boolean hasPassword(String name, List<String> arguments) {
+    return (WITH_PASSWORDS.contains(name) || name.endsWith("key-file-pass"))
+        && arguments.stream()
+            .anyMatch(value -> name.equals("user") ? value.startsWith(">") : !value.isEmpty());
   }
 
   private void add(SettingLine line) {

@@ -6,17 +6,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.server.DataServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ServerConfigTest {
 
@@ -123,10 +127,29 @@ final class ServerConfigTest {
         .isEqualTo("redis.conf:1: has CR line endings: convert them to LF");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "requirepass secret7, rw-r--r--, true",
+    "user app on >secret7, rw-r--r--, true",
+    "tls-key-file-pass secret7, rw-r--r--, true",
+    "requirepass secret7, rw-r-----, false",
+    "user app on nopass, rw-r--r--, false",
+    "requirepass \"\", rw-r--r--, false"
+  })
+  void aPasswordInAWorldReadableFileCausesAWarning(String line, String mode, boolean isExposed)
+      throws IOException {
+    Path file = Files.writeString(folder.resolve("redis.conf"), line);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+
+    assertThat(ServerConfig.of(List.of(file.toString())).warnings())
+        .isEqualTo(isExposed ? List.of(file + ": " + ConfigLint.WORLD_READABLE) : List.of());
+  }
+
   @Test
   void suspiciousValuesCauseWarningsThatHideThem() throws IOException {
     Path file = folder.resolve("redis.conf");
     Files.writeString(file, "requirepass secret7\u3000\nmasterauth \u201csecret7\u201d\nport 0");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     assertThat(ServerConfig.of(List.of(file.toString())).warnings())
         .containsExactly(
             file + ":1: requirepass has an invisible character (U+3000) in a value: retype it",
