@@ -240,6 +240,7 @@ class ReadServerLinesTest {
             + " directive: did you mean"
             + " 'sentinel down-after-milliseconds'?",
         "colour blue ; colour is not a known directive",
+        "state-config-file x ; state-config-file is not a known directive",
         "'' x ; is not a known directive",
         "maxmemory 1 2 ; maxmemory takes <value>: got 2 arguments (a value with spaces"
             + " needs quotes)",

@@ -139,6 +139,7 @@ public final class Directives {
   public static Optional<String> nearest(String name, boolean isSentinel) {
     return all().stream()
         .filter(directive -> EditDistance.isNear(name, directive.name()))
+        .filter(directive -> directive.effect() != Directive.Effect.REFUSED)
         .filter(directive -> directive.isAboutCluster() || !Directive.isClusterName(name))
         .min(
             Comparator.comparingInt((Directive d) -> EditDistance.distance(name, d.name()))
