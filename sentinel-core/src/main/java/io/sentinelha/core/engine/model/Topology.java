@@ -219,10 +219,25 @@ public final class Topology {
     }
   }
 
-  /** Before the master has reported its data, a member would look like any other server. */
+  /**
+   * Until the master has reported its data, a replica that has synchronized stands in for it.
+   * Without either, a member would look like any other server.
+   */
   private void compareWithMaster(DataNode node) {
-    boolean isRelated = isRelated(node);
-    if (isRelated || master.data().keys().isPresent()) {
+    DataNode reference =
+        nodes().stream()
+            .filter(
+                n ->
+                    n == master
+                        || (n != node
+                            && n.role.hasReplicated
+                            && n.affiliation == Affiliation.MEMBER
+                            && n.data().history().isPresent()))
+            .filter(n -> n.data().keys().isPresent())
+            .findFirst()
+            .orElse(master);
+    boolean isRelated = isRelated(node, reference);
+    if (isRelated || reference.data().keys().isPresent()) {
       node.affiliation =
           node.affiliation.updatedBy(
               node.info(), isRelated, isLinkedOutside(node), node.hasBeenMaster);
@@ -246,9 +261,9 @@ public final class Topology {
     }
   }
 
-  private boolean isRelated(DataNode node) {
+  private static boolean isRelated(DataNode node, DataNode reference) {
     return (node.info().isReplica() && node.followsMaster())
-        || (node.data().sharesIdWith(master.data()) && !isUnrelatedSource(node, master));
+        || (node.data().sharesIdWith(reference.data()) && !isUnrelatedSource(node, reference));
   }
 
   /** Whether a node has copied an unrelated server. Their common ID then proves no membership. */
