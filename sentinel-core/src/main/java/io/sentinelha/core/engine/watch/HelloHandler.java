@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.ElectionTimer;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
@@ -215,6 +216,12 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
     master.events.reconfiguration(false, old, to).ifPresent(ctx::emit);
     master.observer.movedBy(from, to, config);
     master.moveTo(to, from);
+    // Votes go by address, so another name for that server may hold the vote for this leader.
+    registry
+        .masterAt(old.host(), old.port())
+        .map(other -> other.electionTimer)
+        .filter(timer -> timer.votedFor().equals(Optional.of(from.runId)))
+        .ifPresent(ElectionTimer::reset);
   }
 
   /**

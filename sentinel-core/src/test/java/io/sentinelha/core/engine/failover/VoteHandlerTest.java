@@ -6,10 +6,12 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -130,5 +132,36 @@ final class VoteHandlerTest {
     assertThat(subject.askVote(5, ALICE)).isEqualTo(vote(ALICE, 5));
     assertThat(subject.ask(id -> new Event.IsDownAsked(id, "10.0.0.2", 6379, 5, BOB)))
         .isEqualTo(vote(BOB, 5));
+  }
+
+  /** A vote request names only the address, so the first of its names records the vote. */
+  @Test
+  void aFailoverUnderASecondNameEndsTheWaitForItsLeaderUnderTheFirst() {
+    Endpoint replica = new Endpoint("10.0.0.2", 6379);
+    PrimarySettings settings = PrimarySettings.defaults(1).withDownAfterMillis(1_000);
+    List<DurableState.Primary> names =
+        Stream.of("first", "second")
+            .map(
+                name ->
+                    new DurableState.Primary(
+                        name,
+                        EngineFixture.MASTER,
+                        Epoch.ZERO,
+                        Epoch.ZERO,
+                        settings,
+                        List.of(replica),
+                        List.of()))
+            .toList();
+    EngineFixture subject =
+        new EngineFixture(
+                new DurableState(
+                    EngineFixture.ME, Epoch.ZERO, DurableState.Identity.DEFAULT, names))
+            .alone();
+    subject.askVote(1, ALICE);
+
+    subject.feed(new Event.HelloTold("10.0.1.2,26379," + ALICE + ",1,second,10.0.0.2,6379,1"));
+    subject.advance(3_000);
+
+    assertThat(subject.announced()).contains("+try-failover master first 10.0.0.1 6379");
   }
 }
