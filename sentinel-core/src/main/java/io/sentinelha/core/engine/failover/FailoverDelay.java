@@ -93,7 +93,16 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
                 r.equals(best)
                     || (r.isReplica() && ReplicaData.progress(r, c) >= c.groupData().offset()))
         .filter(r -> ReplicaData.lineage(r, c) == ReplicaData.lineage(best, c))
-        .noneMatch(r -> ReplicaData.doubt(r, c) == ReplicaData.Doubt.NONE);
+        .noneMatch(r -> hasMastersData(r, c));
+  }
+
+  /** A replica may have received that data from another server, as when the master has moved. */
+  private static boolean hasMastersData(NodeSnapshot replica, SelectionContext c) {
+    return switch (ReplicaData.doubt(replica, c)) {
+      case NONE -> true;
+      case OTHER_HISTORY -> c.groupData().isContainedIn(replica.data());
+      default -> false;
+    };
   }
 
   /**

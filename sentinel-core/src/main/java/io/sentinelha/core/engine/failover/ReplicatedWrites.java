@@ -39,7 +39,17 @@ public record ReplicatedWrites(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether clients have written to the master since it fell silent. */
   boolean areArriving() {
-    return applies() && connectedReplicas().stream().anyMatch(this::receivesWrites);
+    return applies()
+        && connectedReplicas().stream().anyMatch(r -> receivesWrites(r) && !isCatchingUp(r));
+  }
+
+  /** Whether another replica already had its last write, which may then be of any age. */
+  private boolean isCatchingUp(DataNode replica) {
+    return connectedReplicas().stream()
+        .anyMatch(
+            other ->
+                other.info().offset() > replica.info().offset()
+                    && other.writes().movedBy() < replica.writes().writtenBy());
   }
 
   /** A master that answers with an error gives it to its clients too. */

@@ -12,11 +12,13 @@ import io.sentinelha.core.engine.context.EngineTime;
  * @param writtenAfter the last write was applied after this moment; {@link EngineTime#NEVER} if
  *     unknown
  * @param writtenBy the last write was applied before this moment
+ * @param movedBy the replica has had its offset since this moment
  */
-public record WriteProgress(long changes, long sampledAfter, long writtenAfter, long writtenBy) {
+public record WriteProgress(
+    long changes, long sampledAfter, long writtenAfter, long writtenBy, long movedBy) {
 
   static final WriteProgress NONE =
-      new WriteProgress(0, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER);
+      new WriteProgress(0, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER, EngineTime.NEVER);
 
   WriteProgress updatedBy(LastInfo before, LastInfo info, long counter, long askedAt) {
     // The master deletes each expired key on its replicas, which counts as a change there.
@@ -27,8 +29,9 @@ public record WriteProgress(long changes, long sampledAfter, long writtenAfter, 
             && before.replicationUp()
             && before.replicatesFrom().equals(info.replicatesFrom());
     long sampled = Math.max(sampledAfter, askedAt);
+    long moved = info.offset() == before.offset() ? movedBy : info.receivedAt();
     return wrote
-        ? new WriteProgress(counter, sampled, sampledAfter, info.receivedAt())
-        : new WriteProgress(counter, sampled, writtenAfter, writtenBy);
+        ? new WriteProgress(counter, sampled, sampledAfter, info.receivedAt(), moved)
+        : new WriteProgress(counter, sampled, writtenAfter, writtenBy, moved);
   }
 }
