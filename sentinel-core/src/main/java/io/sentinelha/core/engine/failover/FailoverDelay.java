@@ -100,7 +100,8 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
   private static boolean hasMastersData(NodeSnapshot replica, SelectionContext c) {
     return switch (ReplicaData.doubt(replica, c)) {
       case NONE -> true;
-      case OTHER_HISTORY -> c.groupData().isContainedIn(replica.data());
+      case OTHER_HISTORY ->
+          c.groupData().continuesIn(replica.data()) && c.groupData().isContainedIn(replica.data());
       default -> false;
     };
   }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,6 +53,22 @@ final class NeedlessWaitTest {
         .filteredOn(List.of(HELD_BACK, STARTED)::contains)
         .first()
         .isEqualTo(expected);
+  }
+
+  /** The master was promoted from that history, and may have taken writes since its last INFO. */
+  @Test
+  void replicasThatAreStillInThePreviousHistoryDoNotEndTheWait() {
+    group.subject.answerInfo(
+        EngineFixture.MASTER,
+        "role:master master_replid:c master_replid2:b master_repl_offset:1000 second_repl_offset:1001"
+            .replace(" ", "\r\n"));
+    for (int step = 0; step < 25; step++) {
+      group.subject.advance(100);
+      ThreeNodeFixture.REPLICAS.forEach(
+          replica -> report(replica, "10.0.0.9", 2_000, "master_replid:b"));
+    }
+
+    assertThat(group.events()).contains(HELD_BACK).doesNotContain(STARTED);
   }
 
   private void report(Endpoint replica, String master, long offset, String history) {
