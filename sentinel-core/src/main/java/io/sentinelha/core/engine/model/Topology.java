@@ -149,7 +149,9 @@ public final class Topology {
     long since = master.isDown() ? Math.min(infoAt, master.health.downSince) : infoAt;
     for (DataNode r : replicas.values()) {
       if (provesLoss(r)
-          && r.isReachable()
+          && !r.isDown()
+          // Its promotion closes every connection, and must not end the master's pause.
+          && !r.link.view().isLost(ctx.now)
           && !r.info().isLoading()
           && r.info().receivedAt() >= since
           && r.info().priority() > 0

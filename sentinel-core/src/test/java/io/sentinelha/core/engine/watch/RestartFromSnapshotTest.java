@@ -2,8 +2,11 @@ package io.sentinelha.core.engine.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.EngineFixture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -79,5 +82,25 @@ final class RestartFromSnapshotTest {
     replicaReports("down", offset, changes, keys);
 
     assertThat(subject.master().node().isDown()).isEqualTo(isDown);
+  }
+
+  /** A peer's promotion of that replica disconnects its clients, this supervisor among them. */
+  @Test
+  void theMasterStaysDownWhileTheReplicaWithTheProofIsReconnected() {
+    subject.connect(EngineFixture.MASTER);
+    masterReports(
+        "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:1");
+    subject.connect(REPLICA);
+    Effect.Open open = subject.channel(REPLICA);
+    subject.feed(new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG));
+    masterReports(
+        "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:500\r\nsecond_repl_offset:501");
+    replicaReports("down", 900, 0, 50);
+
+    subject.closed(open, Event.Cause.RESET);
+    assertThat(subject.master().node().isDown()).as("while reconnecting").isTrue();
+
+    subject.advance(1_100);
+    assertThat(subject.master().node().isDown()).as("once the replica is lost").isFalse();
   }
 }
