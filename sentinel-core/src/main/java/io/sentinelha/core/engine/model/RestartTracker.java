@@ -78,10 +78,13 @@ public final class RestartTracker {
       return;
     }
     // An empty master is not a restored backup: it has lost its files.
-    if (wasPaused
-        && awaitsFirstInfo
-        && info.data().hasKeys()
-        && info.data().stats().load() != KeyStats.Load.NOTHING) {
+    boolean isRestored =
+        wasPaused
+            && awaitsFirstInfo
+            && info.data().hasKeys()
+            && info.data().stats().load() != KeyStats.Load.NOTHING;
+    // A sync has replaced whatever it started with.
+    if (isRestored || info.isLinked()) {
       reset();
     }
     awaitsFirstInfo = false;

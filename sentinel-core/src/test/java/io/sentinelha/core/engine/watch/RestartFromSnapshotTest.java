@@ -103,4 +103,26 @@ final class RestartFromSnapshotTest {
     subject.advance(1_100);
     assertThat(subject.master().node().isDown()).as("once the replica is lost").isFalse();
   }
+
+  @Test
+  void aLossIsForgottenOnceTheMasterHasCopiedAnotherNode() {
+    subject.connect(EngineFixture.MASTER);
+    masterReports(
+        "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:1");
+    subject.connect(REPLICA);
+    masterReports(
+        "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:500\r\nsecond_repl_offset:501");
+    replicaReports("down", 900, 0, 50);
+    assertThat(subject.master().node().isDown()).isTrue();
+
+    subject.answerInfo(
+        EngineFixture.MASTER,
+        "run_id:2 role:slave master_host:10.0.0.3 master_port:6379 master_link_status:up master_replid:c master_repl_offset:950"
+            .replace(" ", "\r\n"));
+    masterReports(
+        "run_id:2\r\nmaster_replid:d\r\nmaster_replid2:c\r\nmaster_repl_offset:950\r\nsecond_repl_offset:951");
+    replicaReports("down", 900, 0, 50);
+
+    assertThat(subject.master().node().isDown()).isFalse();
+  }
 }
