@@ -7,6 +7,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.session.InternalCommand;
 import io.sentinelha.resp.ProtocolException;
@@ -30,6 +32,9 @@ final class AdminConnection extends ByteToMessageDecoder {
 
     /** Called once, unless {@link #close} came first. Outstanding commands get no reply. */
     void onClosed(String reason);
+
+    /** The TLS handshake has succeeded. */
+    default void onSecured() {}
 
     default void onPush(List<RespValue> items) {}
   }
@@ -70,12 +75,31 @@ final class AdminConnection extends ByteToMessageDecoder {
           done -> {
             if (!done.isSuccess()) {
               fail(TcpListeners.reason(done.cause()));
-            } else if (!closed) {
-              open = true;
-              listener.onOpened(address);
             }
           });
     }
+  }
+
+  /**
+   * The connect future completes earlier, but a write then would start the TLS handshake too soon.
+   */
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    if (!closed) {
+      channel = ctx.channel();
+      open = true;
+      listener.onOpened((InetSocketAddress) ctx.channel().remoteAddress());
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+    if (event instanceof SslHandshakeCompletionEvent handshake
+        && handshake.isSuccess()
+        && !closed) {
+      listener.onSecured();
+    }
+    super.userEventTriggered(ctx, event);
   }
 
   /** The IP address at which the other side sees this process, unless it is translated. */
@@ -87,6 +111,12 @@ final class AdminConnection extends ByteToMessageDecoder {
 
   boolean isOpen() {
     return open;
+  }
+
+  /** Whether it is open, and has no TLS handshake left to finish. */
+  boolean isEstablished() {
+    SslHandler tls = channel == null ? null : channel.pipeline().get(SslHandler.class);
+    return open && (tls == null || tls.handshakeFuture().isSuccess());
   }
 
   /** Sends a command whose arguments have one character per byte. */

@@ -49,8 +49,9 @@ final class ReplicationBarrier implements AdminConnection.Listener {
     connection.open(backend.socket());
   }
 
+  /** Before its TLS handshake is complete, it could not confirm the writes that it admits. */
   boolean isOpen() {
-    return connection.isOpen();
+    return connection.isEstablished();
   }
 
   boolean isClosed() {
@@ -63,8 +64,13 @@ final class ReplicationBarrier implements AdminConnection.Listener {
     changed.run();
   }
 
+  @Override
+  public void onSecured() {
+    changed.run();
+  }
+
   private void logIn() {
-    if (isOpen() && !login.equals(section.serverLogin())) {
+    if (connection.isOpen() && !login.equals(section.serverLogin())) {
       login = section.serverLogin();
       if (!login.isEmpty()) {
         connection.call(login, this::isAccepted);
