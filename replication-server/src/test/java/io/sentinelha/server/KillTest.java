@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.testkit.ForkedServer;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 final class KillTest {
 
-  private static final int ROUNDS = Integer.getInteger("kill.rounds", 3);
+  private static final int ROUNDS = Soak.count("kill.rounds", 2, 20);
   private static final long SEED = Long.getLong("kill.seed", 1);
   private static final int WRITERS = 4;
 

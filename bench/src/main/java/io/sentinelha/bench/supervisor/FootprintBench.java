@@ -44,6 +44,12 @@ public final class FootprintBench implements Callable<Integer> {
       description = "Seconds before memory is read.")
   private int idleSeconds = 600;
 
+  @Option(
+      names = "--lookups",
+      converter = PositiveIntConverter.class,
+      description = "Lookups, or pipelines of them, in each round.")
+  private int lookups = 20_000;
+
   private interface Measurement {
     double take() throws IOException, InterruptedException;
   }
@@ -81,11 +87,11 @@ public final class FootprintBench implements Callable<Integer> {
         () -> lookupRate(redis, "b", pipeline));
   }
 
-  private static double lookupRate(ServerProcess supervisor, String master, int pipeline)
+  private double lookupRate(ServerProcess supervisor, String master, int pipeline)
       throws IOException {
     List<String> lookup = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
     return new LoadGenerator(50, 1, 1)
-        .run(supervisor.port, lookup, pipeline, 20_000L * pipeline)
+        .run(supervisor.port, lookup, pipeline, (long) lookups * pipeline)
         .rate();
   }
 

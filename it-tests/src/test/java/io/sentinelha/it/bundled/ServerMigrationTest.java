@@ -10,6 +10,7 @@ import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.testkit.ServerBinary;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,15 +18,21 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The manual's steps for moving a group to bundled servers and back, under writes. */
 final class ServerMigrationTest {
 
   @TempDir private Path directory;
 
+  /** The steps are the same for both; NewerFormatsTest checks the formats of each. */
+  static List<ServerBinary> originals() {
+    return Soak.choose(
+        List.of(ServerBinary.REDIS_8), List.of(ServerBinary.REDIS_8, ServerBinary.VALKEY_9));
+  }
+
   @ParameterizedTest
-  @EnumSource(names = {"REDIS_8", "VALKEY_9"})
+  @MethodSource("originals")
   void aGroupMovesToBundledServersAndBackWithoutLoss(ServerBinary original) throws Exception {
     install("'" + original.path() + "'");
     List<String> command =

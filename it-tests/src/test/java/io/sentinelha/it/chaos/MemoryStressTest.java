@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,10 @@ final class MemoryStressTest {
 
   private static final long SEED = Long.getLong("stress.seed", 1);
   private static final long LIMIT_BYTES = Long.getLong("stress.mb", 256) << 20;
-  private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("stress.seconds", 60));
+
+  /** In CI, about one incident of each kind. */
+  private static final Duration LENGTH = Duration.ofSeconds(Soak.count("stress.seconds", 24, 600));
+
   private static final boolean IS_TIMED = System.getProperty("stress.seconds") != null;
   private static final String IMAGE = System.getProperty("stress.image", "");
 

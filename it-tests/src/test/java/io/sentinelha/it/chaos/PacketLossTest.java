@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ContainerGroup;
 import io.sentinelha.group.ContainerNode;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class PacketLossTest {
 
   private static final int DOWN_AFTER_MILLIS = 5_000;
-  private static final long WATCHED_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long WATCHED_NANOS = TimeUnit.SECONDS.toNanos(Soak.choose(10, 120));
   private static final int FAILOVER_MILLIS = 90_000;
   private static final double SHARE = 0.3;
 

@@ -6,6 +6,7 @@ import io.sentinelha.group.ContainerGroup;
 import io.sentinelha.group.ContainerNode;
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.testkit.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +18,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects a seeded sequence of faults into a lossless group under writes. {@code make chaos} runs
- * it for longer. The seed reproduces the faults, but not the timing of the processes.
+ * Injects a seeded sequence of faults into a lossless group under writes. CI injects each kind that
+ * has no test of its own once, and {@code make chaos} all kinds for a given time. The seed
+ * reproduces the faults, but not the timing of the processes.
  */
 final class SeededChaosTest {
 
   private static final long SEED = Long.getLong("chaos.seed", 1);
-  private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("chaos.minutes", 5));
+  private static final Duration LENGTH = Duration.ofMinutes(Soak.count("chaos.minutes", 0, 20));
+  private static final List<ContainerFaults.Kind> KINDS =
+      LENGTH.isZero()
+          ? List.of(
+              ContainerFaults.Kind.ONE_WAY_PARTITION,
+              ContainerFaults.Kind.FULL_DISK,
+              ContainerFaults.Kind.CLOCK_STEP,
+              ContainerFaults.Kind.LEADER_DIES_REPOINTING)
+          : List.of(ContainerFaults.Kind.values());
   private static final GroupSettings SETTINGS =
       GroupSettings.DEFAULT
           .withDownAfterMillis(2_000)
@@ -75,23 +85,25 @@ final class SeededChaosTest {
 
   /** Injects every kind of fault once before repeating any. */
   private void strike(ContainerFaults faults) throws Exception {
-    List<ContainerFaults.Kind> deck = new ArrayList<>();
     long began = System.nanoTime();
-    while (System.nanoTime() - began < LENGTH.toNanos()) {
-      if (deck.isEmpty()) {
-        deck.addAll(List.of(ContainerFaults.Kind.values()));
-        Collections.shuffle(deck, faults.random());
+    do {
+      List<ContainerFaults.Kind> deck = new ArrayList<>(KINDS);
+      Collections.shuffle(deck, faults.random());
+      for (ContainerFaults.Kind kind : deck) {
+        System.out.printf(
+            "chaos: %4d s %s%n", Duration.ofNanos(System.nanoTime() - began).toSeconds(), kind);
+        strike(faults, kind);
       }
-      ContainerFaults.Kind kind = deck.remove(0);
-      System.out.printf(
-          "chaos: %4d s %s%n", Duration.ofNanos(System.nanoTime() - began).toSeconds(), kind);
-      ContainerScenarios.shortenTilt(faults.group());
-      faults.awaitWrite();
-      faults.inject(kind);
-      faults.group().heal();
-      for (ContainerNode supervisor : faults.group().supervisors()) {
-        invariants.checkHistory(supervisor);
-      }
+    } while (System.nanoTime() - began < LENGTH.toNanos());
+  }
+
+  private void strike(ContainerFaults faults, ContainerFaults.Kind kind) throws Exception {
+    ContainerScenarios.shortenTilt(faults.group());
+    faults.awaitWrite();
+    faults.inject(kind);
+    faults.group().heal();
+    for (ContainerNode supervisor : faults.group().supervisors()) {
+      invariants.checkHistory(supervisor);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.sentinelha.it.checker.Implementation.SentinelHa;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import io.sentinelha.it.checker.SyncFaultRound.Fault;
 import io.sentinelha.it.checker.SyncFaultRound.RestartOrder;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SyncFaultsTest {
 
   /** By default only a sample of the faults runs; all of them take 15 minutes. */
-  private static final boolean IS_THOROUGH = System.getProperty("sync.faults") != null;
+  private static final boolean IS_THOROUGH =
+      Soak.isOn() || System.getProperty("sync.faults") != null;
 
   private static final int ROUNDS = Integer.getInteger("sync.faults", 1);
   private static final long SEED =
@@ -52,11 +54,7 @@ final class SyncFaultsTest {
   static List<Fault> faults() {
     return IS_THOROUGH
         ? List.of(Fault.values())
-        : List.of(
-            Fault.MASTER_KILLED,
-            Fault.MASTER_PAUSED,
-            Fault.MASTER_AND_CURRENT_REPLICA_KILLED,
-            Fault.ALL_KILLED);
+        : List.of(Fault.MASTER_AND_CURRENT_REPLICA_KILLED, Fault.ALL_KILLED);
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KilledVoterTest {
 
-  private static final int KILLS = Integer.getInteger("kills", 15);
+  private static final int KILLS = Soak.count("kills", 8, 200);
   private static final long SEED = Long.getLong("kills.seed", System.nanoTime());
 
   /** On average, one in this many kills happens during startup. */

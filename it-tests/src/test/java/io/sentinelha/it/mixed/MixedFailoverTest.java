@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.mixed.MixedGroup.Agreement;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,11 +30,14 @@ class MixedFailoverTest {
     return Stream.of(SupervisorKind.MOSTLY_OURS, SupervisorKind.MOSTLY_THEIRS);
   }
 
-  /** The leader is forced, so that each implementation leads in each group. */
+  /** The leader is forced. In CI it is the one that depends on votes of the other kind. */
   static Stream<Arguments> groupsAndLeaders() {
     return groups()
         .flatMap(
-            group -> Stream.of(SupervisorKind.values()).map(leader -> Arguments.of(group, leader)));
+            group ->
+                Stream.of(SupervisorKind.values())
+                    .filter(leader -> Soak.isOn() || Collections.frequency(group, leader) == 1)
+                    .map(leader -> Arguments.of(group, leader)));
   }
 
   private static void assertEachListsTheOthersAndHasAQuorum(MixedGroup group) throws IOException {
@@ -81,8 +86,13 @@ class MixedFailoverTest {
     }
   }
 
+  /** Both kinds lead in each group. */
+  static Stream<List<SupervisorKind>> groupsForManualFailovers() {
+    return groups().limit(Soak.choose(1, 2));
+  }
+
   @ParameterizedTest(name = "{0}")
-  @MethodSource("groups")
+  @MethodSource("groupsForManualFailovers")
   void bothKindsDiscoverEachOtherAndAcceptAManualFailover(List<SupervisorKind> kinds)
       throws Exception {
     try (MixedGroup group = MixedGroup.start(directory, kinds)) {

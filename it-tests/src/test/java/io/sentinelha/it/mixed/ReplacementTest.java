@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.mixed.MixedGroup.Agreement;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sentinel HA and redis-sentinel take over each other's configuration file, as in a rolling
@@ -36,8 +37,13 @@ class ReplacementTest {
 
   @TempDir Path directory;
 
+  /** Either covers both directions. A migration starts from a file of redis-sentinel. */
+  static List<SupervisorKind> kinds() {
+    return Soak.choose(List.of(SupervisorKind.THEIRS), List.of(SupervisorKind.values()));
+  }
+
   @ParameterizedTest(name = "{0} is replaced, and back again")
-  @EnumSource(SupervisorKind.class)
+  @MethodSource("kinds")
   void otherKindContinuesWithTheSameFile(SupervisorKind replaced) throws Exception {
     List<SupervisorKind> kinds =
         replaced == SupervisorKind.OURS ? SupervisorKind.MOSTLY_OURS : SupervisorKind.MOSTLY_THEIRS;

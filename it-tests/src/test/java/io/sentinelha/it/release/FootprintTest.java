@@ -23,6 +23,7 @@ final class FootprintTest {
             "footprint",
             "--rounds=1",
             "--idle=1",
+            "--lookups=500",
             "--launcher=" + Product.launcher());
 
     assertThat(table)

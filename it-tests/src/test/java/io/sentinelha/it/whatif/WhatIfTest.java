@@ -11,6 +11,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the forecast of SENTINEL WHATIF with what happens when the master is killed. */
 final class WhatIfTest {
@@ -35,8 +36,17 @@ final class WhatIfTest {
 
   @TempDir private Path directory;
 
+  /**
+   * CI takes one with a failover and one without, and leaves the others to WhatIfSimulationTest.
+   */
+  static List<GroupCondition> conditions() {
+    return Soak.choose(
+        List.of(GroupCondition.ONE_REPLICA_BEHIND, GroupCondition.NONE_TO_BE_PROMOTED),
+        List.of(GroupCondition.values()));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("conditions")
   void theForecastMatchesTheRealFailover(GroupCondition topology)
       throws IOException, InterruptedException {
     try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).start(directory.resolve("group"))) {

@@ -7,6 +7,7 @@ import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ final class AclDifferentialTest {
                 status -> {})) {
       Asked real = Asked.at(redis.port());
       Asked ours = Asked.at(server.listen());
-      for (int user = Integer.getInteger("diff.users", 150); user > 0; user--) {
+      for (int user = Soak.count("diff.users", 40, 1_000); user > 0; user--) {
         List<String> rules = rules();
         assertThat(ours.become(rules)).as("%s", rules).isEqualTo(real.become(rules));
         for (int i = 0; i < REQUESTS; i++) {

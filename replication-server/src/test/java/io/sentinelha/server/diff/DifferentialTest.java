@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
+import io.sentinelha.testkit.Soak;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,7 @@ final class DifferentialTest {
         new DifferentialRun(
             ServerBinary.REDIS,
             DifferentialRun.Mode.DIRECT,
-            new DifferentialRun.Limit(Long.getLong("diff.commands", 150_000), 0),
+            new DifferentialRun.Limit(Soak.count("diff.commands", 60_000, 2_000_000), 0),
             Long.getLong("diff.seed", 1),
             Integer.getInteger("diff.failures", 1));
     assertThat(run.run(folder)).as("differences").isEmpty();
@@ -37,7 +38,8 @@ final class DifferentialTest {
   void newerServersDifferOnlyInExplainedWays(ServerBinary server, DifferentialRun.Mode mode)
       throws Exception {
     DifferentialRun run =
-        new DifferentialRun(server, mode, new DifferentialRun.Limit(20_000, 0), 1, 1);
+        new DifferentialRun(
+            server, mode, new DifferentialRun.Limit(Soak.choose(10_000, 200_000), 0), 1, 1);
     assertThat(run.run(folder)).as("differences").isEmpty();
   }
 }

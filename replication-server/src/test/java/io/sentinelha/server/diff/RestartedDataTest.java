@@ -11,6 +11,7 @@ import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.server.replication.ReplicationTestNode;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class RestartedDataTest {
 
-  private static final int ROUNDS = Integer.getInteger("restart.rounds", 5);
+  private static final int ROUNDS = Soak.count("restart.rounds", 2, 20);
   private static final long SEED = Long.getLong("restart.seed", 1);
 
   /** The grammars of the commands that Redis 7.0 lacks. */

@@ -11,6 +11,7 @@ import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 final class DamageTest {
 
-  private static final int ROUNDS = Integer.getInteger("damage.rounds", 3_000);
+  private static final int ROUNDS = Soak.count("damage.rounds", 1_000, 5_000);
   private static final long SEED = Long.getLong("damage.seed", 1);
 
   @TempDir Path folder;

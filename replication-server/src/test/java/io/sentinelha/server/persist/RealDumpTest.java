@@ -6,14 +6,17 @@ import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** RDB files of redis-server load here, and vice versa, with the same data. */
@@ -122,8 +125,12 @@ final class RealDumpTest {
     };
   }
 
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Soak.choose(1, 10));
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void aFileOfARealServerLoadsHereAndOursThere(long seed) throws Exception {
     String digest;
     String[] directives =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class InteropTest {
 
   private static final int KEYS = Integer.getInteger("interop.keys", 4_000);
-  private static final int CUTS = Integer.getInteger("interop.cuts", 4);
+  private static final int CUTS = Soak.count("interop.cuts", 2, 10);
   private static final int BATCH = 500;
   private static final String TEXT = "v".repeat(64);
 

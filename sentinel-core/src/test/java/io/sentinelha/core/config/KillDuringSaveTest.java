@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class KillDuringSaveTest {
 
-  private static final int ROUNDS = 50;
+  private static final int ROUNDS = Soak.choose(12, 200);
   private static final int MASTERS = 40;
 
   @TempDir Path folder;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,7 @@ class RoundTripTest {
   /** {@code -Dconfig.seed=8812} runs only that one. */
   static LongStream seeds() {
     Long only = Long.getLong("config.seed");
-    return only == null ? LongStream.rangeClosed(1, 400) : LongStream.of(only);
+    return only == null ? LongStream.rangeClosed(1, Soak.choose(100, 2_000)) : LongStream.of(only);
   }
 
   @ParameterizedTest(name = "seed {0}")
