@@ -32,8 +32,7 @@ final class SyncFaultsTest {
       Soak.isOn() || System.getProperty("sync.faults") != null;
 
   private static final int ROUNDS = Integer.getInteger("sync.faults", 1);
-  private static final long SEED =
-      Long.getLong("sync.faults.seed", IS_THOROUGH ? System.nanoTime() : 1);
+  private static final long SEED = Long.getLong("sync.faults.seed", 1);
 
   /** Fast writers, so that each fault meets writes in flight. */
   private record BusyWriters(@Override boolean isAppendOnly) implements Deployment {

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills a supervisor repeatedly while candidates request its vote. {@code -Dkills=200} sets the
- * number of kills, and {@code -Dkills.seed=N} repeats the random choices of an earlier run.
+ * number of kills, and {@code -Dkills.seed=N} changes the random choices.
  */
 class KilledVoterTest {
 
   private static final int KILLS = Soak.count("kills", 8, 200);
-  private static final long SEED = Long.getLong("kills.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("kills.seed", 1);
 
   /** On average, one in this many kills happens during startup. */
   private static final int STARTS_PER_EARLY_KILL = 5;

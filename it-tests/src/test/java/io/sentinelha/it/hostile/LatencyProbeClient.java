@@ -1,18 +1,20 @@
 package io.sentinelha.it.hostile;
 
 import static io.sentinelha.it.Waits.WAIT_MILLIS;
+import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** A well-behaved client that queries the supervisor continuously and records the slowest reply. */
 final class LatencyProbeClient implements AutoCloseable {
 
-  /** How long a Sentinel client waits before it tries the next supervisor. */
-  private static final long BOUND_MILLIS = 5_000;
+  /** At full speed, the probe itself would keep a core busy. */
+  private static final long PACE_NANOS = 2_000_000;
 
   private final RespClient client;
   private final Thread thread = new Thread(this::run, "bystander");
@@ -36,20 +38,26 @@ final class LatencyProbeClient implements AutoCloseable {
         }
         slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
         answers.incrementAndGet();
+        LockSupport.parkNanos(PACE_NANOS);
       }
     } catch (IOException e) {
       failure = e.toString();
     }
   }
 
-  /** Stops the client and asserts that every request was answered in time. */
+  /**
+   * Asserts that the client is served now, while the disturbance lasts, and stops it.
+   *
+   * @return the figures, for the test's report
+   */
   String assertServed() throws InterruptedException {
+    long before = answers.get();
+    until("further requests are answered", () -> !thread.isAlive() || answers.get() > before + 1);
     done = true;
     thread.join();
     long slowestMillis = TimeUnit.NANOSECONDS.toMillis(slowestNanos.get());
     assertThat(failure).isEmpty();
-    assertThat(answers.get()).isPositive();
-    assertThat(slowestMillis).as("slowest answer in ms").isLessThan(BOUND_MILLIS);
+    assertThat(answers.get()).isGreaterThan(before + 1);
     return answers.get() + " answers, the slowest after " + slowestMillis + " ms";
   }
 

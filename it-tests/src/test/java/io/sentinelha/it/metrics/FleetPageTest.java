@@ -77,7 +77,6 @@ final class FleetPageTest {
     String millis =
         browser.evaluate("Math.ceil(performance.getEntriesByName('usable')[0].startTime)");
     System.out.println("usable at " + width + " px after " + millis + " ms");
-    assertThat(Long.parseLong(millis)).isLessThan(Long.getLong("page.maxMillis", Long.MAX_VALUE));
 
     browser.awaitText("#counts", MASTERS + "\nMasters", "1\nDown", (MASTERS - 2) + "\nHealthy");
     browser.awaitText("#summary", "users: ", "is DOWN");

@@ -7,6 +7,8 @@ import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -219,7 +221,6 @@ final class SyncReplicasTest {
         RawClient replica = new RawClient(real.port());
         RawClient client = server.connect()) {
       FullSyncTest.isUp(replica);
-      long start = System.nanoTime();
       for (int round = 0; round < 50; round++) {
         StringBuilder pipeline = new StringBuilder();
         for (int i = 0; i < 16; i++) {
@@ -232,7 +233,12 @@ final class SyncReplicasTest {
           assertThat(client.receive()).contains(Integer.toString(expected));
         }
       }
-      assertThat(System.nanoTime() - start).as("fifty rounds").isLessThan(20_000_000_000L);
+      // Unless it is asked, a replica acknowledges only once a second.
+      Matcher asked =
+          Pattern.compile("cmdstat_replconf:calls=(\\d+)")
+              .matcher(replica.call("info", "commandstats"));
+      assertThat(asked.find()).isTrue();
+      assertThat(Integer.parseInt(asked.group(1))).as("GETACKs in fifty rounds").isGreaterThan(40);
       assertThat(replica.call("get", "n")).isEqualTo("$3\r\n800\r\n");
     }
   }
