@@ -123,7 +123,7 @@ kills: ## kill the bundled server KILLS (default 100) times under load; SEED (de
 	$(MVN) -q test -pl replication-server -am -Dtest=KillTest -Dkill.rounds=$(KILLS) -Dkill.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false
 
 group-kills: ## kill servers in supervised groups; FAILOVERS (20) per kind, SYNC_KILLS (10), REBORN (50) empty masters
-	$(MVN) package -pl it-tests -am -Dtest='io.sentinelha.it.bundled.**' -Dfailovers=$(or $(FAILOVERS),20) -Dsync.kills=$(or $(SYNC_KILLS),10) -Dreborn.masters=$(or $(REBORN),50) -Dsurefire.failIfNoSpecifiedTests=false
+	$(MVN) package -pl it-tests -am -Dtest='io.sentinelha.it.bundled.**' -Dsoak=true -Dfailovers=$(or $(FAILOVERS),20) -Dsync.kills=$(or $(SYNC_KILLS),10) -Dreborn.masters=$(or $(REBORN),50) -Dsurefire.failIfNoSpecifiedTests=false
 
 sync-faults: ## kill, pause and restart servers that use sync-replicas, under writes; needs root; ROUNDS (10), SEED
 	$(MVN) package -pl it-tests -am -Dtest=SyncFaultsTest -Dsync.faults=$(ROUNDS) $(if $(SEED),-Dsync.faults.seed=$(SEED)) -Dsurefire.failIfNoSpecifiedTests=false

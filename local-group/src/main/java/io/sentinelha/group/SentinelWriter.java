@@ -94,6 +94,13 @@ public final class SentinelWriter implements AutoCloseable {
         () -> Optional.of(loopback(proxyPort)), prefix, 0, OVERDUE_MILLIS, POLL_NANOS);
   }
 
+  /** Starts writing to one server, whatever its role, like a client that is partitioned with it. */
+  public static SentinelWriter pinnedTo(Node server, String prefix, Duration pause) {
+    InetSocketAddress address = new InetSocketAddress(server.host(), server.port());
+    return new SentinelWriter(
+        () -> Optional.of(address), prefix, pause.toNanos(), OVERDUE_MILLIS, pause.toNanos());
+  }
+
   private static InetSocketAddress loopback(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }

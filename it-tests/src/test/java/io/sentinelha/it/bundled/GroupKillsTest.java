@@ -10,13 +10,15 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.testkit.FirstTier;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A group goes through several failovers in a row. {@code -Dfailovers=n} sets their number. */
 final class GroupKillsTest {
@@ -30,11 +32,18 @@ final class GroupKillsTest {
   @Test
   @FirstTier
   void killedBundledMasterIsReplacedAndRejoinsAsReplica() throws IOException, InterruptedException {
-    failOver(DataServers.BUNDLED, 2, 0);
+    failOver(DataServers.BUNDLED, Soak.choose(1, 10), 0);
+  }
+
+  /** In CI, MasterFaultTest kills and pauses the master of a group that has only Redis. */
+  static List<Arguments> groupsWithRedis() {
+    return Soak.choose(
+        List.of(Arguments.of(DataServers.MIXED, 1, 0)),
+        List.of(Arguments.of(DataServers.MIXED, 10, 1), Arguments.of(DataServers.REDIS, 10, 1)));
   }
 
   @ParameterizedTest
-  @CsvSource({"MIXED, 1, 0", "REDIS, 3, 1"})
+  @MethodSource("groupsWithRedis")
   void failedMasterInGroupWithRedisIsReplacedAndRejoinsAsReplica(
       DataServers kind, int kills, int pauses) throws IOException, InterruptedException {
     failOver(kind, kills, pauses);

@@ -3,8 +3,10 @@ package io.sentinelha.it.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.ContainerNode;
+import io.sentinelha.testkit.Soak;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The supervisor that leads a failover dies in the middle of it. */
 final class LeaderFaultTest {
@@ -12,8 +14,14 @@ final class LeaderFaultTest {
   private static final int DOWN_AFTER_MILLIS = 2_000;
   private static final int FAILOVER_MILLIS = 90_000;
 
+  /** SwitchoverFaultsTest also has a leader that dies after the promotion. */
+  static List<String> moments() {
+    return Soak.choose(
+        List.of("crash-after-election"), List.of("crash-after-election", "crash-after-promotion"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"crash-after-election", "crash-after-promotion"})
+  @MethodSource("moments")
   void anotherSupervisorCompletesTheFailoverOfALeaderThatDies(String moment) throws Exception {
     ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
