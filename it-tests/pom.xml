@@ -81,9 +81,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <!-- These tests mostly wait for failovers, so three classes run at once. -->
-            <forkCount>${it.forks}</forkCount>
-            <!-- Starts two of the longest classes, WhatIfTest and ReleaseTest, first. -->
+            <!-- Starts the longest class, ReleaseTest, first. -->
             <runOrder>reversealphabetical</runOrder>
             <argLine>${jvm.test.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
             <environmentVariables>
@@ -100,5 +98,33 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>!shares-cores</excludedGroups>
+              <forkCount>${it.forks}</forkCount>
+              <systemPropertyVariables>
+                <shares.cores>true</shares.cores>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A stall would pass for a failure of a node, so these classes run one at a time. -->
+            <id>real-time</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <excludedGroups>shares-cores</excludedGroups>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

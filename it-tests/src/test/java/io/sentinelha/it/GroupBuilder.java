@@ -14,6 +14,11 @@ public final class GroupBuilder {
   public static final GroupSettings.Secrets SECRETS =
       new GroupSettings.Secrets("for-supervisors", "for-servers");
 
+  /** Set by the pom while other test classes run at the same time. */
+  private static final boolean SHARES_CORES = Boolean.getBoolean("shares.cores");
+
+  private static final int MIN_SHARED_DOWN_AFTER_MILLIS = 5_000;
+
   private final int downAfterMillis;
   private final List<String> lines = new ArrayList<>();
   private int failoverTimeoutMillis = 10_000;
@@ -69,6 +74,13 @@ public final class GroupBuilder {
 
   /** Returns when the group is healthy. */
   public ProcessGroup start(Path directory) throws IOException {
+    if (SHARES_CORES && !supervisors.isEmpty() && downAfterMillis < MIN_SHARED_DOWN_AFTER_MILLIS) {
+      throw new IllegalStateException(
+          "a down-after of "
+              + downAfterMillis
+              + " ms is too short for a test with @SharesCores;"
+              + " remove the annotation, or use Product.patientGroup()");
+    }
     return ProcessGroup.start(
         new ProcessGroup.Setup(
             supervisors, servers, downAfterMillis, failoverTimeoutMillis, lines, secrets),

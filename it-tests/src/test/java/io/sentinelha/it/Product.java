@@ -1,5 +1,6 @@
 package io.sentinelha.it;
 
+import io.sentinelha.group.ProcessGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -19,6 +20,11 @@ public final class Product {
   public static final List<String> REDIS_SERVER = List.of("redis-server", "{conf}");
   public static final List<String> REDIS_SENTINEL = List.of("redis-server", "{conf}", "--sentinel");
 
+  /** The settings of {@link #patientGroup}. */
+  public static final int PATIENT_MILLIS = 60_000;
+
+  public static final int REFUSED_MILLIS = 300;
+
   // Class data archives, as in a release: they cut each of hundreds of starts to a third.
   static {
     try {
@@ -34,14 +40,8 @@ public final class Product {
 
   private Product() {}
 
-  /** Retries once: the archive only speeds up starts, and a failure here would fail every test. */
   private static void makeArchive(String kind) throws IOException {
-    try {
-      CheckedCommand.run(CheckedCommand.ROOT, LAUNCHER.toString(), "--make-archive", kind);
-    } catch (IOException first) {
-      System.err.println("retrying after: " + first.getMessage());
-      CheckedCommand.run(CheckedCommand.ROOT, LAUNCHER.toString(), "--make-archive", kind);
-    }
+    CheckedCommand.run(CheckedCommand.ROOT, LAUNCHER.toString(), "--make-archive", kind);
   }
 
   public static String launcher() {
@@ -55,5 +55,13 @@ public final class Product {
 
   public static GroupBuilder group(int downAfterMillis) {
     return new GroupBuilder(downAfterMillis);
+  }
+
+  /** A group that notices a killed server at once, but never takes a stall for a failure. */
+  public static GroupBuilder patientGroup() {
+    return group(PATIENT_MILLIS)
+        .lines(
+            "sentinel connection-refused-down-after-milliseconds %s %d"
+                .formatted(ProcessGroup.NAME, REFUSED_MILLIS));
   }
 }

@@ -3,7 +3,7 @@ package io.sentinelha.it;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Node;
 
-/** Waits with the timeout that most tests share. It is long, because tests run in parallel. */
+/** Waits with the timeout that most tests share. It is long, because the machine may be busy. */
 public final class Waits {
 
   public static final int WAIT_MILLIS = 60_000;

@@ -6,6 +6,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Replica selection relies on that field to distinguish an abandoned promotion from a restarted
  * master.
  */
+@SharesCores
 final class DemotedReplicaTest {
 
   @Test

@@ -9,6 +9,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bundled server with a small heap and no {@code maxmemory} replies OOM instead of crashing. */
+@SharesCores
 final class FullHeapTest {
 
   /** A command may fill the heap before it is refused, which is slow on a loaded machine. */

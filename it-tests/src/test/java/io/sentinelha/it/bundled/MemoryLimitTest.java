@@ -10,6 +10,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher divides the memory of a container, which -XX:MaxRAM stands in for. */
+@SharesCores
 final class MemoryLimitTest {
 
   private static final Pattern SHARES =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Standalone;
+import io.sentinelha.testkit.SharesCores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that cannot save its data on SIGTERM keeps running. */
+@SharesCores
 final class RefusedShutdownTest {
   @Test
   void theNextSignalStopsTheServerOnceItCanSave(@TempDir Path directory) throws Exception {

@@ -8,6 +8,7 @@ import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts the bundled servers of a group one at a time, under writes, without losing a write. */
+@SharesCores
 final class RollingRestartTest {
 
   /** Longer than any restart, so a change of master can only be a handover. */

@@ -10,6 +10,7 @@ import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.testkit.ServerBinary;
+import io.sentinelha.testkit.SharesCores;
 import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The manual's steps for moving a group to bundled servers and back, under writes. */
+@SharesCores
 final class ServerMigrationTest {
 
   @TempDir private Path directory;

@@ -9,6 +9,7 @@ import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bundled replica of redis-server copes with an unreachable address and an unwritable AOF. */
+@SharesCores
 final class TroubledReplicaTest {
 
   @TempDir private Path directory;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * checks the time of PING, which needs an idle machine. The seed reproduces the requests and the
  * incidents, but not their timing.
  */
+@SharesCores
 final class MemoryStressTest {
 
   private static final long SEED = Long.getLong("stress.seed", 1);

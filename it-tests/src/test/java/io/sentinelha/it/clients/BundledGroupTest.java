@@ -3,6 +3,7 @@ package io.sentinelha.it.clients;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -14,13 +15,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Client libraries read from replicas that run the bundled server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class BundledGroupTest {
 
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    group = Product.group(1_000).servers(DataServers.BUNDLED.commands()).start(directory);
+    group = Product.patientGroup().servers(DataServers.BUNDLED.commands()).start(directory);
   }
 
   @ParameterizedTest

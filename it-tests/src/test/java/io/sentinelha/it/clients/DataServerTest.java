@@ -8,6 +8,7 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Standalone;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import redis.clients.jedis.Transaction;
 
 /** Common client libraries work with the bundled server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class DataServerTest {
 
   @AutoClose private ServerProcess server;

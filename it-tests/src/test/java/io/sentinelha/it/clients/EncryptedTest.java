@@ -10,6 +10,7 @@ import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Resources;
 import io.sentinelha.it.Standalone;
+import io.sentinelha.testkit.SharesCores;
 import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Client libraries follow a failover in a group that requires TLS and ACL users and announces host
  * names.
  */
+@SharesCores
 final class EncryptedTest {
 
   private static final int SUPERVISORS = 3;
@@ -98,7 +100,8 @@ final class EncryptedTest {
         "sentinel announce-hostnames yes",
         "sentinel announce-ip localhost",
         "sentinel monitor orders localhost " + master.port + " 2",
-        "sentinel down-after-milliseconds orders 1000",
+        "sentinel down-after-milliseconds orders " + Product.PATIENT_MILLIS,
+        "sentinel connection-refused-down-after-milliseconds orders " + Product.REFUSED_MILLIS,
         "sentinel auth-user orders " + USER,
         "sentinel auth-pass orders " + SECRETS.server(),
         "user default off",

@@ -2,6 +2,7 @@ package io.sentinelha.it.clients;
 
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Client libraries follow failovers and read from replicas. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class LibrariesTest {
 
   private static final Set<Library> SHOW_CACHED_MASTER =
@@ -23,7 +25,7 @@ final class LibrariesTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    group = Product.group(1_000).start(directory);
+    group = Product.patientGroup().start(directory);
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -18,13 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Client libraries follow a failover when supervisors and servers require different passwords. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class PasswordsTest {
 
   @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    group = Product.group(1_000).withPasswords().start(directory);
+    group = Product.patientGroup().withPasswords().start(directory);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The supervisor has the commands and ACL categories of redis-sentinel, plus a few of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class CommandListTest {
 
   /** Commands that only Sentinel HA has; {@link Deviation} gives the reasons. */

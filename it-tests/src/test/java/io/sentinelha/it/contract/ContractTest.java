@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link ReplyMasking} removes and {@link Deviation} lists.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class ContractTest {
 
   @AutoClose private SharedGroup twins;

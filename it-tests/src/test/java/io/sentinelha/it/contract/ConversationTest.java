@@ -8,6 +8,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the replies of Sentinel HA and redis-sentinel to connection, ACL, Pub/Sub and COMMAND
  * requests, byte by byte. Neither monitors a master.
  */
+@SharesCores
 final class ConversationTest {
 
   /** Requests that Sentinel HA deliberately answers differently, and the start of its reply. */

@@ -3,6 +3,7 @@ package io.sentinelha.it.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscribers receive the same events, in the same order, as from redis-sentinel. */
+@SharesCores
 final class EventTest {
 
   private static final List<String> COMMANDS =

@@ -3,6 +3,7 @@ package io.sentinelha.it.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.contract.LoneSupervisor.Outcome;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hello messages are accepted and ignored as by redis-sentinel. */
+@SharesCores
 final class HelloTest {
 
   private static final String HELLO = "publish __sentinel__:hello ";

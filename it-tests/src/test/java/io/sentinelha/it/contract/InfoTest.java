@@ -2,6 +2,7 @@ package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * listed here. {@link ContractTest} compares the Sentinel section byte by byte.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class InfoTest {
 
   /** Fields that only Sentinel HA has. */

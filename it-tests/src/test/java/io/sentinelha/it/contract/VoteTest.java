@@ -1,6 +1,7 @@
 package io.sentinelha.it.contract;
 
 import io.sentinelha.it.contract.LoneSupervisor.Outcome;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Votes are granted, refused, reported and persisted as by redis-sentinel. */
+@SharesCores
 final class VoteTest {
 
   private static final String ASK = "sentinel is-master-down-by-addr 127.0.0.1 {P} ";

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Resources;
 import io.sentinelha.testkit.ChildProcess;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Multicast discovery between network namespaces that share a bridge. */
+@SharesCores
 final class MulticastTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);

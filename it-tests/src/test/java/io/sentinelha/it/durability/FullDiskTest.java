@@ -8,6 +8,7 @@ import io.sentinelha.it.Resources;
 import io.sentinelha.it.SmallDisk;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A supervisor with a full disk never reports a vote or a change that it could not save. */
+@SharesCores
 class FullDiskTest {
 
   private static final String FIRST = CompetingCandidates.candidate(1);

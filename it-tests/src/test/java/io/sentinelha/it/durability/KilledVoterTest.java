@@ -7,6 +7,7 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills a supervisor repeatedly while candidates request its vote. {@code -Dkills=200} sets the
  * number of kills, and {@code -Dkills.seed=N} changes the random choices.
  */
+@SharesCores
 class KilledVoterTest {
 
   private static final int KILLS = Soak.count("kills", 8, 200);

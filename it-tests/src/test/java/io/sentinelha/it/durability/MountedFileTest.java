@@ -7,6 +7,7 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
+import io.sentinelha.testkit.SharesCores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The configuration is a bind-mounted single file, as is common with Docker Compose. */
+@SharesCores
 final class MountedFileTest {
 
   @Test

@@ -10,6 +10,7 @@ import io.sentinelha.it.Cli;
 import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Supervisors log in to the data servers as an ACL user with minimal permissions. */
+@SharesCores
 final class LimitedUserTest {
 
   /** Exactly the permissions that the Redis Sentinel documentation lists. */
@@ -95,7 +97,7 @@ final class LimitedUserTest {
     List<String> server = new ArrayList<>(List.of("redis-server", "{conf}"));
     server.addAll(List.of("--user", "watcher", "on", ">for-watcher"));
     server.addAll(permitted);
-    return Product.group(1_000)
+    return Product.patientGroup()
         .servers(ProcessGroup.alike(server))
         .secrets(GroupBuilder.SECRETS)
         .lines("sentinel auth-user mymaster watcher", "sentinel auth-pass mymaster for-watcher")

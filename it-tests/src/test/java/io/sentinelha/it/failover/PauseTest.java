@@ -9,6 +9,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maintenance: a master that dies while failovers are paused is replaced when they are resumed. */
+@SharesCores
 final class PauseTest {
 
   private static final String REASON = "new \"racks\" in C:\\";

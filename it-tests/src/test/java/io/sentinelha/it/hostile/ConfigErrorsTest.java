@@ -3,6 +3,7 @@ package io.sentinelha.it.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.Cli;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * For each class of configuration error, the supervisor reports the line and the cause, exits with
  * status 1, and leaves the file and its directory unchanged.
  */
+@SharesCores
 final class ConfigErrorsTest {
 
   private static final String MASTER = "sentinel monitor orders 127.0.0.1 6379 2\n";

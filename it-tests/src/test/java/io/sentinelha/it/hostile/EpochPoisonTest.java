@@ -8,6 +8,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Out-of-range epochs are ignored. If one were adopted, no further failover would be possible. */
+@SharesCores
 final class EpochPoisonTest {
 
   private static final List<String> EPOCHS =
@@ -36,7 +38,7 @@ final class EpochPoisonTest {
 
   @Test
   void aGroupStillFailsOverAfterOutOfRangeEpochs(@TempDir Path directory) throws Exception {
-    try (ProcessGroup group = Product.group(1_000).start(directory)) {
+    try (ProcessGroup group = Product.patientGroup().start(directory)) {
       int old = group.primary().port;
       for (ServerProcess supervisor : group.supervisors()) {
         poison(supervisor.port, old);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A supervisor's memory follows its live data, however large its maximum heap is. */
+@SharesCores
 final class HeapGrowthTest {
 
   private static final int CLIENTS = 300;

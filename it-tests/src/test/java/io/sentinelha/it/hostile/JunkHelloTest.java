@@ -4,6 +4,7 @@ import static io.sentinelha.it.Waits.untilLogged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Malicious supervisor IDs can neither corrupt the configuration file nor forge log lines. */
+@SharesCores
 final class JunkHelloTest {
 
   private static final List<String> NAMES =

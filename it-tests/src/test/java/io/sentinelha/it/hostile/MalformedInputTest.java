@@ -4,6 +4,7 @@ import static io.sentinelha.it.Waits.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Malformed input gets an error and a disconnect; unusual but valid requests get a reply. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class MalformedInputTest {
 
   private static final String PROTOCOL = "-ERR Protocol error: ";

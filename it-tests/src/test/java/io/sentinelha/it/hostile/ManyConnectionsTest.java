@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.sentinelha.it.Product;
 import io.sentinelha.testkit.RawClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections use little memory, and their number is limited. */
+@SharesCores
 final class ManyConnectionsTest {
 
   private static final int MANY = 10_000;

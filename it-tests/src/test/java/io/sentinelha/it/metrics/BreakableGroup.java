@@ -139,7 +139,7 @@ final class BreakableGroup implements AutoCloseable {
   }
 
   void detectQuickly() throws IOException {
-    set("down-after-milliseconds", 2_000, PATIENT_MILLIS);
+    set("down-after-milliseconds", 5_000, PATIENT_MILLIS);
   }
 
   void pauseFailovers() throws IOException {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.it.metrics.GroupFault.Harm;
 import io.sentinelha.it.metrics.GroupFault.Remedy;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** For each fault of a real group, status and the alerts are right, and the remedy works. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class BrokenGroupTest {
 
   private Path directory;

@@ -8,6 +8,7 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Standalone;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The status page with 500 masters. It prints how soon the page is usable; on an idle machine, set
  * a limit with {@code -Dpage.maxMillis=2000}.
  */
+@SharesCores
 final class FleetPageTest {
 
   private static final int MASTERS = 500;

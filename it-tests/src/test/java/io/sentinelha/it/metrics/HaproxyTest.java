@@ -11,6 +11,7 @@ import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Query;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped HAProxy configuration routes clients to the current master. */
+@SharesCores
 final class HaproxyTest {
 
   @TempDir private Path directory;

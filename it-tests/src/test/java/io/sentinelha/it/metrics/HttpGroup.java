@@ -13,7 +13,7 @@ import java.util.List;
 record HttpGroup(ProcessGroup group, List<Integer> ports) implements AutoCloseable {
 
   static final int WAIT_MILLIS = 90_000;
-  private static final int DOWN_AFTER_MILLIS = 3_000;
+  private static final int DOWN_AFTER_MILLIS = 5_000;
 
   static HttpGroup start(Path directory, String... lines) throws IOException {
     List<Integer> ports = Ports.free(ProcessGroup.NODES);

@@ -11,6 +11,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped rules and dashboard, on a real Prometheus. */
+@SharesCores
 final class PrometheusTest {
 
   private static final Duration MAX_WAIT = Duration.ofMillis(HttpGroup.WAIT_MILLIS);

@@ -7,12 +7,14 @@ import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The status page in a real browser, through a real failover. */
+@SharesCores
 final class StatusPageTest {
 
   private static final String MARKUP = "<img/src=x>&amp;#?";

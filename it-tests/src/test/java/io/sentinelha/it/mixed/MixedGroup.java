@@ -40,8 +40,27 @@ final class MixedGroup implements AutoCloseable {
   /** Returns when the supervisors have discovered all nodes. */
   static MixedGroup start(Path directory, List<SupervisorKind> kinds) throws IOException {
     List<List<String>> commands = kinds.stream().map(SupervisorKind::command).toList();
-    return new MixedGroup(
-        Product.group(DOWN_AFTER_MILLIS).supervisors(commands).start(directory), directory, kinds);
+    MixedGroup group =
+        new MixedGroup(
+            Product.group(DOWN_AFTER_MILLIS).supervisors(commands).start(directory),
+            directory,
+            kinds);
+    for (int i : group.all().toArray()) {
+      group.shortenPeriods(i);
+    }
+    return group;
+  }
+
+  /** redis-sentinel notices a former master at its next INFO, and demotes it four hellos later. */
+  private void shortenPeriods(int index) throws IOException {
+    Query.ok(
+        supervisor(index).port,
+        "SENTINEL",
+        "DEBUG",
+        "info-period",
+        "1000",
+        "publish-period",
+        "500");
   }
 
   IntStream all() {
@@ -164,6 +183,7 @@ final class MixedGroup implements AutoCloseable {
           }
           return line(index, "PING").equals("PONG");
         });
+    shortenPeriods(index);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator diagnoses and fixes outages with the command line alone. */
+@SharesCores
 final class OutageRecoveryTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(90);
@@ -27,7 +29,7 @@ final class OutageRecoveryTest {
 
   @Test
   void everyCommandLeadsWithTheOutageAndItsRemedyWorks() throws Exception {
-    try (ProcessGroup group = Product.group(2_000).start(directory)) {
+    try (ProcessGroup group = Product.group(5_000).start(directory)) {
       port = group.supervisors().get(0).port;
       expect("status", 0, "OK  every master is up", "3 of 3 supervisors", "up, lag ");
       expect("ckquorum mymaster", 0, "OK 3 usable");
@@ -79,7 +81,7 @@ final class OutageRecoveryTest {
 
   @Test
   void aChangedPasswordIsNamedAndReplacesOnlyAMasterWithoutReplicas() throws Exception {
-    try (ProcessGroup group = Product.group(2_000).start(directory);
+    try (ProcessGroup group = Product.group(5_000).start(directory);
         RespClient master = group.connect(group.primary())) {
       port = group.supervisors().get(0).port;
       master.call("CONFIG", "SET", "requirepass", "changed");
@@ -97,7 +99,7 @@ final class OutageRecoveryTest {
 
   @Test
   void aManualFailoverThatCannotDemoteTheOldMasterReportsAProblem() throws Exception {
-    try (ProcessGroup group = Product.group(2_000).start(directory);
+    try (ProcessGroup group = Product.group(5_000).start(directory);
         RespClient master = group.connect(group.primary())) {
       port = group.supervisors().get(0).port;
       master.call("CONFIG", "SET", "requirepass", "changed");
@@ -114,7 +116,7 @@ final class OutageRecoveryTest {
 
   @Test
   void doctorWarnsOfALosslessGroupThatMayBeUnableToFailOver() throws Exception {
-    try (ProcessGroup group = Product.group(2_000).start(directory);
+    try (ProcessGroup group = Product.group(5_000).start(directory);
         RespClient replica = group.connect(group.servers().get(1))) {
       port = group.supervisors().get(0).port;
       replica.call("CONFIG", "SET", "replica-priority", "0");
@@ -127,7 +129,7 @@ final class OutageRecoveryTest {
 
   @Test
   void aRefusedPromotionIsAnOutageAlsoAmongOtherMasters() throws Exception {
-    try (ProcessGroup group = Product.group(2_000).start(directory);
+    try (ProcessGroup group = Product.group(5_000).start(directory);
         RespClient supervisor = group.connect(group.supervisors().get(0))) {
       port = supervisor.port;
       for (ServerProcess server : group.servers()) {

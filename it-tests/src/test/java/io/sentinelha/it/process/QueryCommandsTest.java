@@ -10,6 +10,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output and exit statuses of the commands that query a running supervisor. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class QueryCommandsTest {
 
   private static final int NO_SUCH_MASTER = 3;

@@ -8,6 +8,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A supervisor process shuts down cleanly and restores its state after a restart. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SharesCores
 final class SupervisorProcessTest {
 
   /** Shutdown should take a second; the rest allows for a loaded machine. */
@@ -31,7 +33,7 @@ final class SupervisorProcessTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
-    group = Product.group(1_000).start(directory);
+    group = Product.patientGroup().start(directory);
   }
 
   /** What a supervisor says about itself and the group. */

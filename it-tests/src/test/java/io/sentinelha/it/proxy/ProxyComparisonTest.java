@@ -9,6 +9,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
+import io.sentinelha.testkit.SharesCores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the ends of connections and the data. Each seed plays every {@link Episode} once.
  */
 @NeedsRedis
+@SharesCores
 final class ProxyComparisonTest {
   private static final int FIRST_SEED = Integer.getInteger("proxy.seed", 1);
   private static final int SEEDS = Integer.getInteger("proxy.seeds", 1);

@@ -9,6 +9,7 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,9 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three supervisors record a failover, and each recording replays to the same events. */
+@SharesCores
 final class RecordedFailoverTest {
-
-  private static final int DOWN_AFTER_MILLIS = 1_000;
 
   /** What follows pid, time and level in a line of the log, or the time in a line of a replay. */
   private static final Pattern EVENT = Pattern.compile(" ([+-][a-z][a-z-]* .*)$");
@@ -49,7 +49,7 @@ final class RecordedFailoverTest {
                 "8",
                 "--record",
                 recording(2).toString()));
-    return Product.group(DOWN_AFTER_MILLIS)
+    return Product.patientGroup()
         .supervisors(commands)
         .withPasswords()
         .lines("loglevel verbose")

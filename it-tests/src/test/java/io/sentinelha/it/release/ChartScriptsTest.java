@@ -3,6 +3,7 @@ package io.sentinelha.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the Helm chart's scripts against stubs of the programs that they run. */
+@SharesCores
 final class ChartScriptsTest {
 
   private static final Path SCRIPTS =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart with the helm program that the variable HELM names. */
+@SharesCores
 final class ChartValuesTest {
 
   @TempDir private Path directory;

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** The footprint benchmark still works with the current command line. */
+@SharesCores
 final class FootprintTest {
 
   @Test

@@ -3,6 +3,7 @@ package io.sentinelha.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Debian maintainer scripts as if under systemd, with only stubs on the PATH. */
+@SharesCores
 final class PackageScriptsTest {
 
   @TempDir private Path directory;

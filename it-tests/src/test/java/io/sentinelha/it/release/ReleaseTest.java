@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.chaos.Images;
+import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Builds the archive, the Debian package and the image from a clone, and runs each in isolation.
  */
+@SharesCores
 final class ReleaseTest {
 
   private static final String IMAGE = "sentinel-ha-test/release:" + ProcessHandle.current().pid();
@@ -47,7 +49,6 @@ final class ReleaseTest {
         clone.toString());
     CheckedCommand.run(
         clone,
-        "nice",
         "mvn",
         "-B",
         "-q",
