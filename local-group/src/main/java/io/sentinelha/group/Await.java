@@ -34,6 +34,10 @@ public final class Await {
 
   /** Waits for a condition; on timeout throws IllegalStateException with its last I/O error. */
   public static void until(String what, int millis, Condition condition) {
+    until(what, millis, PAUSE_NANOS, condition);
+  }
+
+  static void until(String what, int millis, long pauseNanos, Condition condition) {
     long end = System.nanoTime() + millis * 1_000_000L;
     String reason = "";
     while (System.nanoTime() < end) {
@@ -45,7 +49,7 @@ public final class Await {
       } catch (IOException e) {
         reason = " (" + e.getMessage() + ")";
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(pauseNanos);
     }
     throw new IllegalStateException(
         "timed out after " + millis + " ms waiting until: " + what + reason);

@@ -11,9 +11,12 @@ record GroupHealth(LocalGroup<?> group) {
 
   private static final int LOG_CHARACTERS = 3_000;
 
+  /** A check connects to every node. More frequent ones would slow down the group itself. */
+  private static final long PAUSE_NANOS = 50_000_000;
+
   void await(String what, int millis, Await.Condition condition) {
     try {
-      Await.until(what, millis, condition);
+      Await.until(what, millis, PAUSE_NANOS, condition);
     } catch (IllegalStateException e) {
       throw new IllegalStateException(
           e.getMessage()
