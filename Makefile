@@ -1,6 +1,6 @@
 # Shortcuts for development; "make help" lists them.
 .DEFAULT_GOAL := help
-.PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
+.PHONY: help build fmt lint check test test-all soak it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos memory-stress docs clean
 .PHONY: history-check kube-check upgrade-check combined-check server-upgrade-check compare
@@ -37,6 +37,9 @@ test: ## run the first test tier; needs only a JDK and Maven
 
 test-all: ## run both test tiers, as CI does; installs what they need on Debian
 	bin/test --all
+
+soak: ## run both tiers with the long form of each exploration; takes hours
+	bin/test --soak -- -Dmaven.test.failure.ignore=true
 
 it: ## run only the integration tests; needs the programs that test-all installs
 	$(MVN) package -pl it-tests -am -Dtest='io.sentinelha.it.**' -Dsurefire.failIfNoSpecifiedTests=false
@@ -125,8 +128,8 @@ kills: ## kill the bundled server KILLS (default 100) times under load; SEED (de
 group-kills: ## kill servers in supervised groups; FAILOVERS (20) per kind, SYNC_KILLS (10), REBORN (50) empty masters
 	$(MVN) package -pl it-tests -am -Dtest='io.sentinelha.it.bundled.**' -Dsoak=true -Dfailovers=$(or $(FAILOVERS),20) -Dsync.kills=$(or $(SYNC_KILLS),10) -Dreborn.masters=$(or $(REBORN),50) -Dsurefire.failIfNoSpecifiedTests=false
 
-sync-faults: ## kill, pause and restart servers that use sync-replicas, under writes; needs root; ROUNDS (10), SEED
-	$(MVN) package -pl it-tests -am -Dtest=SyncFaultsTest -Dsync.faults=$(ROUNDS) $(if $(SEED),-Dsync.faults.seed=$(SEED)) -Dsurefire.failIfNoSpecifiedTests=false
+sync-faults: ## kill, pause and restart servers that use sync-replicas, under writes; needs root; ROUNDS (10), SEED (1)
+	$(MVN) package -pl it-tests -am -Dtest=SyncFaultsTest -Dsync.faults=$(ROUNDS) -Dsync.faults.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false
 
 fuzz: ## send FRAMES (default 10000000) random requests to the bundled server; SEED (default 1)
 	$(MVN) -q test -pl replication-server -am -Dtest=FuzzTest -Dfuzz.frames=$(FRAMES) -Dfuzz.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false

@@ -1,0 +1,35 @@
+name: Soak
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  soak:
+    runs-on: ubuntu-latest
+    timeout-minutes: 340
+    # The same environment as the job "all" of ci.yml, which gives the reasons.
+    container:
+      image: buildpack-deps:bookworm-scm
+      options: --privileged --init
+      volumes:
+        - /var/tmp/sentinel-ha-docker
+    steps:
+      - run: umount /var/run/docker.sock && rm -f /var/run/docker.sock
+      - uses: actions/checkout@v7
+      - run: .ci/install-packages bzip2 make
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: make soak
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: reports-soak
+          path: |
+            */target/surefire-reports
+            target/simulation.log
