@@ -43,7 +43,8 @@
     <first-tier.tags>!(${second-tier.tags})</first-tier.tags>
     <!-- The number of test JVMs in the modules whose tests often wait for a server or a timeout. -->
     <unit.forks>1</unit.forks>
-    <jit.test.args/>
+    <!-- Most tests end before the optimizing compiler would pay off. -->
+    <jit.test.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.test.args>
     <errorprone.args>-XepDisableWarningsInGeneratedCode</errorprone.args>
 
     <archunit.version>1.5.0</archunit.version>
@@ -321,8 +322,17 @@
       </activation>
       <properties>
         <groups>${first-tier.tags}</groups>
-        <!-- These tests end before the optimizing compiler would pay off. -->
-        <jit.test.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.test.args>
+      </properties>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <activation>
+        <property>
+          <name>soak</name>
+        </property>
+      </activation>
+      <properties>
+        <jit.test.args/>
       </properties>
     </profile>
     <profile>

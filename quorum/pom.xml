@@ -12,6 +12,11 @@
   <name>Sentinel HA: quorum</name>
   <description>Epochs, votes, ballots and objective-down counting: pure values, JDK only.</description>
 
+  <properties>
+    <!-- The model checks run long enough for the optimizing compiler. -->
+    <jit.test.args/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
