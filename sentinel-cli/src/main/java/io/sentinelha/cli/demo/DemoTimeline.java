@@ -31,7 +31,8 @@ final class DemoTimeline implements AutoCloseable {
               moments.add(new ReceivedEvent(System.nanoTime(), channel + " " + message));
             }
           });
-      connection.sync().psubscribe("*");
+      // With "*", it would pass for a topology refresh, for which a switchover waits.
+      connection.sync().psubscribe("+*");
     }
   }
 

@@ -7,6 +7,7 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.command.AclCommands;
+import io.sentinelha.resp.command.ClientLibrary;
 import io.sentinelha.resp.command.ClientTracking;
 import io.sentinelha.resp.command.CommandCommands;
 import io.sentinelha.resp.command.ConnectionCommands;
@@ -17,6 +18,7 @@ import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.CommandRegistry;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Dispatcher;
+import io.sentinelha.resp.server.PubSub;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.ServerIdentity;
 import io.sentinelha.resp.server.loop.ServerClock;
@@ -105,5 +107,18 @@ public final class SentinelServer extends CommandServer {
   public void publish(String channel, String message) {
     byte[] text = message.getBytes(UTF_8);
     scheduler().after(0, () -> pubSub().publish(Bytes.utf8(channel), text));
+  }
+
+  /**
+   * Whether a Lettuce client watches for topology changes. Recent versions subscribe to a channel
+   * that no event has; earlier ones subscribe to all. Server thread only.
+   */
+  public boolean hasLettuceSubscriber() {
+    return pubSub().subscribers(PubSub.Kind.CHANNEL, Bytes.utf8("fix-slave-config")) > 0
+        || clients().all().stream()
+            .anyMatch(
+                client ->
+                    client.subscribedPatterns().contains(Bytes.utf8("*"))
+                        && ClientLibrary.of(client).name().startsWith("Lettuce"));
   }
 }

@@ -4,6 +4,7 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.sentinelha.core.command.EngineGateway;
 import io.sentinelha.core.command.SentinelCommands;
+import io.sentinelha.core.command.SentinelServer;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigFileStateStore;
 import io.sentinelha.core.config.SaveResult;
@@ -104,6 +105,7 @@ public final class Supervisor implements AutoCloseable {
   private final DemotedMasterWatcher demotedMasters;
   private final Optional<CertificateWatcher> certificates;
   private final CauseLookup causes;
+  private final ClientEvents clientEvents;
   private final AtomicLong lastRequest = new AtomicLong();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -139,6 +141,7 @@ public final class Supervisor implements AutoCloseable {
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new ClientListener(config, commands(), group, observer);
+    this.clientEvents = new ClientEvents(this::view, listener::publish);
     if (settings.users().file().isEmpty()) { // With an aclfile, only ACL SAVE stores users.
       listener.server().acl().persistTo(new UserKeeper());
     }
@@ -430,7 +433,7 @@ public final class Supervisor implements AutoCloseable {
       case WARNING -> log.warn("{} {}", notice.event(), notice.details());
     }
     if (notice.isPublished()) {
-      listener.publish(notice.event(), notice.details());
+      clientEvents.publish(notice);
     }
     selfCheck.inspect(notice);
     observer.onNotice(notice);
@@ -470,7 +473,14 @@ public final class Supervisor implements AutoCloseable {
   private void toEngine(LongFunction<Event> request, Consumer<EngineReply> then) {
     long id = lastRequest.incrementAndGet();
     pendingRequests.put(id, then);
-    loop.post(request.apply(id));
+    Event event = request.apply(id);
+    if (event instanceof Event.Switchover switchover) {
+      SentinelServer server = listener.server();
+      clientEvents.switchOver(
+          switchover, server.scheduler(), server::hasLettuceSubscriber, loop::post);
+    } else {
+      loop.post(event);
+    }
   }
 
   private final class Gateway implements EngineGateway {

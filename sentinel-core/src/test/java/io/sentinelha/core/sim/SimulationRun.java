@@ -72,7 +72,8 @@ public final class SimulationRun {
   /**
    * Creates a master at 10.0.0.1, its replicas, and supervisors that have not discovered them yet.
    */
-  static SimulationRun of(long seed, int supervisors, int replicas, PrimarySettings settings) {
+  public static SimulationRun of(
+      long seed, int supervisors, int replicas, PrimarySettings settings) {
     SimulationRun world = new SimulationRun(seed);
     world.addGroup(MASTER, replicas);
     for (int i = 0; i < supervisors; i++) {
