@@ -9,20 +9,26 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** All data servers were down, and the one with the newest data comes back last. */
 final class AllDownTest {
 
   @TempDir private Path directory;
 
+  /** In CI, SyncFaultsTest kills all bundled servers. */
+  static List<DataServers> kinds() {
+    return Soak.choose(List.of(DataServers.REDIS), List.of(DataServers.BUNDLED, DataServers.REDIS));
+  }
+
   @ParameterizedTest
-  @EnumSource(names = {"BUNDLED", "REDIS"})
+  @MethodSource("kinds")
   void olderDataDoNotReplaceTheNewest(DataServers kind) throws IOException, InterruptedException {
     List<List<String>> servers =
         kind.commands(

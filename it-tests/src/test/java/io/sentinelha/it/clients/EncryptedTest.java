@@ -16,12 +16,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Client libraries follow a failover in a group that requires TLS and ACL users and announces host
@@ -43,9 +44,8 @@ final class EncryptedTest {
   @TempDir private Path directory;
   @RegisterExtension final Resources resources = new Resources();
 
-  @ParameterizedTest
-  @EnumSource
-  void survivesAFailover(Library library) throws Exception {
+  @Test
+  void everyLibrarySurvivesAFailover() throws Exception {
     TestAuthority certificate =
         TestAuthority.root(directory, "localhost", "DNS:localhost", "IP:127.0.0.1");
     ServerProcess master = startServer(certificate, "");
@@ -68,11 +68,18 @@ final class EncryptedTest {
             Optional.of(SECRETS),
             Optional.of(new ClientSetup.Encryption(USER, certificate.certificateFile())));
 
-    try (SentinelClient client = library.connect(setup)) {
-      write(client, "before");
-      master.kill();
-      write(client, "after");
-      assertThat(client.read("before")).contains("before");
+    Map<Library, SentinelClient> clients = new EnumMap<>(Library.class);
+    for (Library library : Library.values()) {
+      clients.put(library, resources.add(library.connect(setup)));
+    }
+    clients.forEach((library, client) -> write(client, library + "-before"));
+
+    master.kill();
+
+    for (Map.Entry<Library, SentinelClient> client : clients.entrySet()) {
+      write(client.getValue(), client.getKey() + "-after");
+      String before = client.getKey() + "-before";
+      assertThat(client.getValue().read(before)).contains(before);
     }
   }
 
@@ -119,7 +126,7 @@ final class EncryptedTest {
 
   private static void write(SentinelClient client, String key) {
     until(
-        "the client writes and reads",
+        "the client writes and reads " + key,
         () -> {
           client.write(key, key);
           return client.read(key).equals(Optional.of(key));

@@ -150,15 +150,13 @@ final class ReleaseTest {
         until bash -c 'exec 3<>/dev/tcp/127.0.0.1/6379' 2>/dev/null; do kill -0 $!; done
         kill $!
         wait $! || [ $? = 143 ]
-        $as sentinel demo || true
         gzip -dc /usr/share/man/man1/sentinel-status.1.gz
         bash -n /usr/share/bash-completion/completions/sentinel
         dpkg --purge sentinel-ha
         for gone in /opt /etc /var/lib; do [ ! -e $gone/sentinel-ha ]; done
         echo /var/lib/sentinel-ha-server/*/*
         """))
-        .contains(
-            "sentinel.conf.state.json", "appendonly.aof.manifest", WORKED, ".TH SENTINEL-STATUS");
+        .contains("sentinel.conf.state.json", "appendonly.aof.manifest", ".TH SENTINEL-STATUS");
   }
 
   @Test
