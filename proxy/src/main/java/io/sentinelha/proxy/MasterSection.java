@@ -23,12 +23,17 @@ final class MasterSection {
   final LongSetting replicaPort = port("replica-port", 0);
   final LongSetting tlsReplicaPort = port("tls-replica-port", 0);
   final LongSetting replicaMaxLag = millis("replica-max-lag", 10_000, 1_000);
-  final LongSetting holdTimeout = millis("hold-timeout", 10_000, 100);
+
+  /** 0 while it is unset: it then follows the master's down-after-milliseconds. */
+  final LongSetting holdTimeout = millis("hold-timeout", 0, 100);
+
   final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
   final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
   final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
   final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
   final TextSetting unixMode = settings.add(TextSetting.fileMode("unixsocketperm"));
+  private final TextSetting onFailure =
+      settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
@@ -91,6 +96,10 @@ final class MasterSection {
             .map(p -> p.name() + " " + p.get())
             .collect(Collectors.joining(", "));
     return name + " on " + open + ", sentinels " + sentinels.value();
+  }
+
+  boolean disconnectsOnFailure() {
+    return onFailure.value().equals("disconnect");
   }
 
   boolean usesReplicas() {

@@ -56,6 +56,7 @@ final class MasterService {
   private final List<HostPort> configured;
   private final Map<HostPort, SupervisorWatcher> watchers = new HashMap<>();
   private final Map<HostPort, ServerProbe> probes = new HashMap<>();
+  private volatile long holdMillis;
   private Routes routes = Routes.NONE;
   private Optional<HostPort> master = Optional.empty();
   private int busyGroups;
@@ -70,18 +71,23 @@ final class MasterService {
     this.section = section;
     this.configured = section.supervisors();
     ProxyConfig config = resources.config;
-    long holdMillis = section.holdTimeout.value();
-    this.limits = new SessionLimits(holdMillis, config.queryBufferLimit.value(), resources.budget);
+    this.limits =
+        new SessionLimits(
+            () -> holdMillis,
+            section.disconnectsOnFailure(),
+            config.queryBufferLimit.value(),
+            resources.budget);
     this.scripts = new ScriptRegistry(config.scriptCacheSize.value());
     this.router =
         new MasterRouter(
             new MasterRouter.Policy(
-                holdMillis,
+                section.holdTimeout.value(),
                 section.serverTimeout.value(),
                 section.usesReplicas() ? section.replicaMaxLag.value() : 0,
                 config.zone.value(),
                 configured.size()),
             resources.nowMillis());
+    this.holdMillis = router.holdMillis();
     for (Incident incident : Incident.values()) {
       incidents.put(incident, 0L);
     }
@@ -120,6 +126,13 @@ final class MasterService {
     long now = resources.nowMillis();
     router.tick(now);
     change.accept(router);
+    if (holdMillis != router.holdMillis()) {
+      holdMillis = router.holdMillis();
+      log.info(
+          "The hold-timeout of {} is {} ms, following its down-after-milliseconds",
+          section.name,
+          holdMillis);
+    }
     if (!router.master().equals(master)) {
       switches += master.isPresent() ? 1 : 0;
       master = router.master();

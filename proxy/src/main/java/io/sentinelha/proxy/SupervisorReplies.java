@@ -9,6 +9,7 @@ import io.sentinelha.resp.RespValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,13 @@ final class SupervisorReplies {
     Map<HostPort, String> zones = new HashMap<>();
     addresses(replicas).forEach(replica -> zones.put(replica, ""));
     return new SupervisorReport(pair(address), number(master, "config-epoch"), 0, 0, zones);
+  }
+
+  /** From the reply to SENTINEL MASTER; empty if the supervisor has refused it. */
+  static OptionalLong downAfterMillis(RespValue master) {
+    return master instanceof RespValue.ErrorReply
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.min(number(master, "down-after-milliseconds"), Integer.MAX_VALUE));
   }
 
   /** The reply to SENTINEL REPLICAS or SENTINELS. */

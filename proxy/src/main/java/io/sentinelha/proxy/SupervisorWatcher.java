@@ -179,12 +179,21 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     if (now >= peersDueAt) {
       peersDueAt = now + REPORT_MILLIS;
       call(List.of("SENTINEL", "SENTINELS", name), r -> peers = SupervisorReplies.addresses(r));
+      if (service.section.holdTimeout.isDefault()) {
+        call(List.of("SENTINEL", "MASTER", name), this::onMasterSettings);
+      }
     }
     service.update(router -> router.onSupervisor(address, report));
     asking = false;
     if (askAgain) {
       ask();
     }
+  }
+
+  private void onMasterSettings(RespValue reply) {
+    warnIfRefused(reply);
+    SupervisorReplies.downAfterMillis(reply)
+        .ifPresent(millis -> service.update(router -> router.onDownAfter(address, millis)));
   }
 
   private void call(List<String> args, Consumer<RespValue> then) {

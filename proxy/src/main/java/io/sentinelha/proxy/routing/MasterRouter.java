@@ -1,6 +1,7 @@
 package io.sentinelha.proxy.routing;
 
 import io.sentinelha.proxy.routing.SessionRoute.Use;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,9 @@ public final class MasterRouter {
   /** How long requests wait for the replicas of a new master that would answer NOREPLICAS. */
   static final long REPLICAS_MILLIS = 2_000;
 
+  /** What an unset hold-timeout allows for the election and the promotion. */
+  static final long FAILOVER_MILLIS = 10_000;
+
   /** The silence after which readers are moved off a replica. */
   static final long REPLICA_STALL_MILLIS = 1_500;
 
@@ -26,7 +30,7 @@ public final class MasterRouter {
   private static final long STALL_MILLIS = 1_000;
 
   /**
-   * @param holdMillis the longest time for which one hold is obeyed
+   * @param holdMillis the configured {@link MasterRouter#holdMillis}; 0 if it is unset
    * @param serverTimeoutMillis the silence after which a server counts as gone
    * @param maxLagMillis how stale a replica may be; 0 if replicas are not used
    * @param zone the proxy's zone; may be empty
@@ -52,6 +56,7 @@ public final class MasterRouter {
   private final ReplicaFreshness freshness;
   private final Map<HostPort, SupervisorReport> reports = new HashMap<>();
   private final Map<HostPort, String> supervisorIds = new HashMap<>();
+  private final Map<HostPort, Long> downAfters = new HashMap<>();
   private final Map<HostPort, Hold> holds = new HashMap<>();
   private final Map<HostPort, Server> servers = new HashMap<>();
   private Map<HostPort, String> replicas = Map.of();
@@ -62,6 +67,7 @@ public final class MasterRouter {
   private long formerUntil;
   private long availableAt;
   private long replicasAwaitedUntil;
+  private long downAfterMillis;
   private int knownSupervisors;
   private long now;
 
@@ -100,7 +106,7 @@ public final class MasterRouter {
     Hold last = holds.remove(from);
     if (report.holdId() != 0) {
       long since = last != null && last.id == report.holdId() ? last.since : now;
-      long until = Math.min(now + report.holdMillis(), since + policy.holdMillis);
+      long until = Math.min(now + report.holdMillis(), since + holdMillis());
       holds.put(from, new Hold(report.holdId(), since, until));
     }
   }
@@ -123,6 +129,18 @@ public final class MasterRouter {
   public void onSupervisorLost(HostPort supervisor) {
     reports.remove(supervisor);
     supervisorIds.remove(supervisor);
+    downAfters.remove(supervisor);
+  }
+
+  /** Supervisors can differ in this setting, and a failover may need the slowest one. */
+  public void onDownAfter(HostPort supervisor, long millis) {
+    downAfters.put(supervisor, millis);
+    downAfterMillis = Collections.max(downAfters.values());
+  }
+
+  /** How long a request waits for a server, and the longest time for which one hold is obeyed. */
+  public long holdMillis() {
+    return policy.holdMillis > 0 ? policy.holdMillis : downAfterMillis + FAILOVER_MILLIS;
   }
 
   /**
@@ -233,7 +251,7 @@ public final class MasterRouter {
       Use use = takesConnections(server) ? ready : Use.KEEP;
       uses.put(server.report.backend(), server.report.isReplica() ? Use.LEAVE : use);
     }
-    boolean overdue = !uses.containsValue(Use.OPEN) && now - availableAt >= policy.holdMillis;
+    boolean overdue = !uses.containsValue(Use.OPEN) && now - availableAt >= holdMillis();
     return new SessionRoute(uses, isHeld(), true, overdue);
   }
 

@@ -53,7 +53,10 @@ final class LocalResponder {
       } else if (kind.changesSession()) {
         // The commands behind it would run as the wrong user or in the wrong database.
         session.effects.count(incident);
-        session.closeWith(error);
+        if (!session.limits.disconnectsOnFailure()) {
+          session.replies.inject(error);
+        }
+        session.close();
       } else {
         requests.take(kind);
         failOldest(error, incident);
@@ -65,6 +68,9 @@ final class LocalResponder {
   /**
    * Answers the oldest request without a server. A transaction fails only at its EXEC: after a
    * failed MULTI, the rest of it would be executed command by command.
+   *
+   * <p>A blocking command gets a disconnect, as it would directly. An idle worker always has one in
+   * flight, and most workers reconnect after a disconnect but exit on an error.
    */
   void failOldest(String error, Incident incident) {
     CommandKind kind = requests.kind(0);
@@ -81,6 +87,10 @@ final class LocalResponder {
       session.answer(open && kind.isQueued() ? ProxyReplies.QUEUED : ProxyReplies.OK);
     } else {
       session.effects.count(incident);
+      if (kind.blocks() || session.limits.disconnectsOnFailure()) {
+        session.close();
+        return;
+      }
       session.answer(error);
     }
     boolean dropsSettings =

@@ -55,7 +55,7 @@ final class MaintenanceNotices {
     boolean waits = session.isSuspended();
     if (state == State.ON && waits && session.waitingSince != SessionContext.NEVER && canPush()) {
       state = State.FAILING_OVER;
-      long seconds = (session.limits.holdMillis() + 999) / 1_000;
+      long seconds = (session.limits.holdMillis().getAsLong() + 999) / 1_000;
       push(">4\r\n+FAILING_OVER", ":" + seconds + "\r\n" + SHARDS);
     } else if (state == State.FAILING_OVER && !waits && session.isIdle() && canPush()) {
       state = State.ON;

@@ -162,7 +162,7 @@ public final class ProxySession {
   /** Checks the deadlines, and repeats CLIENT UNBLOCK if it came too early. */
   public void onTick() {
     if (session.waitingSince != NEVER
-        && session.effects.nowMillis() - session.waitingSince >= session.limits.holdMillis()) {
+        && session.effects.nowMillis() - session.waitingSince >= session.limits.holdMillis().getAsLong()) {
       failWaitingRequests();
     }
     if (session.linkState instanceof ServerLink link

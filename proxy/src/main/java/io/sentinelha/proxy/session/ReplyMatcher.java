@@ -47,7 +47,7 @@ final class ReplyMatcher {
     return count;
   }
 
-  /** Returns false if the reply must wait. */
+  /** Returns false if the reply must wait, or the session has ended. */
   private boolean onReply(ServerLink server) {
     InternalCommand internal = server.running();
     if (isMessage(internal != null || session.exclusive != null)) {
@@ -118,13 +118,19 @@ final class ReplyMatcher {
     boolean isError = replies.isError();
     boolean executed = !isError && !(session.transaction.isOpen() && kind.isQueued());
     String replacement = null;
-    if (server.gate != null && executed && kind.writes()) {
+    // A pop that has timed out took nothing, so an idle worker does not depend on the replicas.
+    boolean timedOut = kind == CommandKind.BLOCKING_WRITE && replies.isNull();
+    if (server.gate != null && executed && kind.writes() && !timedOut) {
       WriteGate.Verdict verdict = server.gate.check(replies, session.effects);
       if (verdict == WriteGate.Verdict.PENDING) {
         return false;
       }
       if (verdict == WriteGate.Verdict.UNCONFIRMED) {
         session.effects.count(Incident.NOT_REPLICATED);
+        if (session.limits.disconnectsOnFailure()) {
+          session.close();
+          return false;
+        }
         replacement = ProxyReplies.NOT_REPLICATED;
       }
     }

@@ -200,6 +200,11 @@ final class ReplyRelay {
     return type == '-' || type == '!';
   }
 
+  boolean isNull() {
+    byte type = type();
+    return type == '_' || ((type == '*' || type == '$') && window.at(passed + 1) == '-');
+  }
+
   /** The first string, number or error in the current reply, at any depth; empty if it has none. */
   String firstText() {
     return findFirstScalar() ? window.text(scalarStart, scalarEnd) : "";

@@ -9,11 +9,11 @@ import io.netty.buffer.ByteBuf;
 public interface SessionEffects {
   /** Something that operators count. */
   enum Incident {
-    /** A request was answered with UNCONFIRMED because its server connection was lost. */
+    /** A request failed because its server connection was lost. */
     OUTCOME_UNKNOWN,
-    /** A write was answered with UNCONFIRMED because too few replicas had it in time. */
+    /** A write failed because too few replicas had it in time. */
     NOT_REPLICATED,
-    /** A request was answered with MASTERDOWN. */
+    /** A request failed because no server took it in time. */
     TIMED_OUT,
     /** A client was disconnected because its session could not be moved. */
     SESSION_LOST,

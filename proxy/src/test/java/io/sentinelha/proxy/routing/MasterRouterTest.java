@@ -195,6 +195,28 @@ final class MasterRouterTest {
   }
 
   @Test
+  void unsetHoldTimeoutOutlastsTheSlowestSupervisorsDownAfter() {
+    var unset = new MasterRouter(new MasterRouter.Policy(0, 5_000, 0, "", 3), 0);
+    unset.onDownAfter(S1, 30_000);
+    unset.onDownAfter(S2, 5_000);
+    unset.onSupervisorLost(S1);
+    unset.tick(39_999);
+    assertThat(unset.masterRoute().overdue()).isFalse();
+    unset.tick(40_000);
+    assertThat(unset.masterRoute().overdue()).isTrue();
+
+    unset.onDownAfter(S2, 5_000);
+    assertThat(unset.holdMillis()).isEqualTo(15_000);
+  }
+
+  @Test
+  void configuredHoldTimeoutIgnoresDownAfter() {
+    router.onDownAfter(S1, 30_000);
+
+    assertThat(router.holdMillis()).isEqualTo(10_000);
+  }
+
+  @Test
   void requestsStopWaitingAfterOneHoldTimeoutWithoutAMaster() {
     router.onServerDisconnected(A);
     pass(9_900, () -> {});

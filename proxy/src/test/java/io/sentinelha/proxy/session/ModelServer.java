@@ -64,7 +64,7 @@ final class ModelServer {
       case "WAIT" -> ":1\r\n";
       case "EXEC" -> exec();
       case "SUBSCRIBE", "UNSUBSCRIBE" -> subscribe(command, args);
-      case "BLPOP", "XREAD" -> {
+      case "BLPOP", "XREAD", "XREADGROUP" -> {
         blocked = args;
         yield "";
       }

@@ -19,12 +19,7 @@ final class SessionHarness implements SessionEffects {
   final Map<String, Integer> data = ModelServer.emptyData();
   final BufferBudget budget = new BufferBudget(64 << 20);
   final ScriptRegistry scripts = new ScriptRegistry(1 << 20);
-  final ProxySession session =
-      new ProxySession(
-          this,
-          new SessionLimits(HOLD_MILLIS, 2 << 20, budget),
-          scripts,
-          () -> CommandClassifier.DEFAULT);
+  final ProxySession session;
 
   /** The commands that servers have executed or queued. */
   final List<String> executed = new ArrayList<>();
@@ -49,6 +44,15 @@ final class SessionHarness implements SessionEffects {
   private boolean connecting;
   private boolean toldNoServer;
   private boolean unblocking;
+
+  SessionHarness() {
+    this(false);
+  }
+
+  SessionHarness(boolean disconnectsOnFailure) {
+    var limits = new SessionLimits(() -> HOLD_MILLIS, disconnectsOnFailure, 2 << 20, budget);
+    session = new ProxySession(this, limits, scripts, () -> CommandClassifier.DEFAULT);
+  }
 
   static String encode(String... commands) {
     StringBuilder all = new StringBuilder();

@@ -1,0 +1,148 @@
+package io.sentinelha.proxy.session;
+
+import static io.sentinelha.proxy.session.ProxyReplies.OK;
+import static io.sentinelha.proxy.session.ProxyReplies.OUTCOME_UNKNOWN;
+import static io.sentinelha.proxy.session.ProxyReplies.QUEUED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.proxy.session.ServerInfo.Trait;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which failures a client sees as an error, and which as a disconnect. */
+final class FailedRequestTest {
+  private static void waitInVain(SessionHarness proxy, String command) {
+    proxy.serverUp = false;
+    proxy.crash();
+    proxy.call(command);
+    proxy.now += SessionHarness.HOLD_MILLIS;
+    proxy.session.onTick();
+  }
+
+  private static void assertDisconnectedSilently(SessionHarness proxy) {
+    assertThat(proxy.run()).isEmpty();
+    assertThat(proxy.closed).isTrue();
+  }
+
+  @Nested
+  final class ByDefault {
+    private final SessionHarness proxy = new SessionHarness();
+
+    @AfterEach
+    void buffersAreReleased() {
+      proxy.assertNoLeak();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP q 0", "XREADGROUP GROUP g c BLOCK 0 STREAMS s >"})
+    void crashDisconnectsABlockedWorkerAndRunsNothingBehindIt(String command) {
+      proxy.call(command, "INCR a");
+      proxy.crash();
+
+      assertDisconnectedSilently(proxy);
+      assertThat(proxy.executed).containsExactly("CLIENT ID", command);
+    }
+
+    @Test
+    void blockedReadMovesOnceAndIsThenDisconnected() {
+      proxy.call("XREAD BLOCK 0 STREAMS s 1-1");
+      proxy.crash();
+      proxy.run();
+      assertThat(proxy.closed).isFalse();
+      proxy.crash();
+
+      assertDisconnectedSilently(proxy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP q 0", "XREAD BLOCK 0 STREAMS s 1-1"})
+    void blockingCommandThatFindsNoServerIsDisconnected(String command) {
+      waitInVain(proxy, command);
+
+      assertDisconnectedSilently(proxy);
+    }
+
+    @Test
+    void queuedBlockingCommandFailsWithItsTransaction() {
+      waitInVain(proxy, "MULTI");
+      proxy.send("BLPOP q 0", "EXEC");
+      proxy.session.failWaitingRequests();
+
+      assertThat(proxy.run()).isEqualTo(OK + QUEUED + ProxyReplies.NO_SERVER);
+      assertThat(proxy.closed).isFalse();
+    }
+
+    @Test
+    void writeAheadOfAPopGetsItsError() {
+      proxy.call("PING");
+      proxy.send("INCR a", "BLPOP q 0");
+      proxy.crash();
+
+      assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN);
+      assertThat(proxy.executed).endsWith("BLPOP q 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*-1\r\n", "$-1\r\n", "_\r\n"})
+    void popWaitsForReplicasOnlyIfItTookAnElement(String nothing) {
+      proxy.traits.add(Trait.CONFIRMS_WRITES);
+      proxy.call("BLPOP q 1");
+      proxy.unblockWith(nothing);
+      assertThat(proxy.call("BLPOP q 1")).isEqualTo(nothing);
+      proxy.unblockWith(SessionHarness.encode("q -1"));
+      assertThat(proxy.run()).isEmpty();
+      proxy.session.onConfirmed(false);
+
+      assertThat(proxy.run()).isEqualTo(ProxyReplies.NOT_REPLICATED);
+    }
+  }
+
+  @Nested
+  final class WithOnFailureDisconnect {
+    private final SessionHarness proxy = new SessionHarness(true);
+
+    @AfterEach
+    void buffersAreReleased() {
+      proxy.assertNoLeak();
+    }
+
+    @Test
+    void writeInFlightIsDisconnectedAndNotResent() {
+      proxy.call("PING");
+      proxy.send("INCR a", "INCR b");
+      proxy.crash();
+
+      assertDisconnectedSilently(proxy);
+      assertThat(proxy.data).isEmpty();
+    }
+
+    @Test
+    void readInFlightIsStillResent() {
+      proxy.call("PING");
+      proxy.send("GET a");
+      proxy.crash();
+
+      assertThat(proxy.run()).isEqualTo(":0\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INCR a", "GET a", "SELECT 1", "HELLO 3"})
+    void requestThatFindsNoServerIsDisconnected(String command) {
+      waitInVain(proxy, command);
+
+      assertDisconnectedSilently(proxy);
+    }
+
+    @Test
+    void unconfirmedWriteIsDisconnectedAfterTheRepliesBeforeIt() {
+      proxy.traits.add(Trait.CONFIRMS_WRITES);
+      assertThat(proxy.call("GET a", "INCR a", "GET a")).isEqualTo(":0\r\n");
+      proxy.session.onConfirmed(false);
+
+      assertDisconnectedSilently(proxy);
+    }
+  }
+}
