@@ -131,11 +131,10 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   }
 
   void stop(long seconds) {
-    String host = group.resources.config.movingHost.value();
     session.stop(
         seconds,
-        !host.isEmpty() && client.localAddress() instanceof InetSocketAddress local
-            ? Optional.of(host + ":" + local.getPort())
+        client.localAddress() instanceof InetSocketAddress local
+            ? group.resources.config.movingAddress(local.getPort())
             : Optional.empty());
     settle();
   }

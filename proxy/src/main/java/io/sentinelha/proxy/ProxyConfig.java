@@ -3,6 +3,7 @@ package io.sentinelha.proxy;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.netty.util.internal.PlatformDependent;
+import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Settings;
@@ -11,6 +12,7 @@ import io.sentinelha.resp.net.BindAddress;
 import io.sentinelha.resp.net.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A proxy's directives. Only {@link ConfigReload} changes them after the start. */
 public final class ProxyConfig {
@@ -86,10 +88,30 @@ public final class ProxyConfig {
 
   /** Libraries split the address at its colon, so they take no IPv6 address. */
   private static String checkedHost(String host) {
-    if (!host.matches("[\\w.-]*")) {
-      throw new IllegalArgumentException("argument must be a host name or an IPv4 address");
+    if (!host.matches("[\\w.-]*|[\\w.-]+:\\d+")) {
+      throw new IllegalArgumentException(
+          "argument must be a host name or an IPv4 address, optionally with :PORT");
     }
-    return host;
+    return host.contains(":") ? HostPort.parse(host).toString() : host;
+  }
+
+  /** The proxy's TCP ports, beginning with the one for which a port in moving-host stands. */
+  List<Long> tcpPorts() {
+    return masters.stream()
+        .flatMap(master -> master.ports().stream())
+        .map(LongSetting::value)
+        .filter(port -> port != 0)
+        .toList();
+  }
+
+  /** Where a stopping proxy sends the clients of one of its ports, as HOST:PORT. */
+  Optional<String> movingAddress(long port) {
+    String host = movingHost.value();
+    if (host.contains(":")) {
+      // The clients of another port would reach the wrong master, role or protocol.
+      return Optional.of(host).filter(address -> tcpPorts().indexOf(port) == 0);
+    }
+    return host.isEmpty() ? Optional.empty() : Optional.of(host + ":" + port);
   }
 
   private static int defaultThreads() {

@@ -60,6 +60,7 @@ final class ProxyConfigReader implements StatementReader.Listener {
     if (problems.isEmpty() && hostProblems.isEmpty()) {
       String source = hasFile ? arguments.get(0) + ": " : "";
       checkMasters(source);
+      checkMovingHost(source);
       attempt(config::bindAddresses, source + "bind: ", problems);
       checkFiles(source);
     }
@@ -168,6 +169,18 @@ final class ProxyConfigReader implements StatementReader.Listener {
 
   private void apply(Settings settings, SettingLine line) {
     line.applyTo(settings, names).ifPresent(problems::add);
+  }
+
+  private void checkMovingHost(String source) {
+    List<Long> ports = config.tcpPorts();
+    if (config.movingHost.value().contains(":") && ports.size() > 1) {
+      config.warnings.add(
+          source
+              + "the port in moving-host stands for port "
+              + ports.get(0)
+              + ", so the clients of the other ports get no MOVING. If no port is mapped, name"
+              + " only the host");
+    }
   }
 
   private void checkFiles(String source) {

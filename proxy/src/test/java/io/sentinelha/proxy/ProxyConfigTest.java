@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProxyConfigTest {
   private static String file(Path directory, String... lines) throws IOException {
@@ -176,6 +178,30 @@ final class ProxyConfigTest {
     assertThat(reload.needRestart()).containsExactly("port");
     assertThat(running.masters.get(0).serverLogin()).endsWith("new");
     assertThat(running.masters.get(0).port.value()).isEqualTo(6379);
+  }
+
+  @Test
+  void movingHostWithoutAPortKeepsEachClientsPort() throws Exception {
+    ProxyConfig config = options("--replica-port 6380 --moving-host db");
+
+    assertThat(config.movingAddress(6380)).contains("db:6380");
+    assertThat(config.warnings()).isEmpty();
+    assertThat(options("--port 7000").movingAddress(7000)).isEmpty();
+  }
+
+  @Test
+  void portInMovingHostStandsForTheFirstPortOnly() throws Exception {
+    ProxyConfig config = options("--replica-port 6380 --moving-host db:16379");
+
+    assertThat(config.movingAddress(6379)).contains("db:16379");
+    assertThat(config.movingAddress(6380)).isEmpty();
+    assertThat(config.warnings()).singleElement().asString().contains("stands for port 6379");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"db:", ":6379", "db:0", "db:65536", "::1", "[::1]:6379"})
+  void movingHostThatLibrariesCannotUseIsRefused(String host) {
+    assertThatThrownBy(() -> options("--moving-host " + host)).hasMessageContaining("moving-host");
   }
 
   @Test

@@ -34,9 +34,6 @@ public final class ProxySession {
   /** The server is not read while this much waits for a confirmation. */
   private static final int MAX_GATED_BYTES = 4 * ReplyRelay.STREAMING_BYTES;
 
-  /** Clients reconnect after half the time, in whole seconds. */
-  private static final long MIN_MOVING_SECONDS = 2;
-
   /** The channel of a PUBLISH that makes the following WAIT cover all earlier writes. */
   public static final String BARRIER_CHANNEL = "__sentinel__:barrier";
 
@@ -162,13 +159,17 @@ public final class ProxySession {
   /** Checks the deadlines, and repeats CLIENT UNBLOCK if it came too early. */
   public void onTick() {
     if (session.waitingSince != NEVER
-        && session.effects.nowMillis() - session.waitingSince >= session.limits.holdMillis().getAsLong()) {
+        && session.effects.nowMillis() - session.waitingSince
+            >= session.limits.holdMillis().getAsLong()) {
       failWaitingRequests();
     }
     if (session.linkState instanceof ServerLink link
         && link.isLeaving()
         && subscriber.isTooSlow()) {
       session.abandon();
+    }
+    if (!session.isEnded()) {
+      session.notices.update();
     }
     dispatcher.unblockIfNeeded();
   }
@@ -238,14 +239,12 @@ public final class ProxySession {
 
   /**
    * Ends the session after the requests received so far and an open transaction. A client that
-   * takes notifications is instead asked to leave within so many seconds.
+   * takes notifications, and would lose nothing, is instead asked to leave within so many seconds.
    *
    * @param address where clients reach the next proxy, as HOST:PORT
    */
   public void stop(long seconds, Optional<String> address) {
-    if (session.isEnded()
-        || seconds < MIN_MOVING_SECONDS
-        || !session.notices.askToMove(seconds, address)) {
+    if (!session.notices.planMove(seconds, address)) {
       dispatcher.stop();
     }
     dispatcher.unblockIfNeeded();

@@ -36,7 +36,12 @@ final class RequestDispatcher {
   }
 
   void stop() {
-    stopAt = Math.min(stopAt, requests.end());
+    stopAt(requests.end());
+  }
+
+  private void stopAt(long offset) {
+    stopAt = Math.min(stopAt, offset);
+    session.notices.cancelMove();
   }
 
   /** Sends and answers all that is possible now, and writes to both sides. */
@@ -98,6 +103,16 @@ final class RequestDispatcher {
 
   private boolean stepTowardsServing(@Nullable ServerLink server) {
     CommandKind kind = requests.next();
+    if (session.notices.isMoveDue() && session.isIdle()) {
+      if (session.notices.canMove()) {
+        session.notices.tryMove(kind);
+      } else {
+        stop();
+      }
+    }
+    if (kind != null && !session.notices.admits(kind)) {
+      stopAt(requests.sent());
+    }
     if (mustEnd(kind)) {
       session.close();
       return false;
@@ -147,6 +162,9 @@ final class RequestDispatcher {
   }
 
   private boolean hasRoom() {
+    if (session.notices.isMoveDue() && requests.inFlight() > 0) {
+      return false; // Only replies tell whether a transaction is open.
+    }
     // A client that writes a whole pipeline before it reads would otherwise fill the proxy.
     return (!session.clientReads || window.hasRoom(requests, session.effects))
         && requests.reserveSlot();

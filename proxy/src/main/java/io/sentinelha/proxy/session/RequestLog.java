@@ -30,6 +30,7 @@ final class RequestLog {
 
   private final SessionLimits limits;
   private final SessionEffects effects;
+  private final Supplier<CommandClassifier> commands;
   private final StreamWindow window;
   private final RequestScanner scanner;
 
@@ -50,6 +51,7 @@ final class RequestLog {
   RequestLog(SessionLimits limits, SessionEffects effects, Supplier<CommandClassifier> commands) {
     this.limits = limits;
     this.effects = effects;
+    this.commands = commands;
     this.window = new StreamWindow(limits.budget());
     this.scanner = new RequestScanner(window, commands);
   }
@@ -99,6 +101,27 @@ final class RequestLog {
   /** The error for a request of the kind {@link CommandKind#REJECTED}. */
   String rejection() {
     return String.valueOf(rejection);
+  }
+
+  /**
+   * Where the transaction that begins with the next request ends; 0 if its end has not arrived, or
+   * if it contains a command that changes the session.
+   */
+  long endOfTransaction() {
+    RequestScanner ahead = new RequestScanner(window, commands);
+    long end = sent;
+    try {
+      do {
+        ahead.seek(end);
+        end = ahead.scan();
+        if (end == RequestScanner.INCOMPLETE || ahead.kind().changesSession()) {
+          return 0;
+        }
+      } while (ahead.kind() != CommandKind.EXEC && ahead.kind() != CommandKind.DISCARD);
+    } catch (ProtocolException e) {
+      return 0; // The request is rejected when its turn comes.
+    }
+    return end;
   }
 
   List<String> nextArguments() {

@@ -16,6 +16,7 @@ final class SessionContext {
   final SessionState state = new SessionState();
   final TransactionState transaction = new TransactionState();
   final UnwaitedWrites unwaited = new UnwaitedWrites();
+  final ClientHandshake handshake = new ClientHandshake();
   final MaintenanceNotices notices = new MaintenanceNotices(this);
 
   LinkState linkState = Unlinked.IDLE;
@@ -96,6 +97,7 @@ final class SessionContext {
     if (kind == CommandKind.WAIT && !isError && !transaction.isOpen()) {
       unwaited.onWaitAnswered();
     }
+    handshake.onAnswered(kind, exclusive);
     requests.acknowledge();
     transaction.onReply(kind, isError, requests.answered());
     exclusive = null;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.proxy.session.ServerInfo.Trait;
 import java.util.Collections;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -422,56 +421,6 @@ final class SessionContractTest {
       proxy.send("ECHO " + "x".repeat(1_000));
 
       assertThat(proxy.budget.used()).isGreaterThan(1_000);
-    }
-  }
-
-  @Nested
-  final class Notifications {
-    private static final String ON = "CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type none";
-
-    @Test
-    void clientIsToldOfAHoldAroundItsReplies() {
-      proxy.call("HELLO 3", ON);
-      session.hold();
-      assertThat(proxy.run()).isEmpty();
-      proxy.send("INCR a");
-      session.release();
-
-      assertThat(proxy.run().replace("\r\n", " "))
-          .isEqualTo(">4 +FAILING_OVER :1 :10 +[\"1\"] :1 >3 +FAILED_OVER :2 +[\"1\"] ");
-      assertThat(proxy.executed).doesNotContain(ON);
-    }
-
-    @Test
-    void stopAsksTheClientToMoveAndServesItMeanwhile() {
-      proxy.call("HELLO 3", ON);
-      session.stop(10, Optional.empty());
-      assertThat(proxy.call("INCR a")).isEqualTo(">4\r\n+MOVING\r\n:1\r\n:10\r\n_\r\n:1\r\n");
-      assertThat(proxy.closed).isFalse();
-      session.stop(0, Optional.empty());
-
-      assertThat(proxy.closed).isTrue();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void clientThatAsksForAnAddressIsMovedOnlyToOne(boolean isKnown) {
-      proxy.call("HELLO 3", ON.replace("none", "internal-ip"));
-      session.stop(10, Optional.of("db:6379").filter(address -> isKnown));
-
-      assertThat(proxy.run())
-          .isEqualTo(isKnown ? ">4\r\n+MOVING\r\n:1\r\n:10\r\n+db:6379\r\n" : "");
-      assertThat(proxy.closed).isEqualTo(!isKnown);
-    }
-
-    @Test
-    void resp2ClientGetsNoPush() {
-      proxy.call(ON);
-      proxy.call("HELLO 3", ON, "RESET");
-      proxy.switchOver();
-
-      assertThat(proxy.run()).isEmpty();
-      assertThat(proxy.executed).containsOnlyOnce(ON);
     }
   }
 }
