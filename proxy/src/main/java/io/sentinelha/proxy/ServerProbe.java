@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The proxy's own connection to one server. It checks liveness, role and offset, and loads the
- * known scripts before the first client arrives. On the master it also unblocks clients and reads
- * the commands' flags.
+ * The proxy's own connection to one server. It checks liveness, role and offset. On the master it
+ * also unblocks clients and reads the commands' flags.
+ *
+ * <p>All clients depend on this connection, so it never carries anything that a client has sent.
  */
 final class ServerProbe implements AdminConnection.Listener {
   private static final Logger log = LoggerFactory.getLogger(ServerProbe.class);
@@ -43,11 +43,11 @@ final class ServerProbe implements AdminConnection.Listener {
   private final RepeatedWarning refused = new RepeatedWarning();
   private final Queue<Consumer<Boolean>> unblocking = new ArrayDeque<>();
   private final CloseInquiries inquiries = new CloseInquiries();
+  private final ServerScripts scripts;
   private @Nullable AdminConnection connection;
   private @Nullable Backend backend;
   private @Nullable Backend lastBackend;
   private @Nullable Backend described;
-  private @Nullable Set<String> loadedScripts;
   private List<String> login = List.of();
   private boolean readOnly;
   private boolean probing;
@@ -58,6 +58,7 @@ final class ServerProbe implements AdminConnection.Listener {
     this.service = service;
     this.address = address;
     this.isMaster = isMaster;
+    this.scripts = new ServerScripts(resources, service, isMaster);
   }
 
   boolean isMaster() {
@@ -83,9 +84,10 @@ final class ServerProbe implements AdminConnection.Listener {
   void tick(long now) {
     if (connection != null && backend != null && !login.equals(service.section.serverLogin())) {
       described = null;
-      loadedScripts = null;
+      scripts.loadAgain();
       logIn();
     }
+    scripts.tick();
     if (connection != null) {
       connection.checkTimeout(service.section.serverTimeout.value());
     }
@@ -130,24 +132,14 @@ final class ServerProbe implements AdminConnection.Listener {
         pong -> {
           String text = RespClient.text(pong);
           boolean ready = !text.startsWith("LOADING") && !text.startsWith("MASTERDOWN");
-          if (!isError(pong)) {
-            loadScripts();
+          Runnable askForReport =
+              () -> call(List.of("INFO", "replication"), info -> report(server, ready, info));
+          if (isError(pong)) {
+            askForReport.run();
+          } else {
+            scripts.load(server, askForReport);
           }
-          call(List.of("INFO", "replication"), info -> report(server, ready, info));
         });
-  }
-
-  /** A master gets later scripts from its clients, but a reader may move to any replica. */
-  private void loadScripts() {
-    Set<String> before = loadedScripts;
-    if (isMaster && before != null) {
-      return;
-    }
-    List<String> bodies = isMaster ? service.scripts.bodies() : service.scripts.loadedBodies();
-    loadedScripts = isMaster ? Set.of() : Set.copyOf(bodies);
-    bodies.stream()
-        .filter(body -> before == null || !before.contains(body))
-        .forEach(body -> call(List.of("SCRIPT", "LOAD", body), reply -> {}));
   }
 
   /** The reply is large, so it is not asked for while a switchover waits for the proxy. */
@@ -270,7 +262,6 @@ final class ServerProbe implements AdminConnection.Listener {
     disconnect();
     connection = null;
     backend = null;
-    loadedScripts = null;
     probing = false;
     dueAt = resources.nowMillis() + (wasUp ? 0 : RETRY_MILLIS);
     service.update(router -> router.onServerDisconnected(address));
@@ -285,6 +276,7 @@ final class ServerProbe implements AdminConnection.Listener {
   private void disconnect() {
     unblocking.forEach(accepted -> accepted.accept(false));
     unblocking.clear();
+    scripts.reset();
     if (connection != null) {
       connection.close();
     }

@@ -37,7 +37,26 @@ final class ReplyMatcher {
     }
     if (session.isIn(Phase.FINISHED)) {
       recovery.dropLink(LinkLoss.SWITCH);
+    } else if (hasStrayBytes()) {
+      session.abandon();
     }
+  }
+
+  /**
+   * Whether a value has begun that is neither a reply nor a message. An error with a line break
+   * leaves such a rest. It would swallow later replies, and a switchover would wait for them.
+   */
+  private boolean hasStrayBytes() {
+    if (session.requests.inFlight() > 0
+        || !(session.linkState instanceof ServerLink link)
+        || link.running() != null
+        || !replies.hasBegun()) {
+      return false;
+    }
+    byte type = replies.type();
+    boolean isMessage =
+        session.state.isResp3() ? type == '>' : type == '*' && session.state.isSubscribed();
+    return !isMessage && type != '-';
   }
 
   /** The number of requests that a server has answered since the last call. */

@@ -182,6 +182,11 @@ final class ReplyRelay {
     return (streaming && forwarding) || results != null;
   }
 
+  /** Whether the first bytes of a reply have arrived, and none of it has been passed. */
+  boolean hasBegun() {
+    return !streaming && results == null && passed < window.end();
+  }
+
   /** The stream offset of the current reply. */
   long offset() {
     return passed;

@@ -3,9 +3,12 @@ package io.sentinelha.proxy.session;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 
 /** Learns from replies what a switch must carry over: settings, scripts and writes. */
 record StateTracker(SessionContext session, ScriptRegistry scripts) {
+  private static final Pattern NOT_COMPILED =
+      Pattern.compile("NOAUTH|NOPERM|ERR Error compiling|ERR [\\w ]{0,40}shebang");
 
   /** Records what the current reply says about the session and the server. */
   void learn(CommandKind kind, boolean executed, ServerLink server) {
@@ -41,10 +44,9 @@ record StateTracker(SessionContext session, ScriptRegistry scripts) {
     };
   }
 
-  /** A script that failed is cached too, but a client without permission must not add any. */
+  /** A script that failed at run time is cached too. A client without permission adds none. */
   private boolean mayHaveCompiled() {
-    String error = session.replies.firstText();
-    return !error.startsWith("NOAUTH") && !error.startsWith("NOPERM");
+    return !NOT_COMPILED.matcher(session.replies.firstText()).lookingAt();
   }
 
   private void changeSession(

@@ -178,6 +178,31 @@ final class ProxySessionTest {
     assertThat(proxy.scripts.bodies()).isEmpty();
   }
 
+  /** Has the server answer the next command with these bytes. */
+  private String callAndGet(String command, String reply) {
+    proxy.call("PING");
+    proxy.send(command);
+    proxy.step();
+    proxy.fromServer.setLength(0);
+    proxy.fromServer.append(reply);
+    return proxy.run();
+  }
+
+  @Test
+  void failedScriptIsRememberedOnlyIfItCompiled() {
+    callAndGet("EVAL syntax 0", "-ERR Error compiling script (new function): user_script:1\r\n");
+    callAndGet("EVAL flag 0", "-ERR Unexpected flag in script shebang: a\r\n");
+    callAndGet("EVAL thrown 0", "-ERR user_script:1: no shebang script: 0f, on @user_script:1\r\n");
+
+    assertThat(proxy.scripts.bodies()).containsExactly("thrown");
+  }
+
+  @Test
+  void errorWithALineBreakEndsItsSessionInsteadOfSwallowingLaterReplies() {
+    assertThat(callAndGet("EVAL flag 0", "-ERR a\r\n$99999999\r\n")).isEqualTo("-ERR a\r\n");
+    assertThat(proxy.closed).isTrue();
+  }
+
   @Test
   void monitorPassesThroughAndEndsAtASwitch() {
     proxy.call("MONITOR");
