@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Confirms the writes of all clients of one I/O thread with one PUBLISH and WAIT. The PUBLISH is
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
 final class ReplicationBarrier implements AdminConnection.Listener {
   private static final long KEEPALIVE_MILLIS = 500;
 
+  /** Clients wait for a new barrier, so a stalled TLS handshake is soon replaced by another. */
+  private static final long FIRST_HANDSHAKE_MILLIS = 2_000;
+
   private final MasterSection section;
   private final Backend backend;
   private final AdminConnection connection;
@@ -29,6 +33,11 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   private List<String> login = List.of();
   private boolean closed;
   private long keepaliveAt;
+  private long handshakeMillis;
+  private long handshakeDeadline;
+
+  /** Whether it was given up before its handshake had ended. */
+  private boolean wasSlow;
 
   /** Calls {@code changed} when the barrier opens or closes. */
   ReplicationBarrier(
@@ -45,7 +54,13 @@ final class ReplicationBarrier implements AdminConnection.Listener {
     this.connection = new AdminConnection(resources, loop, this);
   }
 
-  void open() {
+  /** A server that was too slow for the previous barrier's handshake gets twice the time. */
+  void open(long now, @Nullable ReplicationBarrier previous) {
+    handshakeMillis =
+        previous != null && previous.wasSlow
+            ? 2 * previous.handshakeMillis
+            : FIRST_HANDSHAKE_MILLIS;
+    handshakeDeadline = now + handshakeMillis;
     connection.open(backend.socket());
   }
 
@@ -128,6 +143,10 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   }
 
   void tick(long now) {
+    if (!closed && !isOpen() && now >= handshakeDeadline) {
+      wasSlow = true;
+      connection.fail("no handshake within " + handshakeMillis + " ms");
+    }
     connection.checkTimeout(section.waitTimeout.value() + section.serverTimeout.value());
     if (running.isEmpty() && now >= keepaliveAt) { // The server may close idle connections.
       keepaliveAt = now + KEEPALIVE_MILLIS;

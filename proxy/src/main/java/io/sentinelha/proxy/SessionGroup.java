@@ -45,6 +45,7 @@ final class SessionGroup {
   private final Queue<ProxiedClient> unflushed = new ArrayDeque<>();
 
   private final Runnable flushTask = this::flush;
+  private @Nullable ReplicationBarrier latestBarrier;
   private Routes routes = Routes.NONE;
   private List<Backend> masters = List.of();
   private List<Backend> replicas = List.of();
@@ -136,7 +137,8 @@ final class SessionGroup {
               barrierRefused,
               () -> loop.execute(this::followRoutes));
       barriers.put(master, barrier);
-      barrier.open();
+      barrier.open(resources.nowMillis(), latestBarrier);
+      latestBarrier = barrier;
     }
     return barrier;
   }
