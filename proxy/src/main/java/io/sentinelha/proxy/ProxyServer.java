@@ -120,6 +120,11 @@ public final class ProxyServer implements AutoCloseable {
     services.get(master).latencyNanos = listener;
   }
 
+  /** The hold-timeout that is in force for the master with this index in {@link #status}. */
+  long holdMillis(int master) {
+    return services.get(master).limits.holdMillis().getAsLong();
+  }
+
   private void tick() {
     services.forEach(MasterService::tick);
     status = services.stream().map(MasterService::status).toList();

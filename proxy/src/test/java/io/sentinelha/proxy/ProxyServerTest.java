@@ -1,0 +1,180 @@
+package io.sentinelha.proxy;
+
+import static io.sentinelha.proxy.ScriptedNode.bulk;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.TestAuthority;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ServerSocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A proxy between real sockets and scripted nodes, for faults that real servers seldom show. */
+final class ProxyServerTest {
+  private static final int TIMEOUT_MILLIS = 60_000;
+  private static final String OK = "+OK\r\n";
+
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final AtomicInteger masterPort = new AtomicInteger();
+  private final AtomicInteger epoch = new AtomicInteger();
+  private ServerSocketFactory sockets = ServerSocketFactory.getDefault();
+  private int proxyPort;
+
+  @AfterEach
+  void closeAll() throws Exception {
+    for (AutoCloseable resource : opened) {
+      resource.close();
+    }
+  }
+
+  private <T extends AutoCloseable> T open(T resource) {
+    opened.push(resource);
+    return resource;
+  }
+
+  private static void until(Callable<Boolean> condition) {
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
+        .until(condition);
+  }
+
+  /** Starts a master that answers the loading of the script "odd" with these bytes. */
+  private ScriptedNode startMaster(String oddReply) throws IOException {
+    return open(
+        new ScriptedNode(
+            sockets,
+            command ->
+                switch (command.split(" ", -1)[0]) {
+                  case "INFO" -> bulk("role:master\r\n");
+                  case "COMMAND" -> "*0\r\n";
+                  case "ACL" -> bulk("default");
+                  case "PUBLISH", "WAIT", "INCR" -> ":1\r\n";
+                  case "SCRIPT" -> command.endsWith(" odd") ? oddReply : bulk("sha");
+                  default -> OK;
+                }));
+  }
+
+  /** Like redis-sentinel, it knows no SENTINEL PROXY. */
+  private String answerAsSupervisor(String command) {
+    String port = Integer.toString(masterPort.get());
+    return switch (command) {
+      case "SENTINEL MASTER m" ->
+          "%2\r\n+config-epoch\r\n+" + epoch.get() + "\r\n+down-after-milliseconds\r\n+30000\r\n";
+      case "SENTINEL GET-MASTER-ADDR-BY-NAME m" -> "*2\r\n" + bulk("127.0.0.1") + bulk(port);
+      case "SENTINEL REPLICAS m", "SENTINEL SENTINELS m" -> "*0\r\n";
+      default -> command.startsWith("SENTINEL PROXY") ? "-ERR unknown subcommand\r\n" : OK;
+    };
+  }
+
+  private ProxyServer startProxy(ScriptedNode master, String... options) throws Exception {
+    masterPort.set(master.port());
+    ScriptedNode supervisor = open(new ScriptedNode(sockets, this::answerAsSupervisor));
+    proxyPort = FreePorts.next();
+    List<String> arguments = new ArrayList<>(List.of("--master", "m", "--port", "" + proxyPort));
+    arguments.addAll(List.of("--sentinels", "127.0.0.1:" + supervisor.port()));
+    arguments.addAll(List.of("--io-threads", "1", "--server-timeout", "1h"));
+    arguments.addAll(List.of(options));
+    ProxyServer proxy = open(ProxyServer.start(ProxyConfig.of(arguments)));
+    until(() -> proxy.status().get(0).available());
+    return proxy;
+  }
+
+  private String call(String... command) throws IOException {
+    try (RespClient client = new RespClient(proxyPort, TIMEOUT_MILLIS)) {
+      client.send(command);
+      return RespClient.text(client.receive(TIMEOUT_MILLIS));
+    }
+  }
+
+  private void switchTo(ScriptedNode master, ProxyServer proxy) {
+    masterPort.set(master.port());
+    epoch.incrementAndGet();
+    until(() -> proxy.status().get(0).switches() == 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-ERR a\r\n$99999999\r\n", "-ERR a\r\nb\r\n", "-ERR a\r\n+b\r\n"})
+  void scriptThatGarblesTheNewMastersReplyStopsNeitherClientsNorScripts(String reply)
+      throws Exception {
+    ProxyServer proxy = startProxy(startMaster(bulk("sha")));
+    call("SCRIPT", "LOAD", "odd");
+    call("SCRIPT", "LOAD", "plain");
+    ScriptedNode next = startMaster(reply);
+    switchTo(next, proxy);
+
+    assertThat(call("INCR", "a")).isEqualTo("1");
+    until(() -> next.commands.contains("SCRIPT LOAD plain"));
+    assertThat(next.commands).containsOnlyOnce("SCRIPT LOAD odd", "INFO server");
+  }
+
+  @Test
+  void scriptThatIsNeverAnsweredDoesNotStopClients() throws Exception {
+    ProxyServer proxy = startProxy(startMaster(bulk("sha")));
+    call("SCRIPT", "LOAD", "odd");
+    ScriptedNode next = startMaster(ScriptedNode.NO_ANSWER);
+    switchTo(next, proxy);
+
+    assertThat(call("INCR", "a")).isEqualTo("1");
+  }
+
+  @Test
+  void onFailureDisconnectReplacesMasterdown() throws Exception {
+    ScriptedNode master = startMaster(OK);
+    ProxyServer proxy = startProxy(master, "--hold-timeout", "100", "--on-failure", "disconnect");
+    master.close();
+    until(() -> !proxy.status().get(0).available());
+
+    assertThatThrownBy(() -> call("INCR", "a"))
+        .isInstanceOf(IOException.class)
+        .isNotInstanceOf(SocketTimeoutException.class);
+  }
+
+  @Test
+  void unsetHoldTimeoutFollowsTheSupervisorsDownAfter() throws Exception {
+    ProxyServer proxy = startProxy(startMaster(OK));
+
+    until(() -> proxy.holdMillis(0) == 40_000);
+  }
+
+  @Test
+  void writeWaitsForABarrierWhoseHandshakeSucceeds(@TempDir Path directory) throws Exception {
+    TestAuthority authority = TestAuthority.loopback(directory, "node");
+    sockets = authority.context(authority).getServerSocketFactory();
+    String certificate = authority.certificateFile().toString();
+    ScriptedNode master = startMaster(OK);
+    startProxy(
+        master,
+        "--wait-replicas",
+        "1",
+        "--tls-replication",
+        "yes",
+        "--tls-cert-file",
+        certificate,
+        "--tls-ca-cert-file",
+        certificate,
+        "--tls-key-file",
+        authority.keyFile().toString());
+    master.connectionsToStall.set(1); // The barrier is opened ahead of the client's connection.
+
+    assertThat(call("INCR", "a")).isEqualTo("1");
+    assertThat(master.connectionsToStall).hasValue(0);
+    assertThat(master.commands).containsSubsequence("INCR a", "WAIT 1 2000");
+  }
+}
