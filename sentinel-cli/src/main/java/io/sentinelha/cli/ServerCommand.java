@@ -111,7 +111,7 @@ final class ServerCommand implements Callable<Integer> {
     if (!MemoryShares.isSumBounded()) {
       log.info(
           "Their sum is not fitted to the container or the machine, because the JVM was sized by"
-              + " hand, or the memory limit is unknown or below 250 MB. Leave room for both and"
+              + " hand, or the memory limit is unknown or below 230 MB. Leave room for both and"
               + " 105 MB more");
     }
   }
