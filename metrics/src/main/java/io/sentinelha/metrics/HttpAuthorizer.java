@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Authorizes HTTP requests. Changes always need the bearer token. Reads need it if RESP clients
- * need a password, so that HTTP reveals no more than RESP.
+ * Authorizes HTTP requests. Changes always need the administrative token. Reads need it or the view
+ * token if RESP clients need a password, so that HTTP reveals no more than RESP.
  */
 public final class HttpAuthorizer {
 
@@ -23,10 +23,15 @@ public final class HttpAuthorizer {
   private static final String SCHEME = "Bearer ";
 
   private final Optional<String> token;
+  private final Optional<String> viewToken;
   private final Supplier<CompletableFuture<Boolean>> isOpenToAll;
 
-  HttpAuthorizer(Optional<String> token, Supplier<CompletableFuture<Boolean>> isOpenToAll) {
+  HttpAuthorizer(
+      Optional<String> token,
+      Optional<String> viewToken,
+      Supplier<CompletableFuture<Boolean>> isOpenToAll) {
     this.token = token;
+    this.viewToken = viewToken;
     this.isOpenToAll = isOpenToAll;
   }
 
@@ -34,12 +39,32 @@ public final class HttpAuthorizer {
   public static HttpAuthorizer of(
       Optional<Path> tokenFile, Supplier<CompletableFuture<Boolean>> isOpenToAll)
       throws IOException {
-    return new HttpAuthorizer(
-        tokenFile.isPresent() ? Optional.of(read(tokenFile.get())) : Optional.empty(), isOpenToAll);
+    return of(tokenFile, Optional.empty(), isOpenToAll);
   }
 
-  private static String read(Path file) throws IOException {
-    String subject = "metrics-token-file " + file;
+  /** Reads the token files that are configured. */
+  public static HttpAuthorizer of(
+      Optional<Path> tokenFile,
+      Optional<Path> viewTokenFile,
+      Supplier<CompletableFuture<Boolean>> isOpenToAll)
+      throws IOException {
+    Optional<String> token = read("metrics-token-file", tokenFile);
+    Optional<String> viewToken = read("metrics-view-token-file", viewTokenFile);
+    if (token.isPresent() && token.equals(viewToken)) {
+      throw new IOException(
+          "metrics-view-token-file has the token of metrics-token-file, which allows changes:"
+              + " give it its own");
+    }
+    return new HttpAuthorizer(token, viewToken, isOpenToAll);
+  }
+
+  private static Optional<String> read(String directive, Optional<Path> configured)
+      throws IOException {
+    if (configured.isEmpty()) {
+      return Optional.empty();
+    }
+    Path file = configured.get();
+    String subject = directive + " " + file;
     String text;
     try (InputStream in = Files.newInputStream(file)) {
       text = new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).replace("\uFEFF", "").strip();
@@ -54,27 +79,35 @@ public final class HttpAuthorizer {
               + MIN_TOKEN_LENGTH
               + " to 1024 ASCII characters; make one with 'openssl rand -hex 32'");
     }
-    return text;
+    return Optional.of(text);
   }
 
   CompletableFuture<EndpointResponse> authorizeRead(
       EndpointRequest request, Supplier<CompletableFuture<EndpointResponse>> answer) {
-    return hasToken(request)
-        ? answer.get()
-        : isOpenToAll.get().thenCompose(isOpen -> isOpen ? answer.get() : denied().completed());
+    if (has(request, token) || has(request, viewToken)) {
+      return answer.get();
+    }
+    EndpointResponse refusal = viewToken.isPresent() ? askFor("metrics-view-token-file") : denied();
+    return isOpenToAll.get().thenCompose(isOpen -> isOpen ? answer.get() : refusal.completed());
   }
 
   CompletableFuture<EndpointResponse> authorizeChange(
       EndpointRequest request, Supplier<CompletableFuture<EndpointResponse>> answer) {
-    return hasToken(request) ? answer.get() : denied().completed();
+    if (has(request, viewToken)) {
+      return EndpointResponse.text(
+              403, "this token can only view; changes need the token of metrics-token-file\n")
+          .completed();
+    }
+    return has(request, token) ? answer.get() : denied().completed();
   }
 
-  private boolean hasToken(EndpointRequest request) {
+  private static boolean has(EndpointRequest request, Optional<String> expected) {
     String header = request.authorization();
-    return token.isPresent()
+    return expected.isPresent()
         && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
         && MessageDigest.isEqual(
-            header.substring(SCHEME.length()).strip().getBytes(UTF_8), token.get().getBytes(UTF_8));
+            header.substring(SCHEME.length()).strip().getBytes(UTF_8),
+            expected.get().getBytes(UTF_8));
   }
 
   private EndpointResponse denied() {
@@ -82,10 +115,14 @@ public final class HttpAuthorizer {
         ? EndpointResponse.text(
             403,
             "this request needs a token, but the supervisor has none: set metrics-token-file\n")
-        : new EndpointResponse(
-            401,
-            EndpointResponse.TEXT_TYPE,
-            "send the token of metrics-token-file as 'Authorization: Bearer TOKEN'\n",
-            Map.of("www-authenticate", "Bearer"));
+        : askFor("metrics-token-file");
+  }
+
+  private static EndpointResponse askFor(String directive) {
+    return new EndpointResponse(
+        401,
+        EndpointResponse.TEXT_TYPE,
+        "send the token of " + directive + " as 'Authorization: Bearer TOKEN'\n",
+        Map.of("www-authenticate", "Bearer"));
   }
 }

@@ -18,12 +18,13 @@ final class FixedSupervisor implements Overview, Controls {
 
   final List<String> orders = new CopyOnWriteArrayList<>();
   volatile boolean isOpenToAll = true;
+  Optional<String> viewToken = Optional.empty();
 
   HttpApi api(Optional<String> token) {
     return new HttpApi(
         this,
         this,
-        new HttpAuthorizer(token, () -> CompletableFuture.completedFuture(isOpenToAll)));
+        new HttpAuthorizer(token, viewToken, () -> CompletableFuture.completedFuture(isOpenToAll)));
   }
 
   @Override

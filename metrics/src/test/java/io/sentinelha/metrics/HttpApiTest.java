@@ -177,6 +177,31 @@ final class HttpApiTest {
   }
 
   @Test
+  void theViewTokenReadsButChangesNothing() throws Exception {
+    String viewToken = "fedcba9876543210";
+    supervisor.isOpenToAll = false;
+    supervisor.viewToken = Optional.of(viewToken);
+    endpoint.close();
+    endpoint = with(Optional.of(TOKEN));
+
+    assertThat(ask("GET", "/status", "")).startsWith("401");
+    assertThat(ask("GET", "/status", viewToken)).isEqualTo("200 {}");
+    assertThat(ask("GET", "/status", TOKEN)).isEqualTo("200 {}");
+    for (String action : List.of("switchover", "failover", "pause", "resume")) {
+      assertThat(ask("POST", MASTER + action, viewToken)).startsWith("403").contains("only view");
+    }
+    assertThat(supervisor.orders).isEmpty();
+  }
+
+  @Test
+  void theTwoTokensMustDiffer(@TempDir Path directory) throws Exception {
+    Optional<Path> file = Optional.of(Files.writeString(directory.resolve("token"), TOKEN));
+
+    assertThatThrownBy(() -> HttpAuthorizer.of(file, file, CompletableFuture::new))
+        .hasMessageContaining("give it its own");
+  }
+
+  @Test
   void theStreamHasRecentEventsAndThenNewOnes() throws Exception {
     metrics.onNotice(new Notice(Notice.Level.WARNING, "+sdown", "before"));
     Iterator<String> events =

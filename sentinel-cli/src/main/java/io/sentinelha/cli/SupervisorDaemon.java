@@ -65,7 +65,9 @@ record SupervisorDaemon(
     metrics.watch(supervisor::view, supervisor::now, Version.text());
     metrics.watchHealth(supervisor::health);
     try {
-      HttpAuthorizer access = HttpAuthorizer.of(settings.tokenFile(), supervisor::isOpenToAll);
+      HttpAuthorizer access =
+          HttpAuthorizer.of(
+              settings.tokenFile(), settings.viewTokenFile(), supervisor::isOpenToAll);
       Optional<Supplier<SslContext>> tls =
           settings.tls() ? Optional.of(supervisor::tlsContext) : Optional.empty();
       var address = new HttpEndpoint.Address(settings.bind(), settings.port(), tls);

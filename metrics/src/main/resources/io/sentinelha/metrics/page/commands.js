@@ -45,9 +45,9 @@ export function report(text) {
   resultTimer = setTimeout(() => show(byId("result")), RESULT_MILLIS);
 }
 
-function showTokenField() {
+function showTokenField(isNeeded = token.get() === null) {
   byId("token").value = "";
-  byId("token-field").hidden = byId("token").disabled = token.get() !== null;
+  byId("token-field").hidden = byId("token").disabled = !isNeeded;
 }
 
 function setSending(value, label) {
@@ -59,7 +59,7 @@ function setSending(value, label) {
 
 /** Returns why the command was not carried out, or nothing. */
 async function send(name, master, choice) {
-  const bearer = token.get() ?? byId("token").value.trim();
+  const bearer = byId("token").disabled ? token.get() : byId("token").value.trim();
   const query = choice && byId("choice").value ? `?${choice.parameter}=${encodeURIComponent(byId("choice").value)}` : "";
   try {
     if (name === "switchover") {
@@ -72,11 +72,13 @@ async function send(name, master, choice) {
     return undefined;
   } catch (failure) {
     if (!failure.cause) return "The supervisor did not answer. Check whether the command took effect before you repeat it.";
-    if (failure.cause !== 401) return `Refused: ${failure.message}`;
-    token.forget();
-    showTokenField();
-    byId("token").focus();
-    return "Wrong token.";
+    // The tab keeps a token that can only view, so that the page stays live.
+    if (failure.cause === 401 && bearer === token.get()) token.forget();
+    if (failure.cause === 401 || failure.cause === 403) {
+      showTokenField(true);
+      byId("token").focus();
+    }
+    return failure.cause === 401 ? "Wrong token." : `Refused: ${failure.message}`;
   }
 }
 

@@ -78,7 +78,7 @@ function renderConnection() {
   const wasHidden = byId("login").hidden;
   byId("login").hidden = !needsLogin;
   if (needsLogin && wasHidden) byId("login-token").focus();
-  if (needsLogin) announce("warning", `${token.get() === null ? "" : "Wrong token. "}Enter the token from metrics-token-file.`);
+  if (needsLogin) announce("warning", `${token.get() === null ? "" : "Wrong token. "}Enter the token from metrics-view-token-file or metrics-token-file.`);
   else if (failure && !page.status) announce("critical", problem);
 }
 

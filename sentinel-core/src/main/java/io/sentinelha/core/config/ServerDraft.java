@@ -76,6 +76,7 @@ final class ServerDraft extends ConfigDraft {
   Optional<PodLabels> podLabels = Optional.empty();
 
   Optional<Path> metricsTokenFile = Optional.empty();
+  Optional<Path> metricsViewTokenFile = Optional.empty();
   boolean metricsTls;
   int metricsPort;
   String metricsBind = "127.0.0.1";
@@ -159,6 +160,8 @@ final class ServerDraft extends ConfigDraft {
       case "metrics-bind" -> metricsBind = args.address(0, "");
       case "metrics-token-file" ->
           metricsTokenFile = args.readableFile(0, directory).map(directory::resolve);
+      case "metrics-view-token-file" ->
+          metricsViewTokenFile = args.readableFile(0, directory).map(directory::resolve);
       case "metrics-tls" -> metricsTls = args.yesNo(0);
       case "kubernetes-label-pods" -> podLabels = podLabels(args);
       default -> throw unhandled(directive);
@@ -320,7 +323,8 @@ final class ServerDraft extends ConfigDraft {
         new ServerSettings.Logging(logLevel, logFile, syslog, syslogIdent, syslogFacility),
         new ServerSettings.Daemon(
             directory, daemonize, pidFile, supervised, shutdownTimeout, onSigint, onSigterm),
-        new ServerSettings.Metrics(metricsPort, metricsBind, metricsTokenFile, metricsTls),
+        new ServerSettings.Metrics(
+            metricsPort, metricsBind, metricsTokenFile, metricsTls, metricsViewTokenFile),
         requirePass,
         new ServerSettings.Users(users, aclFile, allChannels),
         new ServerSettings.Tls(tlsPort, tlsLinks, allTls),

@@ -259,8 +259,15 @@ public record ServerSettings(
    * @param bind an IP address
    * @param tokenFile contains the token for administrative requests; empty disables them
    * @param tls whether to use HTTPS with the certificates of {@code tls-port}
+   * @param viewTokenFile contains a token that allows only reads
    */
-  public record Metrics(int port, String bind, Optional<Path> tokenFile, boolean tls) {
+  public record Metrics(
+      int port, String bind, Optional<Path> tokenFile, boolean tls, Optional<Path> viewTokenFile) {
+
+    /** Without a view token. */
+    public Metrics(int port, String bind, Optional<Path> tokenFile, boolean tls) {
+      this(port, bind, tokenFile, tls, Optional.empty());
+    }
 
     /** Plain HTTP without administrative requests. */
     public Metrics(int port, String bind) {
