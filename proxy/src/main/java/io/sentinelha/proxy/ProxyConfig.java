@@ -53,6 +53,11 @@ public final class ProxyConfig {
   private final TextSetting metricsBind = settings.add(TextSetting.of("metrics-bind", "127.0.0.1"));
   final TextSetting tokenFile = settings.add(TextSetting.of("metrics-token-file", ""));
   private final TextSetting logFile = settings.add(TextSetting.of("logfile", ""));
+  private final TextSetting logFormat =
+      settings.add(TextSetting.oneOf("log-format", "legacy", "legacy", "logfmt", "json"));
+  private final TextSetting logTimestampFormat =
+      settings.add(
+          TextSetting.oneOf("log-timestamp-format", "legacy", "legacy", "iso8601", "milliseconds"));
   private final TextSetting logLevel =
       settings.add(
           TextSetting.oneOf("loglevel", "notice", "debug", "verbose", "notice", "warning"));
@@ -134,6 +139,14 @@ public final class ProxyConfig {
 
   public String logFile() {
     return logFile.value();
+  }
+
+  public String logFormat() {
+    return logFormat.value();
+  }
+
+  public String logTimestampFormat() {
+    return logTimestampFormat.value();
   }
 
   public String logLevel() {

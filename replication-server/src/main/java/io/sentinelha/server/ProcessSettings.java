@@ -60,6 +60,10 @@ final class ProcessSettings {
     registry.setting(interrupt);
     registry.setting(logLevel.onChange(() -> onLogLevel.accept(logLevel.value())));
     registry.setting(TextSetting.of("logfile", "").fixed());
+    registry.setting(TextSetting.oneOf("log-format", "legacy", "legacy", "logfmt", "json").fixed());
+    registry.setting(
+        TextSetting.oneOf("log-timestamp-format", "legacy", "legacy", "iso8601", "milliseconds")
+            .fixed());
     registry.setting(new BoolSetting("daemonize", false).fixed());
     registry.setting(
         TextSetting.oneOf("supervised", "no", "no", "systemd", "upstart", "auto").fixed());

@@ -14,10 +14,11 @@ import java.util.Optional;
  */
 final class LogAppender extends AppenderBase<ILoggingEvent> {
 
-  private final RedisLogLayout layout = new RedisLogLayout();
+  private final RedisLogLayout layout;
   private final Optional<Path> file;
 
-  LogAppender(Optional<Path> file) {
+  LogAppender(Optional<Path> file, RedisLogLayout layout) {
+    this.layout = layout;
     this.file = file;
   }
 

@@ -15,22 +15,31 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Configures Logback from the Redis directives loglevel, logfile and syslog-*. */
+/** Configures Logback from the Redis directives loglevel, logfile, log-* and syslog-*. */
 final class LoggingSetup {
 
   private LoggingSetup() {}
 
-  /** Starts logging, and resolves a relative log file against the directory. */
-  static void configure(ServerSettings.Logging logging, Path directory) {
-    configure(logging, directory, SyslogAppender.SOCKET);
+  /**
+   * Starts logging for a kind of process, and resolves a relative log file against the directory.
+   */
+  static void configure(ServerSettings.Logging logging, Path directory, String role) {
+    configure(logging, directory, role, SyslogAppender.SOCKET);
   }
 
   /** As above; {@code syslog} is the path of the syslog socket. */
-  static void configure(ServerSettings.Logging logging, Path directory, String syslog) {
+  static void configure(
+      ServerSettings.Logging logging, Path directory, String role, String syslog) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.detachAndStopAllAppenders();
-    add(root, context, appender(logging.file(), directory));
+    add(
+        root,
+        context,
+        appender(
+            logging.file(),
+            directory,
+            new RedisLogLayout(logging.format(), logging.timestampFormat(), role)));
     level(logging.level());
     if (logging.syslog()) {
       Optional<SyslogAppender> appender = SyslogAppender.of(syslog, logging);
@@ -56,9 +65,10 @@ final class LoggingSetup {
     root.addAppender(appender);
   }
 
-  private static LogAppender appender(String file, Path directory) {
+  private static LogAppender appender(String file, Path directory, RedisLogLayout layout) {
     var appender =
-        new LogAppender(file.isEmpty() ? Optional.empty() : Optional.of(directory.resolve(file)));
+        new LogAppender(
+            file.isEmpty() ? Optional.empty() : Optional.of(directory.resolve(file)), layout);
     try {
       appender.write("");
       return appender;

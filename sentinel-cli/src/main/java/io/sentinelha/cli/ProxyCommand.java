@@ -2,7 +2,9 @@ package io.sentinelha.cli;
 
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.config.ServerSettings.LogFormat;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
+import io.sentinelha.core.config.ServerSettings.LogTimestampFormat;
 import io.sentinelha.core.config.ServerSettings.Supervision;
 import io.sentinelha.metrics.HttpEndpoint;
 import io.sentinelha.proxy.ProxyConfig;
@@ -76,7 +78,16 @@ final class ProxyCommand implements Callable<Integer> {
       throws ProxyConfigException, IOException, InterruptedException {
     LogLevel level = LogLevel.valueOf(config.logLevel().toUpperCase(Locale.ROOT));
     LoggingSetup.configure(
-        new ServerSettings.Logging(level, config.logFile(), false, "proxy", "local0"), Path.of(""));
+        new ServerSettings.Logging(
+            level,
+            config.logFile(),
+            false,
+            "proxy",
+            "local0",
+            LogFormat.valueOf(config.logFormat().toUpperCase(Locale.ROOT)),
+            LogTimestampFormat.valueOf(config.logTimestampFormat().toUpperCase(Locale.ROOT))),
+        Path.of(""),
+        "proxy");
     BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
     try {
       SignalHandlers.install("HUP", () -> signals.add(Signal.RELOAD));

@@ -119,7 +119,7 @@ final class RunCommand implements Callable<Integer> {
     if (daemon.daemonize() && !Daemonizer.isChild()) {
       return Daemonizer.start("run", arguments, ownOptions(), input);
     }
-    LoggingSetup.configure(config.server().logging(), daemon.directory());
+    LoggingSetup.configure(config.server().logging(), daemon.directory(), "sentinel");
     log.info("Sentinel HA {} starting, pid {}", Version.text(), ProcessHandle.current().pid());
     config.warnings().forEach(warning -> log.warn("{}", warning));
     CountDownLatch end = new CountDownLatch(1);

@@ -2,7 +2,9 @@ package io.sentinelha.cli;
 
 import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.config.ServerSettings.LogFormat;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
+import io.sentinelha.core.config.ServerSettings.LogTimestampFormat;
 import io.sentinelha.core.config.ServerSettings.Supervision;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.ListenException;
@@ -61,7 +63,7 @@ final class ServerCommand implements Callable<Integer> {
       return Daemonizer.start("server", arguments, List.of(), input);
     }
     Path directory = Path.of(config.word("dir").orElse(""));
-    LoggingSetup.configure(logging(config), directory);
+    LoggingSetup.configure(logging(config), directory, "server");
     config.word(MemoryShares.DIRECTIVE).ifPresent(ServerCommand::lowerMemoryLimit);
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger status = new AtomicInteger();
@@ -130,7 +132,9 @@ final class ServerCommand implements Callable<Integer> {
         config.word("logfile").orElse(""),
         config.word("syslog-enabled").filter("yes"::equalsIgnoreCase).isPresent(),
         config.word("syslog-ident").orElse("redis"),
-        config.word("syslog-facility").orElse("local0"));
+        config.word("syslog-facility").orElse("local0"),
+        parse(config.word("log-format").orElse(""), LogFormat.LEGACY),
+        parse(config.word("log-timestamp-format").orElse(""), LogTimestampFormat.LEGACY));
   }
 
   private static LogLevel level(String word) {

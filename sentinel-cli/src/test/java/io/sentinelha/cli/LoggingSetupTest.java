@@ -61,11 +61,11 @@ final class LoggingSetupTest {
   }
 
   private static void configure(ServerSettings settings) {
-    LoggingSetup.configure(settings.logging(), settings.daemon().directory());
+    LoggingSetup.configure(settings.logging(), settings.daemon().directory(), "sentinel");
   }
 
   private static void configure(ServerSettings settings, String syslog) {
-    LoggingSetup.configure(settings.logging(), settings.daemon().directory(), syslog);
+    LoggingSetup.configure(settings.logging(), settings.daemon().directory(), "sentinel", syslog);
   }
 
   @Test

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.core.config.ServerSettings.LogFormat;
+import io.sentinelha.core.config.ServerSettings.LogTimestampFormat;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,8 +66,39 @@ final class RedisLogLayoutTest {
     assertThat(line(event).lines()).element(1).isEqualTo("java.lang.IllegalStateException: why");
   }
 
+  @Test
+  void logfmtHasTheFieldsOfValkey() {
+    var layout = new RedisLogLayout(LogFormat.LOGFMT, LogTimestampFormat.MILLISECONDS, "proxy");
+
+    assertThat(layout.doLayout(event(Level.INFO, "a \"b\"")))
+        .isEqualTo(
+            "pid=%s role=proxy timestamp=\"%s\" level=notice message=\"a \\\"b\\\"\"\n"
+                .formatted(PID, MOMENT));
+  }
+
+  @Test
+  void jsonKeepsAFailureInOneLine() throws Exception {
+    LoggingEvent event = event(Level.ERROR, "a \"b\" \\");
+    event.setThrowableProxy(
+        new ch.qos.logback.classic.spi.ThrowableProxy(new IllegalStateException("why")));
+
+    String line =
+        new RedisLogLayout(LogFormat.JSON, LogTimestampFormat.ISO8601, "sentinel").doLayout(event);
+
+    assertThat(line).hasLineCount(1);
+    JsonNode json = new ObjectMapper().readTree(line);
+    assertThat(json.fieldNames())
+        .toIterable()
+        .containsExactly("pid", "role", "timestamp", "level", "message");
+    assertThat(OffsetDateTime.parse(json.get("timestamp").asText()).toInstant().toEpochMilli())
+        .isEqualTo(MOMENT);
+    assertThat(json.get("message").asText())
+        .startsWith("a \"b\" \\\njava.lang.IllegalStateException: why");
+  }
+
   private static String line(LoggingEvent event) {
-    return new RedisLogLayout().doLayout(event);
+    return new RedisLogLayout(LogFormat.LEGACY, LogTimestampFormat.LEGACY, "sentinel")
+        .doLayout(event);
   }
 
   private static LoggingEvent event(Level level, String text) {

@@ -2,7 +2,9 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.cluster.PodLabels;
 import io.sentinelha.core.config.ServerSettings.ClientClass;
+import io.sentinelha.core.config.ServerSettings.LogFormat;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
+import io.sentinelha.core.config.ServerSettings.LogTimestampFormat;
 import io.sentinelha.core.config.ServerSettings.OutputLimit;
 import io.sentinelha.core.config.ServerSettings.ShutdownFlag;
 import io.sentinelha.core.config.ServerSettings.Supervision;
@@ -61,6 +63,8 @@ final class ServerDraft extends ConfigDraft {
 
   LogLevel logLevel = LogLevel.NOTICE;
   String logFile = "";
+  LogFormat logFormat = LogFormat.LEGACY;
+  LogTimestampFormat logTimestampFormat = LogTimestampFormat.LEGACY;
   boolean syslog;
   String syslogIdent = "redis";
   String syslogFacility = "local0";
@@ -147,6 +151,9 @@ final class ServerDraft extends ConfigDraft {
       case "acllog-max-len" -> aclLogLength = args.integer(0, "", 0, Long.MAX_VALUE);
       case "loglevel" -> logLevel = args.choice(0, LogLevel.values());
       case "logfile" -> logFile = checkLogFile(args.line(0, ""));
+      case "log-format" -> logFormat = args.choice(0, LogFormat.values());
+      case "log-timestamp-format" ->
+          logTimestampFormat = args.choice(0, LogTimestampFormat.values());
       case "syslog-enabled" -> syslog = args.yesNo(0);
       case "syslog-ident" -> syslogIdent = args.line(0, "");
       case "syslog-facility" -> syslogFacility = args.choice(0, FACILITIES);
@@ -320,7 +327,8 @@ final class ServerDraft extends ConfigDraft {
             outputLimits,
             renamedCommands,
             aclLogLength),
-        new ServerSettings.Logging(logLevel, logFile, syslog, syslogIdent, syslogFacility),
+        new ServerSettings.Logging(
+            logLevel, logFile, syslog, syslogIdent, syslogFacility, logFormat, logTimestampFormat),
         new ServerSettings.Daemon(
             directory, daemonize, pidFile, supervised, shutdownTimeout, onSigint, onSigterm),
         new ServerSettings.Metrics(

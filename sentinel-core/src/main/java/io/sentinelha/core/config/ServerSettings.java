@@ -201,7 +201,41 @@ public record ServerSettings(
    * @param syslogFacility {@code user} or {@code local0} to {@code local7}
    */
   public record Logging(
-      LogLevel level, String file, boolean syslog, String syslogIdent, String syslogFacility) {}
+      LogLevel level,
+      String file,
+      boolean syslog,
+      String syslogIdent,
+      String syslogFacility,
+      LogFormat format,
+      LogTimestampFormat timestampFormat) {
+
+    /** In the format of Redis. */
+    public Logging(
+        LogLevel level, String file, boolean syslog, String syslogIdent, String syslogFacility) {
+      this(
+          level,
+          file,
+          syslog,
+          syslogIdent,
+          syslogFacility,
+          LogFormat.LEGACY,
+          LogTimestampFormat.LEGACY);
+    }
+  }
+
+  /** The values of Valkey's {@code log-format}. */
+  public enum LogFormat {
+    LEGACY,
+    LOGFMT,
+    JSON
+  }
+
+  /** The values of Valkey's {@code log-timestamp-format}. */
+  public enum LogTimestampFormat {
+    LEGACY,
+    ISO8601,
+    MILLISECONDS
+  }
 
   /** The values of {@code loglevel}, most verbose first. */
   public enum LogLevel {
