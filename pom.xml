@@ -264,6 +264,10 @@
           <configuration>
             <argLine>${jvm.test.args} ${jit.test.args} -XX:+UseSerialGC</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <!-- An empty profile, so that no test uses the developer's own login. -->
+              <SENTINEL_PROFILE>/dev/null</SENTINEL_PROFILE>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

@@ -94,6 +94,7 @@ import picocli.CommandLine.ParseResult;
       RemoveCommands.Replica.class,
       RemoveCommands.Supervisor.class,
       ResetCommand.class,
+      CallCommand.class,
       CheckQuorumCommand.class,
       QueryCommands.Masters.class,
       QueryCommands.Replicas.class,
@@ -180,7 +181,7 @@ final class Main implements Runnable {
   private static boolean expandsAtFiles(List<String> arguments) {
     boolean mayHavePassword =
         isDaemon(arguments)
-            || List.of("set", "monitor").contains(arguments.get(0))
+            || List.of("set", "monitor", "call").contains(arguments.get(0))
             || !Collections.disjoint(arguments, List.of("-a", "--pass", "--password"));
     return !mayHavePassword || (arguments.size() > 1 && arguments.get(1).startsWith("@"));
   }

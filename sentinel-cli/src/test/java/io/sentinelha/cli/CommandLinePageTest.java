@@ -65,7 +65,16 @@ final class CommandLinePageTest {
       return;
     }
     for (String name :
-        List.of("--host", "--port", "--user", "--pass", "--tls", "--cacert", "--cert", "--key")) {
+        List.of(
+            "--host",
+            "--port",
+            "--profile",
+            "--user",
+            "--pass",
+            "--tls",
+            "--cacert",
+            "--cert",
+            "--key")) {
       OptionSpec option = spec.findOption(name);
       if (option != null) {
         spec.remove(option);

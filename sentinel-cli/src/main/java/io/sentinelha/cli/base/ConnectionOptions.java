@@ -3,6 +3,7 @@ package io.sentinelha.cli.base;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.client.RespClient;
@@ -11,6 +12,7 @@ import java.io.PrintWriter;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,7 +46,7 @@ public final class ConnectionOptions {
       names = {"-h", "--host"},
       paramLabel = "HOST[:PORT]",
       description =
-          "The supervisor (default: the environment variable "
+          "The supervisor (default: those of the profile, the environment variable "
               + SupervisorAddresses.VARIABLE
               + ", or 127.0.0.1). Repeat the option or use commas to try several in turn.")
   private List<String> hosts = new ArrayList<>();
@@ -53,10 +57,27 @@ public final class ConnectionOptions {
       description = "Port of the supervisor (default: 26379).")
   private Optional<Integer> port = Optional.empty();
 
+  @Option(
+      names = "--profile",
+      paramLabel = "FILE",
+      description =
+          "A saved login with the supervisors, users and TLS files (default: the environment"
+              + " variable "
+              + Destination.VARIABLE
+              + ", or ~/.config/sentinel-ha/profile for the supervisors that it lists).")
+  private Optional<Path> profile = Optional.empty();
+
+  /** Null until the options have been read. */
+  private @Nullable Destination destination;
+
   /** The supervisor in use comes first. Empty until the options have been read. */
   private final List<Endpoint> addresses = new ArrayList<>();
 
   private boolean isExplicit = true;
+  private boolean isDataNode;
+
+  /** Replaces the login of the options and the profile. */
+  private Optional<Credentials> otherLogin = Optional.empty();
 
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
@@ -68,8 +89,8 @@ public final class ConnectionOptions {
       names = {"-a", "--pass", "--password"},
       paramLabel = "PASSWORD",
       description =
-          "Password. It is visible in the process list, so prefer the environment variable"
-              + " REDISCLI_AUTH.")
+          "Password. It is visible in the process list, so prefer a profile or the"
+              + " environment variable REDISCLI_AUTH.")
   private Optional<String> password = Optional.empty();
 
   @Mixin private TlsOptions tls = new TlsOptions();
@@ -79,15 +100,48 @@ public final class ConnectionOptions {
       description = "Print JSON, including fields that the text output omits.")
   private boolean json;
 
-  private List<Endpoint> addresses() {
-    if (addresses.isEmpty()) {
-      try {
-        tls.validate();
-        addresses.addAll(SupervisorAddresses.of(hosts, port, System.getenv()));
-      } catch (IllegalArgumentException e) {
-        throw new ParameterException(requireNonNull(command).commandLine(), e.getMessage());
-      }
+  /** The supervisors and the login of a profile, without a command line. */
+  public static ConnectionOptions of(Path file) {
+    ConnectionOptions options = new ConnectionOptions();
+    options.profile = Optional.of(file);
+    try {
+      options.resolve();
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(String.valueOf(e.getMessage()));
     }
+    return options;
+  }
+
+  private void resolve() {
+    Destination found = Destination.of(profile, hosts, port, System.getenv());
+    tls.complete(found.profile());
+    addresses.addAll(found.supervisors());
+    destination = found;
+  }
+
+  Destination destination() {
+    if (destination == null) {
+      CommandLine line = requireNonNull(command).commandLine();
+      try {
+        resolve();
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(line, e.getMessage());
+      }
+      requireNonNull(destination)
+          .profile()
+          .warnings()
+          .forEach(text -> line.getErr().println("warning: " + text));
+    }
+    return requireNonNull(destination);
+  }
+
+  TlsOptions tls() {
+    var unused = destination();
+    return tls;
+  }
+
+  private List<Endpoint> addresses() {
+    var unused = destination();
     return addresses;
   }
 
@@ -110,6 +164,17 @@ public final class ConnectionOptions {
     }
   }
 
+  /** The login at supervisors. */
+  public Credentials login() {
+    return otherLogin.orElseGet(
+        () -> destination().login(new Credentials(user, password), System.getenv()));
+  }
+
+  /** The profile's login at data nodes; {@link Credentials#NONE} without one. */
+  public Credentials savedServerLogin() {
+    return destination().profile().serverLogin();
+  }
+
   public boolean wantsJson() {
     return json;
   }
@@ -119,10 +184,41 @@ public final class ConnectionOptions {
     ConnectionOptions other = new ConnectionOptions();
     other.addresses.add(address);
     other.isExplicit = false;
+    other.destination = destination();
+    other.otherLogin = otherLogin;
     other.user = user;
     other.password = password;
     other.tls = tls;
     return other;
+  }
+
+  /** Returns the same TLS options for a data node, with the login for data nodes. */
+  public ConnectionOptions node(Endpoint address) {
+    Credentials variables =
+        Credentials.NONE
+            .withUser(System.getenv().getOrDefault("MASTER_USER", ""))
+            .withPassword(System.getenv().getOrDefault("MASTER_PASSWORD", ""));
+    ConnectionOptions other = at(address);
+    other.isDataNode = true;
+    other.otherLogin =
+        Optional.of(variables.password().isPresent() ? variables : savedServerLogin());
+    return other;
+  }
+
+  /** Returns the options for the same addresses, with another login. */
+  public ConnectionOptions as(Credentials login) {
+    ConnectionOptions other = at(addresses().get(0));
+    other.addresses.addAll(addresses.subList(1, addresses.size()));
+    other.isDataNode = isDataNode;
+    other.otherLogin = Optional.of(login);
+    return other;
+  }
+
+  /** What the operator can do about a refused login. */
+  String loginAdvice() {
+    return isDataNode
+        ? "set server-user and server-password in the profile, or MASTER_USER and MASTER_PASSWORD"
+        : "use --profile, or set REDISCLI_AUTH and, if needed, --user";
   }
 
   private ConnectionOptions at(Map<String, String> peer) {
@@ -223,10 +319,8 @@ public final class ConnectionOptions {
               host, addresses.get(0).port(), (int) Math.min(CONNECT_MILLIS, timeout.toMillis()));
       SupervisorConnection session =
           new SupervisorConnection(this, new RespClient(tls.wrap(socket, host)), timeout);
-      password
-          .or(() -> Optional.ofNullable(System.getenv("REDISCLI_AUTH")))
-          .filter(secret -> !secret.isEmpty())
-          .ifPresent(secret -> session.logIn(user.orElse("default"), secret));
+      Credentials login = login();
+      login.password().ifPresent(secret -> session.logIn(login.user().orElse("default"), secret));
       return session;
     } catch (IOException e) {
       throw unreachable(e);
@@ -236,13 +330,24 @@ public final class ConnectionOptions {
   CommandFailedException unreachable(IOException e) {
     boolean isUnknown = e instanceof UnknownHostException;
     String why = isUnknown ? "unknown host" : TextValidator.visible(String.valueOf(e.getMessage()));
+    boolean isSaved = hosts.isEmpty() && !destination().profile().value("supervisors").isEmpty();
     String advice =
-        isUnknown || e instanceof ConnectException
-            ? "; check --host and --port"
-            : "; check --host and --port, and whether it requires --tls or --cert";
+        isSaved
+            ? "; check the profile " + destination().profile().file()
+            : "; check --host and --port";
+    if (e instanceof SSLHandshakeException) {
+      advice += ", and the certificates (--cacert, --cert)";
+    } else if (!isUnknown && !(e instanceof ConnectException)) {
+      advice += ", and whether it requires --tls or --cert";
+    }
     return new CommandFailedException(
         CommandFailedException.UNREACHABLE,
-        "no supervisor at " + address() + " (" + why + ")" + (isExplicit ? advice : ""));
+        (isDataNode ? "no data node at " : "no supervisor at ")
+            + address()
+            + " ("
+            + why
+            + ")"
+            + (isExplicit ? advice : ""));
   }
 
   /** Prints the given columns as a table or, with --json, all fields. */

@@ -1,5 +1,7 @@
 package io.sentinelha.cli.base;
 
+import static java.util.stream.Collectors.joining;
+
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.RemedyCommands;
 import java.util.List;
@@ -11,25 +13,32 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Makes the commands in remedies connect as the running command did. A supervisor knows only the
  * address that it announces, and not the operator's user or certificates.
- *
- * @param options the user and TLS options that were given; never the password
- * @param certificates those of the options that also apply to data nodes
  */
-public record RemedyConnection(String options, String certificates) {
+public final class RemedyConnection {
 
   private static final List<String> REPEATED =
-      List.of("--user", "--tls", "--insecure", "--cacert", "--cert", "--key", "--sni");
+      List.of("--user", "--tls", "--cacert", "--cert", "--key");
 
-  private static final List<String> CERTIFICATES = List.of("--cacert", "--cert", "--key");
   private static final Pattern NODE_WITH_TLS = Pattern.compile("redis-cli -h \\S+ -p \\d+ --tls");
 
-  public static RemedyConnection of(CommandSpec command) {
-    return new RemedyConnection(given(command, REPEATED), given(command, CERTIFICATES));
+  private final ConnectionOptions target;
+
+  /** The user and TLS options that were given; never the password. */
+  private final String options;
+
+  private RemedyConnection(ConnectionOptions target, String options) {
+    this.target = target;
+    this.options = options;
   }
 
-  private static String given(CommandSpec command, List<String> names) {
+  /** The command must be a {@link ClientCommand}. */
+  public static RemedyConnection of(CommandSpec command) {
+    return new RemedyConnection(((ClientCommand) command.userObject()).target, given(command));
+  }
+
+  private static String given(CommandSpec command) {
     StringBuilder options = new StringBuilder();
-    for (String name : names) {
+    for (String name : REPEATED) {
       OptionSpec given = command.commandLine().getParseResult().matchedOption(name);
       if (given != null) {
         options.append(' ').append(name);
@@ -43,7 +52,9 @@ public record RemedyConnection(String options, String certificates) {
 
   /** The options that reach the supervisor at HOST:PORT. */
   public String to(String address) {
-    return Endpoint.parse(address).map(at -> RemedyCommands.connection(at, false)).orElse("")
+    return Endpoint.parse(address)
+            .map(at -> RemedyCommands.connection(at, false) + target.destination().optionFor(at))
+            .orElse("")
         + options;
   }
 
@@ -60,6 +71,10 @@ public record RemedyConnection(String options, String certificates) {
             ? remedy
             : remedy.replaceAll(
                 Pattern.quote(reported) + "(?!\\d)", Matcher.quoteReplacement(to(address)));
+    String certificates =
+        target.tls().files().stream()
+            .map(file -> " " + RemedyCommands.quote(file))
+            .collect(joining());
     return NODE_WITH_TLS
         .matcher(reaching)
         .replaceAll("$0" + Matcher.quoteReplacement(certificates));

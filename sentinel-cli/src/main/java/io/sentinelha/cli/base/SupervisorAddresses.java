@@ -2,7 +2,6 @@ package io.sentinelha.cli.base;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,21 +55,31 @@ public final class SupervisorAddresses {
     boolean isOption = !hosts.isEmpty();
     String variable = environment.getOrDefault(VARIABLE, "");
     String list = isOption ? String.join(",", hosts) : variable.isBlank() ? "127.0.0.1" : variable;
-    List<Endpoint> given = new ArrayList<>();
-    for (String text : list.split(",", -1)) {
-      given.add(parse(text).orElseThrow(() -> malformed(isOption ? "--host" : VARIABLE, text)));
+    List<Endpoint> given = parseList(isOption ? "--host" : VARIABLE, list);
+    if (!isOption) {
+      return withPort(given, port);
     }
-    if (isOption
-        && port.isPresent()
+    if (port.isPresent()
         && given.stream().noneMatch(a -> a.port() == 0 || a.port() == port.get())) {
       throw new IllegalArgumentException("--host and --port name different ports: remove one");
     }
     return given.stream()
-        .map(
-            a ->
-                a.port() == 0 || (!isOption && port.isPresent())
-                    ? new Endpoint(a.host(), port.orElse(DEFAULT_PORT))
-                    : a)
+        .map(a -> a.port() == 0 ? new Endpoint(a.host(), port.orElse(DEFAULT_PORT)) : a)
+        .distinct()
+        .toList();
+  }
+
+  /** Parses addresses with commas between them; {@code source} names the list in an error. */
+  static List<Endpoint> parseList(String source, String list) {
+    return Stream.of(list.split(",", -1))
+        .map(text -> parse(text).orElseThrow(() -> malformed(source, text)))
+        .toList();
+  }
+
+  /** Replaces every port, or else supplies the default where one is missing. */
+  static List<Endpoint> withPort(List<Endpoint> addresses, Optional<Integer> port) {
+    return addresses.stream()
+        .map(a -> new Endpoint(a.host(), port.orElse(a.port() == 0 ? DEFAULT_PORT : a.port())))
         .distinct()
         .toList();
   }

@@ -79,17 +79,22 @@ public final class SupervisorConnection implements AutoCloseable {
     }
   }
 
-  private SupervisorReply call(String... arguments) {
+  /** Sends any command, and returns even an error as the reply. */
+  public SupervisorReply send(List<String> arguments) {
     try {
-      client.send(arguments);
-      RespValue reply = client.receive(timeoutMillis);
-      if (reply instanceof RespValue.ErrorReply error) {
-        throw toFailure(error);
-      }
-      return new SupervisorReply(reply);
+      client.send(arguments.toArray(String[]::new));
+      return new SupervisorReply(client.receive(timeoutMillis));
     } catch (IOException e) {
       throw target.unreachable(e);
     }
+  }
+
+  private SupervisorReply call(String... arguments) {
+    SupervisorReply reply = send(List.of(arguments));
+    if (reply.value() instanceof RespValue.ErrorReply error) {
+      throw toFailure(error);
+    }
+    return reply;
   }
 
   private CommandFailedException toFailure(RespValue.ErrorReply error) {
@@ -113,10 +118,7 @@ public final class SupervisorConnection implements AutoCloseable {
       case "NOAUTH", "WRONGPASS", "NOPERM" ->
           new CommandFailedException(
               CommandFailedException.ACCESS_DENIED,
-              target.address()
-                  + " denied access: "
-                  + text
-                  + " (set REDISCLI_AUTH, and --user if needed)");
+              target.address() + " denied access: " + text + " (" + target.loginAdvice() + ")");
       case "DENIED" -> target.unreachable(new IOException(text));
       default -> new CommandFailedException(text);
     };

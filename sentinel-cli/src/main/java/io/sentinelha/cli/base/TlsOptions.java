@@ -5,7 +5,10 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
@@ -14,12 +17,19 @@ import picocli.CommandLine.Option;
 final class TlsOptions {
 
   private static final int HANDSHAKE_MILLIS = 5_000;
+  private static final String CA_VARIABLE = "SENTINEL_CACERT";
   private static final String PASSPHRASE_VARIABLE = "SENTINEL_KEY_PASSPHRASE";
 
-  @Option(names = "--tls", description = "Encrypt the connection; needs --cacert.")
+  @Option(names = "--tls", description = "Encrypt the connection.")
   private boolean isEnabled;
 
-  @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificate to trust.")
+  @Option(
+      names = "--cacert",
+      paramLabel = "FILE",
+      description =
+          "CA certificate to trust (default: the environment variable "
+              + CA_VARIABLE
+              + ", or the JVM's authorities with a check of the host's name).")
   private String caCertificate = "";
 
   @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate.")
@@ -38,12 +48,41 @@ final class TlsOptions {
     return isEnabled || !(caCertificate + certificate + key).isEmpty();
   }
 
-  /** Throws an IllegalArgumentException if an option lacks its counterpart. */
-  void validate() {
-    if (isUsed() && (caCertificate.isEmpty() || certificate.isEmpty() != key.isEmpty())) {
-      throw new IllegalArgumentException(
-          "--tls needs --cacert FILE, and --cert and --key must be given together");
+  /**
+   * Takes what the options omit from the profile and the environment.
+   *
+   * @throws IllegalArgumentException if a file lacks its counterpart
+   */
+  void complete(Profile profile) {
+    isEnabled |= profile.value("tls").equals("yes");
+    if (isUsed() || !profile.value("tls").equals("no")) {
+      if (caCertificate.isEmpty()) {
+        caCertificate = profile.value("cacert");
+      }
+      if ((certificate + key).isEmpty()) {
+        certificate = profile.value("cert");
+        key = profile.value("key");
+      }
     }
+    if (isUsed() && caCertificate.isEmpty()) {
+      caCertificate = System.getenv().getOrDefault(CA_VARIABLE, "");
+    }
+    if (certificate.isEmpty() != key.isEmpty() || (!key.isEmpty() && caCertificate.isEmpty())) {
+      throw new IllegalArgumentException(
+          "--cert and --key must be given together, and with --cacert");
+    }
+  }
+
+  /** The options that give redis-cli the same files. */
+  List<String> files() {
+    List<String> options = new ArrayList<>();
+    if (!caCertificate.isEmpty()) {
+      options.addAll(List.of("--cacert", caCertificate));
+    }
+    if (!certificate.isEmpty()) {
+      options.addAll(List.of("--cert", certificate, "--key", key));
+    }
+    return options;
   }
 
   Socket wrap(Socket plain, String host) throws IOException {
@@ -52,6 +91,12 @@ final class TlsOptions {
     }
     try {
       SSLSocket socket = (SSLSocket) factory().createSocket(plain, host, plain.getPort(), true);
+      if (caCertificate.isEmpty()) {
+        // Public authorities also sign the certificates of unrelated servers.
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+      }
       socket.setSoTimeout(HANDSHAKE_MILLIS);
       socket.startHandshake();
       return socket;
@@ -62,6 +107,9 @@ final class TlsOptions {
   }
 
   private SSLSocketFactory factory() throws IOException {
+    if (caCertificate.isEmpty()) {
+      return (SSLSocketFactory) SSLSocketFactory.getDefault();
+    }
     try {
       SslContextBuilder builder = SslContextBuilder.forClient();
       new TlsFiles(

@@ -42,12 +42,15 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
     return sentinel("set --all", setting, value.toString());
   }
 
-  /** The operator's own REDISCLI_AUTH is the supervisors' password, so it is overridden. */
+  /** A command for a data node; its arguments must be quoted already. */
   String redis(Endpoint node, String command) {
+    // Only the operator's profile has the certificates and a user with enough permissions.
+    if (observed.nodesUseTls() || nodeLogin.user().isPresent()) {
+      return sentinel("call", "--node", quote(node.toString())) + " -- " + command;
+    }
+    // The operator's own REDISCLI_AUTH is the supervisors' password, so it is overridden.
     String login = nodeLogin.password().isPresent() ? "REDISCLI_AUTH=" + PASSWORD + " " : "";
-    // Where nodes have ACL users, the default user is usually off.
-    String user = nodeLogin.user().isPresent() ? " --user \"${MASTER_USER:?}\"" : "";
-    return login + "redis-cli " + connection(node, observed.nodesUseTls()) + user + " " + command;
+    return login + "redis-cli " + connection(node, false) + " " + command;
   }
 
   /** A remedy that changes a node now and, through its file, after a restart. */

@@ -16,8 +16,6 @@ final class RemedyCommandsTest {
     assertThat(
             new RemedyCommands("m", login, Observations.NONE)
                 .redis(new Endpoint("10.0.0.1", 6379), "PING"))
-        .isEqualTo(
-            "REDISCLI_AUTH=\"${MASTER_PASSWORD:?}\" redis-cli -h 10.0.0.1 -p 6379"
-                + " --user \"${MASTER_USER:?}\" PING");
+        .isEqualTo("sentinel call m --node 10.0.0.1:6379 -- PING");
   }
 }
