@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Entry point of the {@code sentinel} program: parses arguments and runs a subcommand. */
@@ -48,7 +49,7 @@ import picocli.CommandLine.ParseResult;
     synopsisHeading = "%nUsage: ",
     descriptionHeading = "%n",
     optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands (see 'sentinel COMMAND --help'):%n",
+    commandListHeading = "%nFor the details of a command, run 'sentinel COMMAND --help'.%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:success",
@@ -159,7 +160,9 @@ final class Main implements Runnable {
   }
 
   static CommandLine allCommands() {
-    return new CommandLine(new Main());
+    CommandLine line = new CommandLine(new Main());
+    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+    return line;
   }
 
   /** Builds only the named subcommand. Building all takes longer than most commands run. */

@@ -31,6 +31,18 @@ final class CommandLineTest {
     assertThat(outcome.out()).isEqualTo(CliResult.of("--help").out()).contains("Exit status:");
   }
 
+  @Test
+  void theHelpGroupsEveryCommandAndFitsEightyColumns() {
+    String help = CliResult.of("--help").out();
+
+    assertThat(help)
+        .containsSubsequence("Check a group:", "  status ", "Move the master:", "  switchover ");
+    for (String name : Main.allCommands().getSubcommands().keySet()) {
+      assertThat(help).containsOnlyOnce("\n  " + name + "  ");
+    }
+    assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "run, Usage: sentinel run",
