@@ -13,6 +13,7 @@ import io.sentinelha.cli.control.ResumeCommand;
 import io.sentinelha.cli.control.SetCommand;
 import io.sentinelha.cli.control.SwitchoverCommand;
 import io.sentinelha.cli.demo.DemoCommand;
+import io.sentinelha.cli.init.InitCommand;
 import io.sentinelha.cli.query.CheckQuorumCommand;
 import io.sentinelha.cli.query.DoctorCommand;
 import io.sentinelha.cli.query.EventsCommand;
@@ -67,6 +68,7 @@ import picocli.CommandLine.ParseResult;
     footerHeading = "%nExamples:%n",
     footer = {
       "  sentinel demo                          run a failover on this machine",
+      "  sentinel init DIR --hosts A,B,C        write the files of a secured group",
       "  sentinel check-config sentinel.conf    validate a configuration file",
       "  sentinel sentinel.conf                 run a supervisor",
       "  sentinel status -p 26379               show problems and their remedies",
@@ -78,6 +80,7 @@ import picocli.CommandLine.ParseResult;
     subcommands = {
       RunCommand.class,
       DemoCommand.class,
+      InitCommand.class,
       StatusCommand.class,
       DoctorCommand.class,
       WhatIfCommand.class,

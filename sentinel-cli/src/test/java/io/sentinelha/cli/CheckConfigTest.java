@@ -158,7 +158,7 @@ final class CheckConfigTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3. Configure the supervisors, user app on", "6. Add a proxy, masteruser proxy"})
+  @CsvSource({"Configure the supervisors, user app on", "Add a proxy, masteruser proxy"})
   @NeedsLinux
   void examplesOfThePageCanBeCopied(String heading, String line) throws Exception {
     Path key = pair("node");

@@ -49,7 +49,7 @@ public final class Precheck {
     }
   }
 
-  private static final String TO_REPLICATE = " +psync +replconf +ping";
+  private static final String TO_REPLICATE = " " + StandardUser.REPLICATION.rulesOnDataNodes(false);
 
   private final List<Item> found = new ArrayList<>();
   private final RemedyCommands commands;

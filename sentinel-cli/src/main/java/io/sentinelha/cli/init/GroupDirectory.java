@@ -1,0 +1,169 @@
+package io.sentinelha.cli.init;
+
+import static java.util.stream.Collectors.joining;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.core.status.StandardUser;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** The directory that {@code init} writes. Only its owner can read it. */
+record GroupDirectory(Path root) {
+
+  static final String ADMIN_TOKEN = "admin-token";
+  static final String VIEW_TOKEN = "view-token";
+
+  private static final String PLAN = "group.properties";
+  private static final String SECRETS = "secrets";
+  private static final String PROFILE = "profile";
+  private static final String FORMAT = "1";
+
+  /** The entries that no machine's directory may replace. */
+  static final List<String> RESERVED = List.of(PLAN, SECRETS, PROFILE, "ca.crt");
+
+  private static final int SECRET_BYTES = 24;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  static String randomHex(int bytes) {
+    byte[] drawn = new byte[bytes];
+    RANDOM.nextBytes(drawn);
+    return HexFormat.of().formatHex(drawn);
+  }
+
+  Path profile() {
+    return root.resolve(PROFILE);
+  }
+
+  Path secretFile(String name) {
+    return root.resolve(SECRETS).resolve(name);
+  }
+
+  Path machine(Host host) {
+    return root.resolve(host.directoryName());
+  }
+
+  /** The plan is saved last, so it is missing if the first run was interrupted. */
+  Optional<GroupPlan> readPlan() throws IOException {
+    Path file = root.resolve(PLAN);
+    if (!Files.exists(file)) {
+      requireNoOtherFiles();
+      return Optional.empty();
+    }
+    Properties saved = new Properties();
+    try {
+      saved.load(new StringReader(Files.readString(file).replace("\uFEFF", "")));
+      if (!require(saved, "format").equals(FORMAT)) {
+        throw new CommandFailedException(file + " is from a later release: run that release");
+      }
+      return Optional.of(
+          new GroupPlan(
+              require(saved, "id"),
+              require(saved, "name"),
+              GroupPlan.Server.valueOf(require(saved, "server").toUpperCase(Locale.ROOT)),
+              GroupPlan.Level.valueOf(require(saved, "write-safety").toUpperCase(Locale.ROOT)),
+              Boolean.parseBoolean(require(saved, "tls")),
+              Boolean.parseBoolean(require(saved, "proxy")),
+              require(saved, "metrics-bind"),
+              Integer.parseInt(require(saved, "quorum")),
+              Stream.of(require(saved, "hosts").split(",")).map(Host::parse).toList()));
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(
+          file + " is invalid (" + e.getMessage() + "): correct or restore it");
+    }
+  }
+
+  private static String require(Properties saved, String name) {
+    String value = saved.getProperty(name, "").strip();
+    if (!value.matches("[\\w.:,-]+")) {
+      throw new IllegalArgumentException("no usable value for " + name);
+    }
+    return value;
+  }
+
+  private void requireNoOtherFiles() throws IOException {
+    if (Files.exists(root) && !Files.isDirectory(root.resolve(SECRETS))) {
+      try (Stream<Path> entries = Files.list(root)) {
+        if (entries.findAny().isPresent()) {
+          throw new CommandFailedException(
+              root + " has other files: name a new or empty directory");
+        }
+      }
+    }
+  }
+
+  void writePlan(GroupPlan plan) throws IOException {
+    write(
+        root.resolve(PLAN),
+        """
+        # "sentinel init" reads this file when it adds a machine.
+        format=%s
+        id=%s
+        name=%s
+        server=%s
+        write-safety=%s
+        tls=%s
+        proxy=%s
+        metrics-bind=%s
+        quorum=%s
+        hosts=%s
+        """
+            .formatted(
+                FORMAT,
+                plan.id(),
+                plan.name(),
+                plan.server(),
+                plan.level(),
+                plan.tls(),
+                plan.proxy(),
+                plan.metricsBind(),
+                plan.quorum(),
+                plan.hosts().stream().map(Host::text).collect(joining(","))));
+  }
+
+  /** Keeps those that an interrupted run has written. */
+  void createSecrets() throws IOException {
+    createDirectory(root);
+    createDirectory(root.resolve(SECRETS));
+    Stream<String> users = Stream.of(StandardUser.values()).map(StandardUser::userName);
+    for (String name : Stream.concat(users, Stream.of(ADMIN_TOKEN, VIEW_TOKEN)).toList()) {
+      if (!Files.exists(secretFile(name))) {
+        write(secretFile(name), randomHex(SECRET_BYTES) + "\n");
+      }
+    }
+  }
+
+  String secret(String name) throws IOException {
+    String text = Files.readString(secretFile(name)).replace("\uFEFF", "").strip();
+    if (text.isEmpty() || text.lines().count() > 1) {
+      throw new CommandFailedException(secretFile(name) + " must have one line, with the secret");
+    }
+    return text;
+  }
+
+  static void createDirectory(Path directory) throws IOException {
+    Files.createDirectories(directory);
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  /** Replaces a file atomically. A temporary file is readable only by its owner. */
+  static void write(Path file, String text) throws IOException {
+    Path next = Files.createTempFile(file.toAbsolutePath().getParent(), ".", ".tmp");
+    try {
+      Files.writeString(next, text);
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+}

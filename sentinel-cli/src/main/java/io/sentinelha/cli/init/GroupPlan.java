@@ -1,0 +1,77 @@
+package io.sentinelha.cli.init;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The choices that all machines of a group share.
+ *
+ * @param id distinguishes this group's files and authority from those of another of the same name
+ * @param quorum chosen for the first hosts; it stays, because running supervisors have it
+ */
+record GroupPlan(
+    String id,
+    String name,
+    Server server,
+    Level level,
+    boolean tls,
+    boolean proxy,
+    String metricsBind,
+    int quorum,
+    List<Host> hosts) {
+
+  static final int SERVER_PORT = 6379;
+  static final int SUPERVISOR_PORT = 26379;
+  static final int PROXY_PORT = 7379;
+
+  /** Each has the name of its Debian package's user and of its directory in /etc. */
+  enum Server {
+    REDIS,
+    VALKEY,
+    BUNDLED;
+
+    String configDirectory() {
+      return this == BUNDLED ? "/etc/sentinel-ha" : "/etc/" + this;
+    }
+
+    String configName() {
+      return this == BUNDLED ? "server.conf" : this + ".conf";
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The values of {@code write-safety}. */
+  enum Level {
+    NONE,
+    GUARDED,
+    LOSSLESS,
+    LINEARIZABLE;
+
+    boolean isLossless() {
+      return this == LOSSLESS || this == LINEARIZABLE;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  boolean isBundled() {
+    return server == Server.BUNDLED;
+  }
+
+  GroupPlan withHosts(List<Host> others) {
+    return new GroupPlan(id, name, server, level, tls, proxy, metricsBind, quorum, others);
+  }
+
+  String supervisors() {
+    return hosts.stream().map(host -> host.withPort(SUPERVISOR_PORT)).collect(joining(","));
+  }
+}

@@ -1,0 +1,61 @@
+package io.sentinelha.cli.init;
+
+import io.sentinelha.core.status.StandardUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Writes a group's files, in an order that lets an interrupted run be repeated. */
+record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> progress) {
+
+  void createSecrets() throws IOException, GeneralSecurityException {
+    directory.createSecrets();
+    if (plan.tls()) {
+      new CertificateAuthority(directory).createIfMissing(plan);
+    }
+    Files.deleteIfExists(directory.profile());
+  }
+
+  /** Gives all the hosts new certificates, and some of them their other files. */
+  void write(List<Host> hosts, List<MachineFiles> machines)
+      throws IOException, GeneralSecurityException {
+    for (Host host : hosts) {
+      Path target = directory.machine(host);
+      progress.accept("Writing " + target);
+      GroupDirectory.createDirectory(target);
+      if (plan.tls()) {
+        new CertificateAuthority(directory).issue(host, target);
+      }
+    }
+    for (MachineFiles machine : machines) {
+      for (Map.Entry<String, String> file : machine.all().entrySet()) {
+        GroupDirectory.write(
+            directory.machine(machine.host()).resolve(file.getKey()), file.getValue());
+      }
+    }
+    GroupDirectory.write(directory.profile(), profile());
+    directory.writePlan(plan);
+  }
+
+  /** Of an existing profile, which the operator may have edited, only the supervisors change. */
+  private String profile() throws IOException {
+    String supervisors = "supervisors " + plan.supervisors();
+    if (Files.exists(directory.profile())) {
+      return Files.readString(directory.profile()).replaceFirst("(?m)^supervisors .*", supervisors);
+    }
+    String user = StandardUser.ADMIN.userName();
+    String password = MachineFiles.quote(directory.secret(user));
+    return String.join(
+            "\n",
+            supervisors,
+            "user " + user,
+            "password " + password,
+            "server-user " + user,
+            "server-password " + password)
+        + (plan.tls() ? "\ncacert ca.crt\n" : "\n");
+  }
+}

@@ -1,0 +1,173 @@
+package io.sentinelha.cli.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.sentinelha.core.status.StandardUser;
+import io.sentinelha.resp.lines.ConfigTokens;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The text of one machine's configuration files and of its installation script. */
+record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host master) {
+
+  static final String SCRIPT = "install.sh";
+
+  private static final String OWN_DIRECTORY = "/etc/sentinel-ha";
+
+  /** Each file by its name; the script comes last, and marks the directory as complete. */
+  Map<String, String> all() throws IOException, NoSuchAlgorithmException {
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(plan.server().configName(), text(server()));
+    files.put("sentinel.conf", text(supervisor()));
+    if (plan.proxy()) {
+      files.put("proxy.conf", text(proxy()));
+    }
+    for (String token : List.of(GroupDirectory.ADMIN_TOKEN, GroupDirectory.VIEW_TOKEN)) {
+      files.put(token, directory.secret(token) + "\n");
+    }
+    files.put(SCRIPT, script());
+    return files;
+  }
+
+  /** The script recognizes by this line a file that it has installed. */
+  private String marker() {
+    return "# From sentinel init for %s in group %s (%s)".formatted(host, plan.name(), plan.id());
+  }
+
+  private String text(List<String> lines) {
+    return marker() + "\n" + String.join("\n", lines) + "\n";
+  }
+
+  private List<String> server() throws IOException, NoSuchAlgorithmException {
+    List<String> lines = listener(GroupPlan.SERVER_PORT, plan.server().configDirectory());
+    lines.addAll(users(user -> user.rulesOnDataNodes(plan.isBundled())));
+    lines.addAll(login("masteruser", "masterauth", StandardUser.REPLICATION));
+    lines.add("replica-announce-ip " + host);
+    if (!host.equals(master)) {
+      lines.add("replicaof " + master + " " + GroupPlan.SERVER_PORT);
+    }
+    if (plan.isBundled()) {
+      lines.addAll(
+          List.of("", "supervised auto", "appendonly yes", "appendfsync always", "save \"\""));
+      lines.addAll(List.of("sync-replicas 1", "sync-requires-term yes"));
+    }
+    if (plan.level() == GroupPlan.Level.LINEARIZABLE) {
+      lines.add("sync-reads yes");
+    }
+    return lines;
+  }
+
+  private List<String> supervisor() throws IOException, NoSuchAlgorithmException {
+    List<String> lines = listener(GroupPlan.SUPERVISOR_PORT, OWN_DIRECTORY);
+    lines.add("supervised auto");
+    lines.add("sentinel announce-ip " + host);
+    if (plan.tls()) {
+      lines.add("sentinel tls-verify-hostnames yes");
+    }
+    if (host.isName()) {
+      lines.addAll(List.of("sentinel resolve-hostnames yes", "sentinel announce-hostnames yes"));
+    }
+    lines.addAll(users(StandardUser::rulesOnSupervisors));
+    lines.addAll(login("sentinel sentinel-user", "sentinel sentinel-pass", StandardUser.PEER));
+
+    lines.addAll(List.of("", "metrics-port 9121", "metrics-bind " + plan.metricsBind()));
+    lines.add("metrics-token-file " + OWN_DIRECTORY + "/" + GroupDirectory.ADMIN_TOKEN);
+    lines.add("metrics-view-token-file " + OWN_DIRECTORY + "/" + GroupDirectory.VIEW_TOKEN);
+    if (plan.tls() && !plan.metricsBind().equals(InitCommand.LOOPBACK)) {
+      lines.add("metrics-tls yes");
+    }
+
+    lines.add("");
+    lines.add(
+        setting("monitor") + " " + master + " " + GroupPlan.SERVER_PORT + " " + plan.quorum());
+    lines.addAll(login(setting("auth-user"), setting("auth-pass"), StandardUser.SUPERVISOR));
+    lines.add(setting("down-after-milliseconds") + " 5000");
+    lines.add(setting("connection-refused-down-after-milliseconds") + " 300");
+    lines.add(setting("failover-timeout") + " 60000");
+    lines.add(setting("write-safety") + " " + plan.level());
+    return lines;
+  }
+
+  private String setting(String name) {
+    return "sentinel " + name + " " + plan.name();
+  }
+
+  private List<String> proxy() throws IOException {
+    List<String> lines = new ArrayList<>(List.of("bind * -::*"));
+    lines.addAll(tls(OWN_DIRECTORY));
+    lines.addAll(List.of("metrics-port 9122", "metrics-bind " + plan.metricsBind()));
+    lines.addAll(List.of("", "master " + plan.name()));
+    lines.addAll(ports(GroupPlan.PROXY_PORT));
+    lines.add("sentinels " + plan.supervisors());
+    lines.addAll(login("sentinel-user", "sentinel-pass", StandardUser.PROXY));
+    lines.addAll(login("masteruser", "masterauth", StandardUser.PROXY));
+    return lines;
+  }
+
+  private List<String> listener(int port, String certificates) {
+    List<String> lines = new ArrayList<>(List.of("bind * -::*"));
+    lines.addAll(ports(port));
+    lines.addAll(tls(certificates));
+    return lines;
+  }
+
+  private List<String> ports(int port) {
+    return plan.tls() ? List.of("port 0", "tls-port " + port) : List.of("port " + port);
+  }
+
+  private List<String> tls(String certificates) {
+    return plan.tls()
+        ? List.of(
+            "tls-replication yes",
+            "tls-auth-clients no",
+            "tls-cert-file " + certificates + "/node.crt",
+            "tls-key-file " + certificates + "/node.key",
+            "tls-ca-cert-file " + certificates + "/ca.crt")
+        : List.of();
+  }
+
+  /** With hashes, so that no machine has the passwords of operators and applications. */
+  private List<String> users(Function<StandardUser, String> rules)
+      throws IOException, NoSuchAlgorithmException {
+    List<String> lines = new ArrayList<>(List.of("", "user default off"));
+    for (StandardUser user : StandardUser.values()) {
+      if (!rules.apply(user).isEmpty()) {
+        byte[] password = directory.secret(user.userName()).getBytes(UTF_8);
+        String hash =
+            HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
+        lines.add("user " + user.userName() + " on #" + hash + " " + rules.apply(user));
+      }
+    }
+    return lines;
+  }
+
+  private List<String> login(String userDirective, String passwordDirective, StandardUser user)
+      throws IOException {
+    return List.of(
+        userDirective + " " + user.userName(),
+        passwordDirective + " " + quote(directory.secret(user.userName())));
+  }
+
+  /** Quotes a password for a file that is then encoded as UTF-8. */
+  static String quote(String password) {
+    return ConfigTokens.toAnyText(ConfigTokens.quote(ConfigTokens.toBytes(password)));
+  }
+
+  private String script() throws IOException {
+    String settings =
+        "marker='%s'\nserver=%s\nis_master=%s"
+            .formatted(marker(), plan.server(), host.equals(master));
+    try (InputStream in = requireNonNull(MachineFiles.class.getResourceAsStream(SCRIPT))) {
+      return new String(in.readAllBytes(), UTF_8).replace("# SETTINGS", settings);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.sentinelha.cli.init;
+
+import static io.sentinelha.core.status.RemedyCommands.quote;
+
+import io.sentinelha.core.status.StandardUser;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the operator runs after {@code init}, for the machines whose files it wrote. */
+record NextSteps(GroupPlan plan, GroupDirectory directory, List<Host> machines, boolean renews) {
+
+  List<String> installCommands() {
+    List<String> commands = new ArrayList<>();
+    for (Host host : machines) {
+      String source = quote(directory.machine(host).toAbsolutePath().normalize().toString());
+      String target = host.text().contains(":") ? quote("[" + host + "]:") : host + ":";
+      commands.add("scp -rp " + source + " " + target);
+      commands.add(
+          "ssh -t %s sudo sh %s/%s".formatted(host, host.directoryName(), MachineFiles.SCRIPT));
+    }
+    return commands;
+  }
+
+  List<String> checkCommands() {
+    List<String> commands = new ArrayList<>();
+    commands.add(
+        "export SENTINEL_PROFILE="
+            + quote(directory.profile().toAbsolutePath().normalize().toString()));
+    if (renews && !plan.isBundled()) {
+      // Redis and Valkey read the files again only on this command.
+      for (Host host : machines) {
+        commands.add(
+            "sentinel call %s --node %s CONFIG SET tls-cert-file %s/node.crt"
+                .formatted(
+                    plan.name(),
+                    quote(host.withPort(GroupPlan.SERVER_PORT)),
+                    plan.server().configDirectory()));
+      }
+    }
+    commands.add("sentinel doctor");
+    return commands;
+  }
+
+  void print(PrintWriter out) {
+    if (!machines.isEmpty()) {
+      String packages = plan.isBundled() ? "package" : "packages " + plan.server() + "-server and";
+      out.println("\nEach machine needs the " + packages + " sentinel-ha. Install the files:\n");
+      installCommands().forEach(command -> out.println("  " + command));
+    }
+    out.println("\nThen check the group. Its members need about 15 s to find each other:\n");
+    checkCommands().forEach(command -> out.println("  " + command));
+    out.println(
+        "\nApplications connect to "
+            + (plan.proxy() ? "port " + GroupPlan.PROXY_PORT + " of any machine, or to " : "")
+            + "the supervisors on port "
+            + GroupPlan.SUPERVISOR_PORT
+            + ".");
+    out.println("  user            " + StandardUser.APP.userName());
+    out.println("  password        in " + directory.secretFile(StandardUser.APP.userName()));
+    if (plan.tls()) {
+      out.println("  CA certificate  " + directory.root().resolve("ca.crt"));
+    }
+    out.println(
+        "\nKeep " + directory.root() + " safe: it has all secrets, and adds further machines.");
+  }
+}

@@ -1,0 +1,63 @@
+package io.sentinelha.cli.init;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.status.StandardUser;
+import java.io.IOException;
+
+/** Compares the saved files with the running group, before a machine is added to it. */
+record RunningGroup(GroupPlan plan, GroupDirectory directory) {
+
+  /** Also checks the passwords, so that no retired one is copied to the new machine. */
+  Host master() throws IOException {
+    ConnectionOptions supervisor = ConnectionOptions.of(directory.profile());
+    try {
+      requirePassword(supervisor, StandardUser.ADMIN);
+      Host master =
+          Host.parse(supervisor.as(login(StandardUser.ADMIN)).addressOf(plan.name()).get(0));
+      ConnectionOptions node = supervisor.node(new Endpoint(master.text(), GroupPlan.SERVER_PORT));
+      for (StandardUser user : StandardUser.values()) {
+        if (!user.rulesOnSupervisors().isEmpty()) {
+          requirePassword(supervisor, user);
+        }
+        if (!user.rulesOnDataNodes(plan.isBundled()).isEmpty()) {
+          requirePassword(node, user);
+        }
+      }
+      return master;
+    } catch (CommandFailedException e) {
+      if (e.status() != CommandFailedException.UNREACHABLE) {
+        throw e;
+      }
+      throw new CommandFailedException(
+          e.status(),
+          e.text()
+              + "\nThe new machine must start with the current master. If the group does not run"
+              + " yet or cannot be reached from here, name it with --master-host.");
+    }
+  }
+
+  private Credentials login(StandardUser user) throws IOException {
+    return Credentials.NONE
+        .withUser(user.userName())
+        .withPassword(directory.secret(user.userName()));
+  }
+
+  private void requirePassword(ConnectionOptions process, StandardUser user) throws IOException {
+    ConnectionOptions attempt = process.as(login(user));
+    try {
+      attempt.open().close();
+    } catch (CommandFailedException e) {
+      if (e.status() != CommandFailedException.ACCESS_DENIED) {
+        throw e;
+      }
+      throw new CommandFailedException(
+          e.status(),
+          "%s rejects the saved password of the user '%s': put the current one in %s"
+              .formatted(
+                  attempt.address(), user.userName(), directory.secretFile(user.userName())));
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.sentinelha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.status.StandardUser;
+import io.sentinelha.testkit.NeedsLinux;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests the files that {@code init} writes. No run here contacts a host. */
+@NeedsLinux
+final class InitTest {
+
+  private static final String PLAIN = "--hosts a.test,b.test,c.test --no-tls";
+
+  private Path group;
+
+  @BeforeEach
+  void chooseDirectory(@TempDir Path directory) {
+    group = directory.resolve("my group");
+  }
+
+  private CliResult init(String options) {
+    return CliResult.of(
+        Stream.concat(Stream.of("init", group.toString()), Stream.of(options.split(" ")))
+            .toArray(String[]::new));
+  }
+
+  private String succeed(String options) {
+    CliResult result = init(options);
+    assertThat(result.status()).as(result.err()).isZero();
+    return result.out();
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(group.resolve(file));
+  }
+
+  private X509Certificate certificate(String file) throws Exception {
+    try (InputStream in = Files.newInputStream(group.resolve(file))) {
+      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+    }
+  }
+
+  @Test
+  void aLaterRunReusesTheAuthorityAndTheSecrets() throws Exception {
+    succeed("--hosts 2001:DB8:0::1,2001:db8::2,2001:db8::3 --name orders");
+    String first = read("2001_db8__1/node.crt");
+    Files.writeString(group.resolve("profile"), read("profile") + "# edited\n");
+
+    String out = succeed("--hosts 2001:db8::4 --remove 2001:db8::3 --master-host 2001:db8::2");
+
+    X509Certificate added = certificate("2001_db8__4/node.crt");
+    added.verify(certificate("2001_db8__1/ca.crt").getPublicKey());
+    assertThat(added.getSubjectAlternativeNames()).contains(List.of(7, "2001:db8:0:0:0:0:0:4"));
+    assertThat(read("2001_db8__4/redis.conf"))
+        .contains("replicaof 2001:db8::2 6379", "masterauth " + read("secrets/replication"));
+    assertThat(read("2001_db8__4/sentinel.conf")).contains("monitor orders 2001:db8::2 6379 2");
+    assertThat(read("2001_db8__1/node.crt")).isEqualTo(first);
+    assertThat(read("profile"))
+        .contains("[2001:db8::2]:26379,[2001:db8::4]:26379\n", "# edited")
+        .doesNotContain("::3");
+    assertThat(out).contains("'[2001:db8::4]:'").doesNotContain("2001_db8__1");
+
+    succeed("--renew");
+
+    assertThat(read("2001_db8__1/node.crt")).isNotEqualTo(first);
+    certificate("2001_db8__1/node.crt").verify(certificate("2001_db8__4/ca.crt").getPublicKey());
+  }
+
+  @Test
+  void secretsAreNeitherPrintedNorReadableByOthers() throws Exception {
+    String out = succeed(PLAIN);
+
+    try (Stream<Path> all = Files.walk(group)) {
+      for (Path path : all.toList()) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+            .as(path.toString())
+            .endsWith("------");
+      }
+    }
+    for (StandardUser user : StandardUser.values()) {
+      assertThat(out).doesNotContain(read("secrets/" + user.userName()).strip());
+    }
+    assertThat(read("a.test/redis.conf") + read("a.test/sentinel.conf"))
+        .doesNotContain(read("secrets/admin").strip(), read("secrets/app").strip());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--server valkey, valkey.conf", "--level linearizable, server.conf"})
+  void theFilesAreValidWithHostNamesAndWithoutTls(String options, String server) throws Exception {
+    succeed(PLAIN + " " + options);
+
+    assertThat(read("a.test/" + server)).doesNotContain("replicaof", "tls-");
+    for (String name : List.of(server, "sentinel.conf", "proxy.conf")) {
+      Path file = group.resolve("b.test").resolve(name);
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceAll("/etc/sentinel-ha(\\S+)", "\"" + file.getParent() + "$1\""));
+      CliResult checked = CliResult.of("check-config", "--elsewhere", file.toString());
+      assertThat(checked.err()).as(name).isEmpty();
+      assertThat(checked.status()).isZero();
+    }
+  }
+
+  @Test
+  void anInterruptedRunIsCompletedAndARepeatedOneChangesNothing() throws Exception {
+    succeed(PLAIN);
+    String password = read("secrets/app");
+    Files.delete(group.resolve("group.properties"));
+    Files.delete(group.resolve("c.test/install.sh"));
+
+    succeed(PLAIN);
+    String script = read("c.test/install.sh");
+
+    assertThat(succeed(PLAIN)).contains("No machine is new");
+    assertThat(read("c.test/install.sh")).isEqualTo(script);
+    assertThat(read("secrets/app")).isEqualTo(password);
+    assertThat(init("--name other").err()).contains("--name differs");
+  }
+
+  @Test
+  void aDirectoryWithOtherFilesIsRefused() throws Exception {
+    Files.writeString(Files.createDirectory(group).resolve("profile"), "mine");
+
+    assertThat(init(PLAIN).err()).contains("has other files");
+    assertThat(read("profile")).isEqualTo("mine");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --hosts a,b,c --dry-run                        | 0 | Would write
+          --hosts a,b                                    | 2 | at least three
+          --hosts a,b,A                                  | 2 | given twice
+          --hosts a,b,c:6379                             | 2 | without a port
+          --hosts a,b,../c                               | 2 | IP address or a host name
+          --hosts a,b,10.0.0.256                         | 2 | IP address or a host name
+          --hosts a,b,10.0.0.1                           | 2 | all as IP addresses
+          --hosts a,b,localhost                          | 2 | sentinel demo
+          --hosts a,b,secrets                            | 2 | name of a file
+          --hosts a,b,c --name x;y                       | 2 | --name takes
+          --hosts a,b,c --master-host d                  | 2 | one of the group
+          --hosts a,b,c --server redis --level lossless  | 2 | needs --server bundled
+          --hosts a,b,c --server bundled --level guarded | 2 | cannot save a new role
+          """)
+  void nothingIsWrittenUnlessEverythingIsRight(String options, int status, String message) {
+    CliResult result = init(options);
+
+    assertThat(result.out() + result.err()).contains(message);
+    assertThat(result.status()).isEqualTo(status);
+    assertThat(group).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theManualHasTheSameRules(StandardUser user) throws IOException {
+    String start =
+        "user %s on >%s_PASSWORD "
+            .formatted(user.userName(), user.userName().toUpperCase(Locale.ROOT));
+
+    assertThat(Files.readAllLines(Path.of("..", "docs", "security.md")))
+        .filteredOn(line -> line.startsWith(start))
+        .containsExactlyElementsOf(
+            Stream.of(user.rulesOnDataNodes(false), user.rulesOnSupervisors())
+                .filter(rules -> !rules.isEmpty())
+                .map(rules -> start + rules)
+                .toList());
+  }
+}

@@ -1,0 +1,54 @@
+package io.sentinelha.core.status;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * The ACL users of a secured group. {@code sentinel init} writes their rules, remedies grant them,
+ * and a test compares them with the manual.
+ */
+public enum StandardUser {
+  ADMIN("~* &* +@all", "&* +@all"),
+  APP(
+      "~* &* +@all -@admin +role",
+      "&* +ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name"
+          + " +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas"
+          + " +sentinel|slaves"),
+  REPLICATION("+psync +replconf +ping", ""),
+  SUPERVISOR(
+      "&__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname"
+          + " +client|list +config|get +acl|list +acl|cat "
+          + Arrays.stream(NodePermission.values())
+              .map(permission -> "+" + permission.aclName())
+              .collect(joining(" ")),
+      ""),
+  PEER("", "&* +ping +info +publish +client|setname +sentinel"),
+  PROXY(
+      "&__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait",
+      "&* +hello +subscribe +sentinel|proxy +sentinel|myid +sentinel|sentinels +sentinel|master"
+          + " +sentinel|replicas +sentinel|get-master-addr-by-name");
+
+  private final String onDataNodes;
+  private final String onSupervisors;
+
+  StandardUser(String onDataNodes, String onSupervisors) {
+    this.onDataNodes = onDataNodes;
+    this.onSupervisors = onSupervisors;
+  }
+
+  public String userName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Empty if data nodes have no such user. Only the bundled server knows REPLICATION. */
+  public String rulesOnDataNodes(boolean isBundled) {
+    return isBundled && this == SUPERVISOR ? onDataNodes + " +replication" : onDataNodes;
+  }
+
+  /** Empty if supervisors have no such user. */
+  public String rulesOnSupervisors() {
+    return onSupervisors;
+  }
+}
