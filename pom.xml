@@ -65,6 +65,7 @@
     <picocli.version>4.7.7</picocli.version>
     <redisson.version>4.7.0</redisson.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <spring-data-redis.version>4.2.1</spring-data-redis.version>
     <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
@@ -198,6 +199,11 @@
         <groupId>org.redisson</groupId>
         <artifactId>redisson</artifactId>
         <version>${redisson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.data</groupId>
+        <artifactId>spring-data-redis</artifactId>
+        <version>${spring-data-redis.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
