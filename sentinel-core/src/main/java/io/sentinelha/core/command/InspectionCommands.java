@@ -8,6 +8,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
+import io.sentinelha.resp.server.DeferredReply;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,8 +46,29 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     all.forEach(master -> InstanceFields.write(reply, master, now));
   }
 
+  /**
+   * During a switch, the reply names the former master, as Redis Sentinel's does. Lettuce would
+   * keep that for 5 s, so it waits for the result of a planned switch.
+   */
   void master(CommandCall call) {
-    InstanceFields.write(call.reply(), find(view.get(), call), clock.getAsLong());
+    String name = find(view.get(), call).name();
+    PlannedSwitches switches = new PlannedSwitches(view);
+    if (SentinelServer.isLettuce(call.client()) && switches.isInProgress(name)) {
+      DeferredReply later = call.defer();
+      switches.awaitResult(
+          name, call.server().scheduler(), () -> later.complete(reply -> writeMaster(reply, name)));
+    } else {
+      writeMaster(call.reply(), name);
+    }
+  }
+
+  private void writeMaster(ReplyBuffer reply, String name) {
+    PrimaryView master = view.get().primaries().get(name);
+    if (master == null) {
+      reply.error(NO_SUCH_MASTER.text());
+    } else {
+      InstanceFields.write(reply, master, clock.getAsLong());
+    }
   }
 
   void replicas(CommandCall call) {

@@ -118,7 +118,10 @@ public final class SentinelServer extends CommandServer {
         || clients().all().stream()
             .anyMatch(
                 client ->
-                    client.subscribedPatterns().contains(Bytes.utf8("*"))
-                        && ClientLibrary.of(client).name().startsWith("Lettuce"));
+                    client.subscribedPatterns().contains(Bytes.utf8("*")) && isLettuce(client));
+  }
+
+  static boolean isLettuce(ServerClient client) {
+    return ClientLibrary.of(client).name().startsWith("Lettuce");
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.core.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import io.sentinelha.core.command.PlannedSwitches;
 import io.sentinelha.core.command.SentinelServer;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
@@ -32,6 +33,7 @@ final class ClientEvents {
   static final long ADVANCE_NOTICE_MILLIS = 4_300;
 
   private final Supplier<SupervisorView> view;
+  private final PlannedSwitches switches;
   private final BiConsumer<String, String> subscribers;
 
   /** By master: {@code +elected-leader} of a switch whose result is not known yet. */
@@ -39,6 +41,7 @@ final class ClientEvents {
 
   ClientEvents(Supplier<SupervisorView> view, BiConsumer<String, String> subscribers) {
     this.view = view;
+    this.switches = new PlannedSwitches(view);
     this.subscribers = subscribers;
   }
 
@@ -47,13 +50,13 @@ final class ClientEvents {
       boolean isDemotion =
           notice.event().equals(EventName.CONVERT_TO_SLAVE.wireName)
               && notice.details().contains(" @ " + name + " ");
-      if (isDemotion || !isSwitching(name)) {
+      if (isDemotion || !switches.isInProgress(name)) {
         send(requireNonNull(withheld.remove(name)));
       }
     }
     if (notice.event().equals(EventName.ELECTED_LEADER.wireName)) {
       String name = notice.details().split(" ", -1)[1];
-      if (isSwitching(name) && withheld.putIfAbsent(name, notice) == null) {
+      if (switches.isInProgress(name) && withheld.putIfAbsent(name, notice) == null) {
         return;
       }
     }
@@ -62,11 +65,6 @@ final class ClientEvents {
 
   private void send(Notice notice) {
     subscribers.accept(notice.event(), notice.details());
-  }
-
-  private boolean isSwitching(String name) {
-    PrimaryView master = view.get().primaries().get(name);
-    return master != null && master.forced() && !master.node().isDown();
   }
 
   /**
