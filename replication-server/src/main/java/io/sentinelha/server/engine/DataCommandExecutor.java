@@ -16,6 +16,7 @@ import io.sentinelha.server.keyspace.DataSession.Queued;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
   private boolean inTransaction;
   private boolean inScript;
   private @Nullable RequestInterceptor gate;
+  private BooleanSupplier writesWait = () -> false;
   private BiPredicate<Command, Args> isReadOnlyScript = (command, args) -> false;
 
   DataCommandExecutor(DataEngine engine) {
@@ -72,6 +74,18 @@ public final class DataCommandExecutor extends Dispatcher implements CommandExec
     }
     return super.mayWrite(client, command, args)
         && !(command.isScript() && isReadOnlyScript.test(command, args));
+  }
+
+  /** Sets the test for whether writes and writing scripts must wait. PUBLISH never does. */
+  public void setWritesWaitTest(BooleanSupplier test) {
+    writesWait = test;
+  }
+
+  @Override
+  protected boolean mustWait(ServerClient client, Command command, Args args) {
+    return writesWait.getAsBoolean()
+        && (changesData(client, command)
+            || (mayTakeLong(client, command) && mayWrite(client, command, args)));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.master.AckRequester;
 import io.sentinelha.server.replication.master.ConnectedReplicas;
 import io.sentinelha.server.replication.master.FullSyncCoordinator;
+import io.sentinelha.server.replication.master.MinReplicasGuard;
 import io.sentinelha.server.replication.master.ReplicaSetKeeper;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.master.ShutdownCatchUpWait;
@@ -104,7 +105,9 @@ public final class Replication implements CommandFamily {
         .set(true);
     upstream.register(registry);
     MemberGuard.register(registry, settings, participant);
-    ViewCommands views = new ViewCommands(participant, replicas, upstream, keeper);
+    MinReplicasGuard minReplicas = new MinReplicasGuard(parts);
+    minReplicas.register(registry);
+    ViewCommands views = new ViewCommands(participant, replicas, upstream, keeper, minReplicas);
     registry
         .on("replication|promise", views::promise)
         .on("replication|lead", views::lead)
@@ -136,11 +139,6 @@ public final class Replication implements CommandFamily {
     ShutdownHandover handOver = new ShutdownHandover(parts, shutdown);
     ReplicationCron periodicTasks = new ReplicationCron(parts, failover);
     settings.syncReplicas.onChange(synced::applySetting);
-    CommandGuard.Switch minReplicasGuard =
-        registry.guard(
-            CommandGuard.GuardStage.REPLICAS,
-            (client, command, args) -> waits.mayWrite(client, command));
-    settings.minReplicas.onChange(() -> minReplicasGuard.set(settings.minReplicas.value() > 0));
     replicas.onAck(synced::check);
     replicas.onAck(afterScript(engine, waits::check));
     replicas.onAck(afterScript(engine, shutdown::check));

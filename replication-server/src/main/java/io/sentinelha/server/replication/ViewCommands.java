@@ -9,6 +9,7 @@ import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.DataCall;
 import io.sentinelha.server.replication.master.ConnectedReplicas;
+import io.sentinelha.server.replication.master.MinReplicasGuard;
 import io.sentinelha.server.replication.master.ReplicaSetKeeper;
 import io.sentinelha.server.replication.replica.RoleManager;
 import io.sentinelha.server.replication.view.LosslessParticipant;
@@ -25,7 +26,8 @@ record ViewCommands(
     LosslessParticipant participant,
     ConnectedReplicas replicas,
     RoleManager upstream,
-    ReplicaSetKeeper keeper) {
+    ReplicaSetKeeper keeper,
+    MinReplicasGuard minReplicas) {
 
   private static final Logger log = LoggerFactory.getLogger(ViewCommands.class);
 
@@ -39,6 +41,7 @@ record ViewCommands(
       // A catch-up confirms no write, and may take longer than a term.
       upstream.links().closeMasterLink();
       replicas.disconnectUnlessFetching();
+      minReplicas.expectReplicas();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }
     call.reply().ok();
@@ -56,6 +59,7 @@ record ViewCommands(
       Optional<ServerState> leading = state.lead(view, sameProcess, participant.position());
       require(participant.save(leading.orElseThrow(() -> stale(view.term(), state))));
       replicas.disconnectAll(); // Replicas learn the term when they reconnect.
+      minReplicas.expectReplicas();
       log.warn("Leading view {}", view);
     }
     call.reply().ok();

@@ -136,7 +136,7 @@ public final class ClientRegistry {
   }
 
   /** Resumes the paused clients, in the order in which their requests arrived. */
-  void resumePaused() {
+  public void resumePaused() {
     for (ServerClient client : List.copyOf(paused)) {
       if (paused.remove(client)) {
         client.paused = false;

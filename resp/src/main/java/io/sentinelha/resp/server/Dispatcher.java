@@ -118,8 +118,8 @@ public class Dispatcher {
       reject(client, command, error);
       return true;
     }
-    if (server.pause().isActive()
-        && server.pause().holds(client, mayWrite(client, command, args))) {
+    if ((server.pause().isActive() && server.pause().holds(client, mayWrite(client, command, args)))
+        || mustWait(client, command, args)) {
       server.clients().pause(client);
       return false;
     }
@@ -128,6 +128,11 @@ public class Dispatcher {
     }
     accept(client, command, args);
     return true;
+  }
+
+  /** Whether a request waits as in a pause, until {@link ClientRegistry#resumePaused}. */
+  protected boolean mustWait(ServerClient client, Command command, Args args) {
+    return false;
   }
 
   /** Whether the command may run so long that other clients must be served meanwhile. */

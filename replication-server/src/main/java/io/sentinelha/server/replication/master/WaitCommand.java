@@ -2,30 +2,22 @@ package io.sentinelha.server.replication.master;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
-import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.command.base.CommandArguments;
 import io.sentinelha.server.engine.DataCall;
-import io.sentinelha.server.engine.DataCommandExecutor;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.persist.Persistence;
-import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Implements WAIT, WAITAOF and {@code min-replicas-to-write}. */
+/** Implements WAIT and WAITAOF. */
 public final class WaitCommand {
 
-  private static final CommandError TOO_FEW =
-      CommandError.of("NOREPLICAS Not enough good replicas to write.");
-
   private final DataEngine engine;
-  private final ReplicationSettings settings;
   private final ConnectedReplicas replicas;
   private final AckRequester acks;
   private final Persistence persistence;
@@ -36,7 +28,6 @@ public final class WaitCommand {
 
   public WaitCommand(ReplicationContext parts, AckRequester acks) {
     this.engine = parts.engine();
-    this.settings = parts.settings();
     this.replicas = parts.replicas();
     this.acks = acks;
     this.persistence = parts.persistence();
@@ -147,17 +138,5 @@ public final class WaitCommand {
         }
       }
     }
-  }
-
-  /** Rejects a write with NOREPLICAS if too few replicas are within the allowed lag. */
-  public @Nullable CommandError mayWrite(ServerClient client, Command command) {
-    long minReplicas = settings.minReplicas.value();
-    if (minReplicas == 0
-        || settings.maxLag.value() == 0
-        || engine.isReplica()
-        || !DataCommandExecutor.changesData(client, command)) {
-      return null;
-    }
-    return replicas.countWithinMaxLag() < minReplicas ? TOO_FEW : null;
   }
 }
