@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param id see {@link Member#id}
  * @param promised the server neither leads nor replicates in an earlier term
  * @param view the latest that it has led or replicated in
- * @param reached the rank that the data had at the last change of this state. Files that prove less
- *     have lost something
+ * @param reached the rank that the data had at the last change of this state, or at the last
+ *     acknowledgement before a restart. Files that prove less have lost something
  * @param ranks the only source of the rank that the server reports
  * @param witness whether the server certainly has all the data that it has ever acknowledged
  * @param leading whether it is the master of {@code view}, and may confirm writes
@@ -146,6 +146,15 @@ public record ServerState(
     Rank highest = rank.compareTo(reached) > 0 ? rank : reached;
     RankHistory continued = ranks.with(new Entry(to, rank, leading));
     return new ServerState(id, promised, view, highest, continued, witness, leading);
+  }
+
+  /**
+   * The server had acknowledged data of this rank before it stopped. That is stored apart from the
+   * data, so that files which have lost their end prove less.
+   */
+  public ServerState acknowledged(Rank rank) {
+    Rank highest = rank.compareTo(reached) > 0 ? rank : reached;
+    return new ServerState(id, promised, view, highest, ranks, witness, leading);
   }
 
   /**

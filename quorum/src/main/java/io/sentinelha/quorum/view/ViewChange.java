@@ -20,14 +20,27 @@ public final class ViewChange {
   private final Set<Member> known;
   private final View latest;
 
+  /** The view change of a leader that remembers no group. */
+  public ViewChange(Term term, Map<String, Report> reports, ReplicaSet initial, Set<Member> known) {
+    this(term, reports, Optional.empty(), initial, known);
+  }
+
   /**
    * @param reports by the server's address; those that promise another term are ignored
-   * @param initial the replica set of a group in which no server has stored a view yet
-   * @param known the members of the views that the leader had read before it asked for the first
-   *     promise of this term. If a new server promises at the address of one of these, the member
-   *     is gone. For any other member, that promise may be a delayed one of its predecessor
+   * @param remembered the latest view that the leader or one of its voters has saved. Without it,
+   *     empty servers of an existing group look like those of a new one
+   * @param initial the replica set, should this view change create the group
+   * @param known the servers that the leader had seen, or read of in a view, before it asked for
+   *     the first promise of this term. If a new server promises at the address of one of these,
+   *     the member is gone. For any other member, that promise may be a delayed one of its
+   *     predecessor
    */
-  public ViewChange(Term term, Map<String, Report> reports, ReplicaSet initial, Set<Member> known) {
+  public ViewChange(
+      Term term,
+      Map<String, Report> reports,
+      Optional<View> remembered,
+      ReplicaSet initial,
+      Set<Member> known) {
     this.term = term;
     this.known = Set.copyOf(known);
     this.promises = reports.values().stream().filter(r -> r.promised().equals(term)).toList();
@@ -37,9 +50,8 @@ public final class ViewChange {
             .map(entry -> new Member(entry.getValue().id(), entry.getKey()))
             .toList();
     this.latest =
-        promises.stream()
-            .flatMap(promise -> promise.view().stream())
-            .reduce((one, other) -> other.isAfter(one) ? other : one)
+        latestStored()
+            .or(() -> remembered.filter(this::mayHaveMembers))
             .orElseGet(() -> new View(firstEra(), Term.NONE, 0, List.of(initial)));
   }
 
@@ -49,6 +61,26 @@ public final class ViewChange {
     this.promises = change.promises;
     this.promisers = change.promisers;
     this.latest = latest;
+  }
+
+  private Optional<View> latestStored() {
+    return promises.stream()
+        .flatMap(promise -> promise.view().stream())
+        .reduce((one, other) -> other.isAfter(one) ? other : one);
+  }
+
+  /**
+   * A group has ended when a new server runs in the place of each member, as after a restore. They
+   * must all have run before the first promise, or one may have joined the group since its own.
+   */
+  private boolean mayHaveMembers(View view) {
+    return !known.containsAll(promisers)
+        || view.sets().stream().anyMatch(set -> promisesIn(set) > 0 || !isAccountedFor(set));
+  }
+
+  /** Whether this is the first view change of its group, which no earlier view constrains. */
+  public boolean createsGroup() {
+    return latest.term().equals(Term.NONE);
   }
 
   /** Ranks from the time before the first view stay valid. */
@@ -125,9 +157,13 @@ public final class ViewChange {
     return new View(latest.era(), term, 0, latest.sets());
   }
 
-  /** The view change that an operator forces without a quorum: among those that have promised. */
+  /**
+   * The view change that an operator forces without a quorum: among those that have promised. If
+   * none of them has a view, they form a new group, which the absent members will not join.
+   */
   public ViewChange forced() {
     ReplicaSet remaining = new ReplicaSet(latest.newestSet().syncReplicas(), promisers);
-    return new ViewChange(this, new View(latest.era(), latest.term(), 0, List.of(remaining)));
+    long era = latestStored().map(View::era).orElseGet(this::firstEra);
+    return new ViewChange(this, new View(era, latest.term(), 0, List.of(remaining)));
   }
 }

@@ -14,6 +14,9 @@ enum Action {
   SAVE("%s saves a snapshot"),
   RESTART_ALL("all servers restart from their snapshots, %s first"),
   SWAP("the servers at %s and %s restart at each other's addresses"),
+  CUT("%s restarts from files that a tool has cut short"),
+  REMEMBER("the supervisors save the view of %s"),
+  FORGET("a supervisor loses its state"),
   LOSE_DISK("%s loses its disk"),
   PROMISE("%s promises and reports"),
   LEAD("%s receives LEAD"),
@@ -32,6 +35,10 @@ enum Action {
   /** One occurrence, in a number that holds a 4-bit counter for each action. */
   long unit() {
     return 1L << (4 * ordinal());
+  }
+
+  boolean isLimited() {
+    return compareTo(LOSE_DISK) <= 0;
   }
 
   int countIn(long counters) {

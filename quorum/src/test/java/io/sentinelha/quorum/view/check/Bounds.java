@@ -12,6 +12,7 @@ import java.util.Locale;
  * @param members how many of the servers are in the first replica set
  * @param established whether runs start with server A leading epoch 1 and all others replicating
  *     from it, rather than with empty servers
+ * @param isSpareEmpty whether a server that is no member starts empty even then
  * @param terms one for each leader; all leaders run concurrently
  * @param limits see {@link Action#unit}
  */
@@ -20,20 +21,26 @@ record Bounds(
     int members,
     int syncReplicas,
     boolean established,
+    boolean isSpareEmpty,
     List<Term> terms,
     long limits) {
 
   static Bounds group(int members, int syncReplicas) {
-    return new Bounds(members, members, syncReplicas, true, List.of(), 0);
+    return new Bounds(members, members, syncReplicas, true, false, List.of(), 0);
   }
 
   /** Adds a server that is no member. */
   Bounds withSpare() {
-    return new Bounds(servers + 1, members, syncReplicas, established, terms, limits);
+    return new Bounds(servers + 1, members, syncReplicas, established, false, terms, limits);
+  }
+
+  /** Adds a new server, which has never replicated. */
+  Bounds withEmptySpare() {
+    return new Bounds(servers + 1, members, syncReplicas, established, true, terms, limits);
   }
 
   Bounds fromEmptyServers() {
-    return new Bounds(servers, members, syncReplicas, false, terms, limits);
+    return new Bounds(servers, members, syncReplicas, false, isSpareEmpty, terms, limits);
   }
 
   /** One leader for each epoch given. Leaders of the same epoch differ in their nonce. */
@@ -42,13 +49,13 @@ record Bounds(
     for (int epoch : epochs) {
       all.add(new Term(epoch, all.size() + 1));
     }
-    return new Bounds(servers, members, syncReplicas, established, all, limits);
+    return new Bounds(servers, members, syncReplicas, established, isSpareEmpty, all, limits);
   }
 
   /** Allows one more occurrence of each action given. */
   Bounds allow(Action... actions) {
     long raised = limits + Arrays.stream(actions).mapToLong(Action::unit).sum();
-    return new Bounds(servers, members, syncReplicas, established, terms, raised);
+    return new Bounds(servers, members, syncReplicas, established, isSpareEmpty, terms, raised);
   }
 
   /** How many servers may be without their data at once: the lowest k that a run can have. */
@@ -60,9 +67,10 @@ record Bounds(
   public String toString() {
     StringBuilder text = new StringBuilder();
     text.append("servers=" + servers + " n=" + members + " k=" + syncReplicas);
+    text.append(isSpareEmpty ? " spare=empty" : "");
     text.append(established ? " master=1.0" : " master=none").append(" leaders=" + terms);
     for (Action action : Action.values()) {
-      if (action.countIn(limits) > 0) {
+      if (action.isLimited() && action.countIn(limits) > 0) {
         text.append(" " + action.name().toLowerCase(Locale.ROOT) + "=" + action.countIn(limits));
       }
     }

@@ -2,10 +2,12 @@ package io.sentinelha.quorum.view.check;
 
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,12 @@ final class GroupState {
 
   /** Every server that has existed, at each address that it had or that a view gave it. */
   Set<Member> existing = Set.of();
+
+  /** The view that the supervisors have saved, however long ago. */
+  Optional<View> remembered = Optional.empty();
+
+  /** How many supervisors have lost it since. */
+  int forgetful;
 
   /** How often each limited action has occurred; see {@link Action#unit}. */
   long used;
@@ -61,8 +69,10 @@ final class GroupState {
     }
     copy.confirmed = confirmed;
     copy.existing = existing;
+    copy.remembered = remembered;
+    copy.forgetful = forgetful;
     copy.histories = histories;
-    copy.used = used + (next.compareTo(Action.LOSE_DISK) <= 0 ? next.unit() : 0);
+    copy.used = used + (next.isLimited() ? next.unit() : 0);
     return copy;
   }
 

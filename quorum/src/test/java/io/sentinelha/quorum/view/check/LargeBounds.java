@@ -1,11 +1,13 @@
 package io.sentinelha.quorum.view.check;
 
 import static io.sentinelha.quorum.view.check.Action.CRASH;
+import static io.sentinelha.quorum.view.check.Action.CUT;
 import static io.sentinelha.quorum.view.check.Action.FETCH;
 import static io.sentinelha.quorum.view.check.Action.INTERRUPTED_SYNC;
 import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
 import static io.sentinelha.quorum.view.check.Action.PROPOSE;
 import static io.sentinelha.quorum.view.check.Action.REBOOT;
+import static io.sentinelha.quorum.view.check.Action.REMEMBER;
 import static io.sentinelha.quorum.view.check.Action.RESTART_ALL;
 import static io.sentinelha.quorum.view.check.Action.SAVE;
 import static io.sentinelha.quorum.view.check.Action.SLOW_REWRITE;
@@ -36,6 +38,11 @@ public final class LargeBounds {
             competing.leaders(2).allow(SWAP, SWAP, LOSE_DISK),
             competing.leaders(2).allow(SWAP, PROPOSE, LOSE_DISK),
             competing.leaders(2).allow(SLOW_REWRITE, CRASH, PROPOSE),
+            competing.fromEmptyServers().leaders(1, 2).allow(REMEMBER, LOSE_DISK),
+            competing.leaders(2).withEmptySpare().allow(PROPOSE, REMEMBER, LOSE_DISK),
+            competing.allow(CUT),
+            competing.leaders(2).allow(SLOW_REWRITE, CRASH, FETCH),
+            competing.leaders(2).allow(WRITE, SAVE, SAVE, RESTART_ALL),
             group(4, 1).leaders(2, 3).allow(WRITE),
             group(4, 2).leaders(2).allow(WRITE, REBOOT, LOSE_DISK),
             group(3, 2).leaders(2).allow(WRITE, FETCH, REBOOT, LOSE_DISK),

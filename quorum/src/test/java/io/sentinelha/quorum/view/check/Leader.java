@@ -37,9 +37,29 @@ final class Leader {
    * @param reports by address
    * @param known every server that existed before the first promise, which is the most that a
    *     leader can know
+   * @param remembered what the leader and its voters had saved by then
+   * @param seesAllServers whether it would create the group with all servers. That is assumed until
+   *     the supervisors have saved a view; later it takes any that happen to answer
    */
-  record Inputs(Map<String, Report> reports, Set<Member> known) {
-    static final Inputs NONE = new Inputs(Map.of(), Set.of());
+  record Inputs(
+      Map<String, Report> reports,
+      Set<Member> known,
+      Optional<View> remembered,
+      boolean seesAllServers) {
+
+    static final Inputs NONE = new Inputs(Map.of(), Set.of(), Optional.empty(), false);
+
+    /** Of three supervisors, a leader hears two, so one that forgets hides nothing from it. */
+    static Inputs atElection(GroupState state) {
+      Optional<View> heard = state.remembered.filter(view -> state.forgetful < 2);
+      return new Inputs(Map.of(), state.existing, heard, state.remembered.isEmpty());
+    }
+
+    Inputs with(int server, Report report) {
+      Map<String, Report> all = new HashMap<>(reports);
+      all.put(Server.address(server), report);
+      return new Inputs(Map.copyOf(all), known, remembered, seesAllServers);
+    }
   }
 
   final Term term;
@@ -60,11 +80,9 @@ final class Leader {
     this.startLog = startLog;
   }
 
-  Leader with(int server, Report report, Set<Member> existing) {
-    Set<Member> known = inputs.reports().isEmpty() ? existing : inputs.known();
-    Map<String, Report> all = new HashMap<>(inputs.reports());
-    all.put(Server.address(server), report);
-    return new Leader(term, new Inputs(Map.copyOf(all), known), sent, startLog);
+  Leader with(int server, Report report, GroupState state) {
+    Inputs before = inputs.reports().isEmpty() ? Inputs.atElection(state) : inputs;
+    return new Leader(term, before.with(server, report), sent, startLog);
   }
 
   Leader withoutReports() {
@@ -93,11 +111,24 @@ final class Leader {
           }
         }
         if ((subset >> first & 1) != 0) {
-          addCommands(new ViewChange(term, chosen, initial, inputs.known()), chosen, all);
+          ReplicaSet set = inputs.seesAllServers() ? initial : setOf(chosen, initial);
+          addCommands(
+              new ViewChange(term, chosen, inputs.remembered(), set, inputs.known()), chosen, all);
         }
       }
     }
     return all;
+  }
+
+  private static ReplicaSet setOf(Map<String, Report> reports, ReplicaSet initial) {
+    List<Member> members =
+        reports.entrySet().stream()
+            .sorted(Map.Entry.comparingByKey())
+            .map(entry -> new Member(entry.getValue().id(), entry.getKey()))
+            .toList();
+    return members.size() < initial.writeQuorum()
+        ? initial
+        : new ReplicaSet(initial.syncReplicas(), members);
   }
 
   private static void addCommands(ViewChange change, Map<String, Report> chosen, Commands all) {

@@ -2,11 +2,14 @@ package io.sentinelha.quorum.view.check;
 
 import static io.sentinelha.quorum.view.check.Action.CHANGE_ROLE;
 import static io.sentinelha.quorum.view.check.Action.CRASH;
+import static io.sentinelha.quorum.view.check.Action.CUT;
 import static io.sentinelha.quorum.view.check.Action.FETCH;
+import static io.sentinelha.quorum.view.check.Action.FORGET;
 import static io.sentinelha.quorum.view.check.Action.INTERRUPTED_SYNC;
 import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
 import static io.sentinelha.quorum.view.check.Action.PROPOSE;
 import static io.sentinelha.quorum.view.check.Action.REBOOT;
+import static io.sentinelha.quorum.view.check.Action.REMEMBER;
 import static io.sentinelha.quorum.view.check.Action.RESTART_ALL;
 import static io.sentinelha.quorum.view.check.Action.SAVE;
 import static io.sentinelha.quorum.view.check.Action.SLOW_REWRITE;
@@ -40,6 +43,9 @@ final class ProtocolCheckTest {
         arguments(competing.allow(CHANGE_ROLE), 16_000),
         arguments(competing.leaders(2, 2).allow(LOSE_DISK), 9_000),
         arguments(competing.fromEmptyServers().leaders(1, 2).allow(LOSE_DISK), 7_500),
+        arguments(single.fromEmptyServers().leaders(1, 2).allow(REMEMBER), 1_500),
+        arguments(single.withEmptySpare().allow(FORGET, LOSE_DISK), 35_000),
+        arguments(single.allow(WRITE, CUT), 4_500),
         arguments(single.allow(FETCH, REBOOT), 18_000),
         arguments(single.allow(FETCH, LOSE_DISK), 16_000),
         arguments(single.allow(PROPOSE, LOSE_DISK, LOSE_DISK), 140_000),
@@ -49,9 +55,7 @@ final class ProtocolCheckTest {
         arguments(group(3, 2).leaders(2).allow(WRITE, REBOOT, LOSE_DISK), 10_000),
         arguments(group(3, 2).leaders(2).allow(WRITE, PROPOSE, LOSE_DISK), 30_000),
         arguments(competing.allow(SLOW_REWRITE, CRASH), 190_000),
-        arguments(single.allow(SLOW_REWRITE, CRASH, FETCH), 80_000),
         arguments(competing.allow(SAVE, RESTART_ALL), 50_000),
-        arguments(single.allow(WRITE, SAVE, SAVE, RESTART_ALL), 30_000),
         arguments(single.allow(SWAP, LOSE_DISK), 17_000),
         arguments(single.allow(SWAP, REBOOT), 17_000),
         arguments(group(2, 1).leaders(2).allow(WRITE, SWAP, PROPOSE, LOSE_DISK), 11_000),
@@ -62,6 +66,13 @@ final class ProtocolCheckTest {
   @Test
   void twoCompetingLeadersLoseNoWriteAcrossACrash() {
     noReachableStateViolatesAGuarantee(group(3, 1).leaders(2, 3).allow(WRITE, CRASH), 10_000);
+  }
+
+  @Test
+  void aGroupIsCreatedAgainIfAMajorityOfSupervisorsForgetsIt() {
+    Bounds bounds = group(3, 1).withEmptySpare().leaders(2).allow(WRITE, LOSE_DISK, FORGET, FORGET);
+
+    assertThat(ModelChecker.checkSafety(bounds).violation().orElse("")).startsWith("G1");
   }
 
   @Slow

@@ -63,9 +63,10 @@ final class ProtocolModel {
       View view = new View(1, new Term(1, 0), 0, List.of(initialSet));
       master.state = master.state.promise(view.term()).orElseThrow();
       master.state = master.state.lead(view, true, master.data.position()).orElseThrow();
-      for (int i = 1; i < bounds.servers(); i++) {
+      for (int i = 1; i < (bounds.isSpareEmpty() ? bounds.members() : bounds.servers()); i++) {
         follow(state, state.servers[i], master);
       }
+      state.remembered = Optional.of(view);
     }
     if (allows(state, Action.RESTART_ALL)) {
       Arrays.stream(state.servers).forEach(server -> server.snapshot = server.data);
@@ -93,6 +94,7 @@ final class ProtocolModel {
       swaps(from, i, checked);
       write(from, i, checked);
       faults(from, i, checked);
+      remember(from, i, checked);
       if (from.servers[i].state.leading()) {
         changeReplicaSet(from, i, checked);
         for (int replica = 0; replica < from.servers.length; replica++) {
@@ -103,6 +105,27 @@ final class ProtocolModel {
       }
     }
     restartAll(from, checked);
+    forget(from, checked);
+  }
+
+  private void remember(GroupState from, int i, Consumer<GroupState> out) {
+    Optional<View> view = from.servers[i].state.view();
+    if (allows(from, Action.REMEMBER)
+        && view.isPresent()
+        && from.remembered.map(view.get()::isAfter).orElse(true)) {
+      GroupState next = from.step(Action.REMEMBER, i, i);
+      next.remembered = view;
+      next.forgetful = 0;
+      out.accept(next);
+    }
+  }
+
+  private void forget(GroupState from, Consumer<GroupState> out) {
+    if (allows(from, Action.FORGET) && from.remembered.isPresent()) {
+      GroupState next = from.step(Action.FORGET, 0, 0);
+      next.forgetful++;
+      out.accept(next);
+    }
   }
 
   private boolean allows(GroupState state, Action action) {
@@ -124,7 +147,7 @@ final class ProtocolModel {
     if (isNews || !promised.get().equals(server.state)) {
       GroupState next = from.step(Action.PROMISE, i, i);
       next.servers[i].state = promised.get();
-      next.leaders[l] = isNews ? leader.with(i, report, from.existing) : leader;
+      next.leaders[l] = isNews ? leader.with(i, report, from) : leader;
       out.accept(next);
     }
   }
@@ -389,6 +412,13 @@ final class ProtocolModel {
       GroupState next = from.step(Action.REBOOT, i, i);
       out.accept(restart(next, i, new Server.Data(next.newHistory(), ""), false));
     }
+    for (int kept = 0; allows(from, Action.CUT) && kept < server.file().log().length(); kept++) {
+      GroupState next = from.step(Action.CUT, i, i);
+      next.servers[i].state =
+          server.state.acknowledged(server.state.rankAt(server.file().position()));
+      next.servers[i].rebooted = true;
+      out.accept(restart(next, i, server.file().prefix(kept), true));
+    }
     if (allows(from, Action.LOSE_DISK)) {
       GroupState next = from.step(Action.LOSE_DISK, i, i);
       next.servers[i] = emptyServer(next, i, Action.LOSE_DISK.countIn(next.used));
@@ -532,7 +562,7 @@ final class ProtocolModel {
     for (Server server : state.servers) {
       reports.put(server.member().address(), server.state.report(server.data.position()));
     }
-    return new ViewChange(term, reports, initialSet, state.existing);
+    return new ViewChange(term, reports, state.remembered, initialSet, state.existing);
   }
 
   private static boolean confirmsWrite(GroupState state, Server master) {

@@ -1,6 +1,7 @@
 package io.sentinelha.quorum.view.check;
 
 import static io.sentinelha.quorum.view.check.Action.CRASH;
+import static io.sentinelha.quorum.view.check.Action.CUT;
 import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
 import static io.sentinelha.quorum.view.check.Action.PROPOSE;
 import static io.sentinelha.quorum.view.check.Action.REBOOT;
@@ -55,7 +56,9 @@ enum ProtocolMutation {
       "rankAt(loaded).compareTo(reached) < 0 ? RankHistory.EMPTY : ranks"),
   FELLOW_MEMBER_TAKEN_FOR_SUCCESSOR(
       "ReplicaSet", "fellow.isEmpty()", "!found.equals(Optional.of(missing.id()))"),
-  EMPTY_MASTER_CONFIRMS_WITHOUT_TERM("ServerState", "isConfigured || isManaged()", "isManaged()");
+  EMPTY_MASTER_CONFIRMS_WITHOUT_TERM("ServerState", "isConfigured || isManaged()", "isManaged()"),
+  GROUP_CREATED_TWICE("ViewChange", "filter(this::mayHaveMembers)", "filter(view -> false)"),
+  CUT_FILE_COUNTS_AS_COMPLETE("ServerState", "highest, ranks, witness", "reached, ranks, witness");
 
   final String type;
   final String original;
@@ -81,6 +84,8 @@ enum ProtocolMutation {
       case OLD_FILE_KEEPS_NEW_RANK -> three.leaders(2, 3).allow(SLOW_REWRITE, CRASH);
       case OLD_FILE_LOSES_ITS_RANK -> three.leaders(2, 3).allow(SAVE, RESTART_ALL);
       case FELLOW_MEMBER_TAKEN_FOR_SUCCESSOR -> three.allow(SWAP, LOSE_DISK);
+      case GROUP_CREATED_TWICE -> three.withEmptySpare().allow(LOSE_DISK);
+      case CUT_FILE_COUNTS_AS_COMPLETE -> three.allow(CUT);
       case WITNESS_FLAG_IGNORED -> three.allow(REBOOT);
       case SET_CHANGED_WITHOUT_AGREEMENT, SET_COMMITTED_WITHOUT_OLD_SET ->
           three.withSpare().allow(PROPOSE);

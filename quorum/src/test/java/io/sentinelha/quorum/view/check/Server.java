@@ -46,7 +46,7 @@ final class Server {
   /** Began a new link, on which its acknowledgements do not count yet. */
   boolean awaitsAnnouncement;
 
-  /** Rebooted, and no master has caught it up since. */
+  /** Rebooted or had its files cut, and no master has caught it up since. */
   boolean rebooted;
 
   /** Lost its disk, and no master has committed a replica set with its new id since. */

@@ -25,9 +25,15 @@ final class StateHasher {
   private final List<int[]> orders = new ArrayList<>();
   private final List<String> histories = new ArrayList<>();
   private final int[] renamed;
+
+  /** Otherwise every state has the same memory. */
+  private final boolean memoryChanges;
+
   private long hash;
 
   StateHasher(Bounds bounds) {
+    memoryChanges =
+        Action.REMEMBER.countIn(bounds.limits()) + Action.FORGET.countIn(bounds.limits()) > 0;
     renamed = new int[bounds.servers()];
     int[] order = new int[bounds.servers()];
     Arrays.setAll(order, i -> i);
@@ -56,6 +62,10 @@ final class StateHasher {
       hash = 1;
       add(state.used);
       addMembers(state.existing);
+      if (memoryChanges) {
+        addView(state.remembered.orElse(null));
+        add(state.forgetful);
+      }
       for (int i : order) {
         addServer(state.servers[i]);
       }
@@ -111,6 +121,10 @@ final class StateHasher {
       }
     }
     addMembers(leader.inputs.known());
+    if (memoryChanges) {
+      addView(leader.inputs.remembered().orElse(null));
+      add(bit(leader.inputs.seesAllServers(), 0));
+    }
     add(leader.sent == null ? -1 : renamed[leader.sent.server()]);
     if (leader.sent != null) {
       add(id(leader.sent.id()));
