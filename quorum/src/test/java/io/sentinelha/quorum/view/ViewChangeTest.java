@@ -12,9 +12,13 @@ import static io.sentinelha.quorum.view.Fixtures.set;
 import static io.sentinelha.quorum.view.Fixtures.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ViewChangeTest {
@@ -53,6 +57,47 @@ final class ViewChangeTest {
     assertThat(change.isUpToDate(ahead)).isTrue();
     assertThat(change.isUpToDate(behind)).isFalse();
     assertThat(change.nextView()).isEqualTo(view(SECOND, three.newestSet()));
+  }
+
+  /** The leader would create a group of just the servers that have promised. */
+  private ViewChange remembering(Report... reports) {
+    Map<String, Report> byAddress = new LinkedHashMap<>();
+    for (Report report : reports) {
+      byAddress.put("host-" + report.id().charAt(0) + ":6379", report);
+    }
+    Member[] seen =
+        byAddress.entrySet().stream()
+            .map(entry -> new Member(entry.getValue().id(), entry.getKey()))
+            .toArray(Member[]::new);
+    Set<Member> known = new HashSet<>(List.of(A, B, C));
+    Stream.of(seen).filter(server -> !server.id().endsWith("late")).forEach(known::add);
+    return new ViewChange(SECOND, byAddress, Optional.of(three), set(1, seen), known);
+  }
+
+  @Test
+  void emptyServersDoNotCreateARememberedGroupAgainUnlessForced() {
+    ViewChange change = remembering(emptyPromise("a2"), emptyPromise("b2"), emptyPromise("d"));
+
+    assertThat(change.setWithoutQuorum()).contains(three.newestSet());
+    assertThat(change.forced().setWithoutQuorum()).isEmpty();
+    assertThat(change.forced().nextView().era()).isNotEqualTo(three.era());
+  }
+
+  @Test
+  void aNewGroupIsCreatedWhenEveryRememberedMemberHasBeenReplaced() {
+    ViewChange change = remembering(emptyPromise("a2"), emptyPromise("b2"), emptyPromise("c2"));
+
+    assertThat(change.setWithoutQuorum()).isEmpty();
+    assertThat(change.createsGroup()).isTrue();
+    assertThat(change.nextView().era()).isNotEqualTo(three.era());
+  }
+
+  @Test
+  void aServerThatStartedAfterTheFirstPromiseDoesNotShowThatTheGroupHasEnded() {
+    ViewChange change = remembering(emptyPromise("a2"), emptyPromise("b2"), emptyPromise("clate"));
+
+    assertThat(change.createsGroup()).isFalse();
+    assertThat(change.isEligible(emptyPromise("clate"))).isFalse();
   }
 
   @Test

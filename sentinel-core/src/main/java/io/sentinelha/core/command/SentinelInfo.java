@@ -75,6 +75,12 @@ record SentinelInfo(Supplier<SupervisorView> view, LongSupplier clock, ProcessAc
     if (!zone.isEmpty()) { // Peers read it here, because a hello message has no field for it.
       lines.with("availability_zone", zone);
     }
+    int n = 0;
+    for (PrimaryView master : view.get().primaries().values()) {
+      if (master.rememberedView().isPresent()) {
+        lines.with("sentinelha_view" + n++, master.rememberedView().get() + " " + master.name());
+      }
+    }
     return lines
         .with("redis_mode", "sentinel")
         .with("os", property("os.name") + " " + property("os.version") + " " + machine())

@@ -64,6 +64,7 @@ public final class ConfigFile {
   private final Set<String> known;
   private byte[] stateFileContent = new byte[0];
   private boolean leftoversDeleted;
+  private boolean isViewUnsaved;
 
   private ConfigFile(ConfigInputs sources, ConfigReader.Loaded loaded, Supplier<String> newId)
       throws IOException, ConfigException {
@@ -339,9 +340,41 @@ public final class ConfigFile {
     }
     byte[] content = StateFileJson.write(stateFile);
     if (!Arrays.equals(content, stateFileContent) || !Files.exists(file)) {
-      disk.replace(file, content);
-      stateFileContent = content;
+      try {
+        disk.replace(file, content);
+        stateFileContent = content;
+        isViewUnsaved = false;
+      } catch (StepFailed e) {
+        // A full disk or a read-only directory must not keep the supervisor from voting.
+        if (!lacksOnlyViews(file, stateFile)) {
+          throw e;
+        }
+        warnOfUnsavedView(file, e);
+      }
     }
+  }
+
+  private boolean lacksOnlyViews(Path file, StateFileContent wanted) {
+    try {
+      return wanted.differsOnlyInViews(
+          Files.exists(file)
+              ? StateFileJson.read(file.toString(), sources.files().read(file))
+              : StateFileContent.EMPTY);
+    } catch (ConfigException | IOException e) {
+      return false;
+    }
+  }
+
+  private void warnOfUnsavedView(Path file, StepFailed cause) {
+    if (!isViewUnsaved) {
+      LOG.warn(
+          "{} cannot be written ({}), so after a restart this supervisor depends on its peers to"
+              + " remember its lossless groups. Free disk space, make the directory writable, or use"
+              + " --state-dir",
+          file,
+          IoReason.of(cause.error));
+    }
+    isViewUnsaved = true;
   }
 
   private static Map<String, List<String>> serverLines(

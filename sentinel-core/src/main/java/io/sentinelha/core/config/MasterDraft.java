@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.View;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ final class MasterDraft extends ConfigDraft {
 
   Optional<DurableState.Pause> pause = Optional.empty();
   final List<Removal> removals = new ArrayList<>();
+
+  /** No directive sets it: it comes from the state file. */
+  Optional<View> view = Optional.empty();
 
   /** The base of relative script paths. */
   final Path directory;
@@ -269,6 +273,7 @@ final class MasterDraft extends ConfigDraft {
         replicas.stream().filter(replica -> !replica.equals(address)).toList(),
         peers.values().stream().filter(peer -> !peer.runId().equals(myId)).toList(),
         pause,
-        removals);
+        removals,
+        view);
   }
 }

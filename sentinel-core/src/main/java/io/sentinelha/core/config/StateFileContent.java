@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.quorum.view.View;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,15 +17,17 @@ import java.util.Map;
  * @param sentinel by directive
  * @param masters by master name, then by directive
  * @param removed masters that were removed at run time but still appear in read-only lines
+ * @param views by master name. They have no directive, so that earlier releases ignore them
  */
 record StateFileContent(
     Map<String, Replacement> server,
     Map<String, Replacement> sentinel,
     Map<String, Map<String, Replacement>> masters,
-    List<String> removed) {
+    List<String> removed,
+    Map<String, View> views) {
 
   static final StateFileContent EMPTY =
-      new StateFileContent(Map.of(), Map.of(), Map.of(), List.of());
+      new StateFileContent(Map.of(), Map.of(), Map.of(), List.of(), Map.of());
 
   /**
    * The run-time value of a directive.
@@ -39,6 +42,7 @@ record StateFileContent(
     sentinel = copyOf(sentinel);
     masters = copyOf(masters);
     removed = List.copyOf(removed);
+    views = copyOf(views);
   }
 
   /** Preserves the order of the file. */
@@ -47,6 +51,11 @@ record StateFileContent(
   }
 
   boolean isEmpty() {
-    return server.isEmpty() && sentinel.isEmpty() && masters.isEmpty() && removed.isEmpty();
+    return equals(EMPTY);
+  }
+
+  boolean differsOnlyInViews(StateFileContent other) {
+    return !views.equals(other.views)
+        && other.equals(new StateFileContent(server, sentinel, masters, removed, other.views));
   }
 }

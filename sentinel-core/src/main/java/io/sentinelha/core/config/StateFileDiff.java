@@ -6,6 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.quorum.view.View;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,8 +45,12 @@ final class StateFileDiff {
     Map<String, Primary> writtenMasters = new LinkedHashMap<>();
     written.primaries().forEach(master -> writtenMasters.put(master.name(), master));
     Map<String, Map<String, Replacement>> masters = new LinkedHashMap<>();
+    Map<String, View> views = new LinkedHashMap<>();
     for (Primary master : wanted.primaries()) {
       Optional<Primary> existing = Optional.ofNullable(writtenMasters.remove(master.name()));
+      if (!master.view().equals(existing.flatMap(Primary::view))) {
+        master.view().ifPresent(view -> views.put(master.name(), view));
+      }
       Map<String, Replacement> values = compare(master, existing);
       if (!values.isEmpty()) {
         masters.put(master.name(), values);
@@ -55,7 +60,7 @@ final class StateFileDiff {
     removed.addAll(configured.undefined);
     removed.retainAll(known);
     return new StateFileContent(
-        server(server, configured), sentinel, masters, List.copyOf(removed));
+        server(server, configured), sentinel, masters, List.copyOf(removed), views);
   }
 
   private static Map<String, Replacement> server(

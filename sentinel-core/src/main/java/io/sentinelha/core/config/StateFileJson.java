@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.StateFileContent.Replacement;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.ViewText;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads and writes the state file as JSON:
@@ -50,6 +53,9 @@ final class StateFileJson {
     putUnlessEmpty(root, "sentinel", MAPPER.valueToTree(stateFile.sentinel()));
     putUnlessEmpty(root, "primaries", MAPPER.valueToTree(stateFile.masters()));
     putUnlessEmpty(root, "removed", MAPPER.valueToTree(stateFile.removed()));
+    ObjectNode views = MAPPER.createObjectNode();
+    stateFile.views().forEach((master, view) -> views.put(master, view.toString()));
+    putUnlessEmpty(root, "views", views);
     StringWriter text = new StringWriter();
     try (JsonGenerator json = MAPPER.createGenerator(text)) {
       // A non-UTF-8 password contains unpaired surrogates, which JSON can only hold as escapes.
@@ -103,7 +109,18 @@ final class StateFileJson {
           replacements(root.path("server"), "server"),
           replacements(root.path("sentinel"), "sentinel"),
           masters,
-          texts(root.path("removed"), "removed"));
+          texts(root.path("removed"), "removed"),
+          views(root.path("views")));
+    }
+
+    private Map<String, View> views(JsonNode node) throws ConfigException {
+      Map<String, View> views = new LinkedHashMap<>();
+      for (Map.Entry<String, JsonNode> entry : fieldsOf(node, "views")) {
+        Optional<View> view = ViewText.view(entry.getValue().asText());
+        require(view.isPresent(), "\"views." + entry.getKey() + "\" is not a view");
+        views.put(entry.getKey(), view.orElseThrow());
+      }
+      return views;
     }
 
     private Map<String, Replacement> replacements(JsonNode node, String where)

@@ -6,6 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directive.Shape;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.quorum.view.View;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ final class StateFileOverlay {
     stateFile.server().forEach(overlay::server);
     stateFile.sentinel().forEach(overlay::sentinel);
     stateFile.masters().forEach(overlay::master);
+    stateFile.views().forEach(overlay::view);
     return overlay.problems;
   }
 
@@ -94,6 +96,13 @@ final class StateFileOverlay {
         List<List<String>> configured = MasterDraft.render(directive, written);
         put(directive, draft, Optional.of(name), configured, replacement);
       }
+    }
+  }
+
+  private void view(String name, View view) {
+    MasterDraft draft = result.state.masters.get(name);
+    if (draft != null) {
+      draft.view = Optional.of(view);
     }
   }
 

@@ -76,7 +76,8 @@ final class StateNormalizer {
         List.copyOf(replicas),
         peers(master.peers(), myId),
         master.pause(),
-        master.removals());
+        master.removals(),
+        master.view());
   }
 
   private static List<Peer> peers(List<Peer> peers, String myId) {

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine;
 
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.View;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +80,7 @@ public record DurableState(
    * @param replicas never contains {@code address}
    * @param peers the other supervisors known to monitor this master
    * @param pause present while automatic failover is paused
+   * @param view of its lossless group, once this supervisor has learned of one
    */
   public record Primary(
       String name,
@@ -89,12 +91,37 @@ public record DurableState(
       List<Endpoint> replicas,
       List<Peer> peers,
       Optional<Pause> pause,
-      List<Removal> removals) {
+      List<Removal> removals,
+      Optional<View> view) {
 
     public Primary {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);
       removals = List.copyOf(removals);
+    }
+
+    /** A master without a view. */
+    public Primary(
+        String name,
+        Endpoint address,
+        Epoch configEpoch,
+        Epoch leaderEpoch,
+        PrimarySettings settings,
+        List<Endpoint> replicas,
+        List<Peer> peers,
+        Optional<Pause> pause,
+        List<Removal> removals) {
+      this(
+          name,
+          address,
+          configEpoch,
+          leaderEpoch,
+          settings,
+          replicas,
+          peers,
+          pause,
+          removals,
+          Optional.empty());
     }
 
     /** A master without removals. */

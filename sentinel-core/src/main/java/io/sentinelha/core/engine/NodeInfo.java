@@ -4,9 +4,12 @@ import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +41,7 @@ import java.util.OptionalLong;
  * @param changes writes since the last snapshot; replication pings and PUBLISH do not count
  * @param isFailingOver whether a FAILOVER command is pending, so that it refuses REPLICAOF
  * @param synchronizing those of the replicas that await or receive a full sync
+ * @param rememberedViews by master name: what a peer remembers of its lossless groups
  */
 public record NodeInfo(
     Optional<String> runId,
@@ -68,7 +72,8 @@ public record NodeInfo(
     long changes,
     boolean isFailingOver,
     KeyStats keyStats,
-    List<Endpoint> synchronizing) {
+    List<Endpoint> synchronizing,
+    Map<String, View> rememberedViews) {
 
   /** After this uptime, a master's new writes outweigh the data that it lost in a restart. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -78,6 +83,7 @@ public record NodeInfo(
   public NodeInfo {
     replicas = List.copyOf(replicas);
     synchronizing = List.copyOf(synchronizing);
+    rememberedViews = Collections.unmodifiableMap(new LinkedHashMap<>(rememberedViews));
   }
 
   /** A copy without the raw text, on which no decision depends. */
@@ -111,7 +117,8 @@ public record NodeInfo(
         changes,
         isFailingOver,
         keyStats,
-        synchronizing);
+        synchronizing,
+        rememberedViews);
   }
 
   /** Parses an INFO reply and skips malformed lines. */
@@ -124,6 +131,7 @@ public record NodeInfo(
   private static final class Parser {
     private final List<Endpoint> replicas = new ArrayList<>();
     private final List<Endpoint> synchronizing = new ArrayList<>();
+    private final Map<String, View> rememberedViews = new LinkedHashMap<>();
     private final Map<String, String> fields = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
     private long expiring;
@@ -141,6 +149,15 @@ public record NodeInfo(
       fields.put(key, value);
       attachedReplica(key, value);
       database(key, value);
+      rememberedView(key, value);
+    }
+
+    private void rememberedView(String key, String value) {
+      int space = key.startsWith("sentinelha_view") ? value.indexOf(' ') : -1;
+      if (space > 0) {
+        ViewText.view(value.substring(0, space))
+            .ifPresent(view -> rememberedViews.put(value.substring(space + 1), view));
+      }
     }
 
     private Optional<String> find(String key) {
@@ -265,7 +282,8 @@ public record NodeInfo(
           number(text("rdb_changes_since_last_save")).orElse(0),
           find("master_failover_state").filter(state -> !state.equals("no-failover")).isPresent(),
           keyStats(isBundled),
-          synchronizing);
+          synchronizing,
+          rememberedViews);
     }
 
     private KeyStats keyStats(boolean isBundled) {

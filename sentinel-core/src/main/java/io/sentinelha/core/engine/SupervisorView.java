@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine;
 
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.View;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,7 +102,54 @@ public record SupervisorView(
       Map<Endpoint, String> zones,
       List<IgnoredHello> ignoredHellos,
       ProxyState proxies,
-      Map<Endpoint, LeftAlone> leftAlone) {
+      Map<Endpoint, LeftAlone> leftAlone,
+      Optional<View> rememberedView) {
+
+    /** The constructor of release 1.1.0. */
+    public PrimaryView(
+        String name,
+        Endpoint address,
+        NodeView node,
+        Epoch configEpoch,
+        PrimarySettings settings,
+        long objectivelyDownSince,
+        String failover,
+        boolean forced,
+        boolean guardUnsatisfied,
+        int promotable,
+        List<NodeView> replicas,
+        List<PeerView> peers,
+        Optional<Restraint> restraint,
+        Optional<Account.Loss> lastLoss,
+        List<Account.Moment> outage,
+        Map<Endpoint, Eligibility> eligibility,
+        Map<Endpoint, String> zones,
+        List<IgnoredHello> ignoredHellos,
+        ProxyState proxies,
+        Map<Endpoint, LeftAlone> leftAlone) {
+      this(
+          name,
+          address,
+          node,
+          configEpoch,
+          settings,
+          objectivelyDownSince,
+          failover,
+          forced,
+          guardUnsatisfied,
+          promotable,
+          replicas,
+          peers,
+          restraint,
+          lastLoss,
+          outage,
+          eligibility,
+          zones,
+          ignoredHellos,
+          proxies,
+          leftAlone,
+          Optional.empty());
+    }
 
     /** The constructor of release 1.0.0. */
     public PrimaryView(
@@ -207,7 +255,8 @@ public record SupervisorView(
           zones,
           ignoredHellos,
           proxies,
-          leftAlone);
+          leftAlone,
+          rememberedView);
     }
 
     /** The master's node, and then its replicas. */

@@ -126,7 +126,8 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
         replicas,
         base.peers(),
         base.pause(),
-        base.removals());
+        base.removals(),
+        base.view());
   }
 
   /** Masters that the base lacks are ignored. */

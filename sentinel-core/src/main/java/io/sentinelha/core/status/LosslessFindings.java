@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds what keeps a lossless group from confirming writes, or weakens its guarantee. */
 final class LosslessFindings {
@@ -24,6 +26,20 @@ final class LosslessFindings {
 
   /** For a master that answers. */
   static Optional<Finding> fault(PrimaryView primary, RemedyCommands commands) {
+    boolean hasNoView = report(primary.node()).filter(own -> own.view().isEmpty()).isPresent();
+    if (!primary.isFailingOver() && hasNoView && primary.rememberedView().isPresent()) {
+      return Optional.of(
+          Finding.critical(
+                  "no-term",
+                  "the master has lost its place in the lossless group, and confirms no write until"
+                      + " enough of the members answer: "
+                      + primary.rememberedView().get().newestSet().members().stream()
+                          .map(Member::address)
+                          .collect(Collectors.joining(", ")),
+                  "start the members and supervisors that are down; a new replica cannot replace"
+                      + " them. To proceed without those servers, which may lose writes")
+              .withCommand(commands.sentinel("failover")));
+    }
     if (!primary.isFailingOver()
         && primary.node().infoText().contains("replication_awaits_term:1")) {
       return Optional.of(

@@ -16,6 +16,7 @@ import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -146,7 +147,8 @@ final class SimulatedNode implements SimulatedParty {
         0,
         false,
         parsed.keyStats(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   @Override
@@ -270,7 +272,8 @@ final class SimulatedNode implements SimulatedParty {
         0,
         false,
         info.keyStats(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   private OptionalLong offset(NodeInfo info) {

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +106,24 @@ final class StateChanges {
                 p.peers(),
                 p.pause(),
                 removals));
+  }
+
+  static DurableState view(DurableState state, String name, Optional<View> view) {
+    return change(
+        state,
+        name,
+        p ->
+            new Primary(
+                p.name(),
+                p.address(),
+                p.configEpoch(),
+                p.leaderEpoch(),
+                p.settings(),
+                p.replicas(),
+                p.peers(),
+                p.pause(),
+                p.removals(),
+                view));
   }
 
   static DurableState remove(DurableState state, String name) {

@@ -12,6 +12,9 @@ import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.quorum.view.ViewText;
+import io.sentinelha.resp.file.FileOps;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -78,6 +81,43 @@ class StateFileTest {
     saved(state -> StateChanges.removals(state, "orders", removals));
     assertThat(home.text(MAIN)).doesNotContain("removal");
     assertThat(home.read().state().primaries().get(0).removals()).isEqualTo(removals);
+  }
+
+  /** Release 1.1.0 refuses unknown directives, but ignores unknown keys beside them. */
+  @Test
+  void aViewIsKeptWhereEarlierReleasesIgnoreIt() throws ConfigException {
+    home.with(MAIN, ORDERS);
+    String text = "88/12.4071.0;1,a@10.0.0.1:6379,b@[::1]:6379";
+
+    saved(state -> StateChanges.view(state, "orders", ViewText.view(text)));
+
+    assertThat(home.text(MAIN)).doesNotContain(text);
+    assertThat(home.text(SIDE))
+        .contains("\"views\"", "\"version\" : 1")
+        .doesNotContain("primaries");
+    assertThat(home.read().state().primaries().get(0).view()).isEqualTo(ViewText.view(text));
+  }
+
+  @Test
+  void aStateFileThatCannotBeWrittenFailsASaveUnlessItOnlyLacksAView() throws Exception {
+    home.with(MAIN, ORDERS);
+    FileOps refusing =
+        new FileOps() {
+          @Override
+          public void rename(Path from, Path to) throws IOException {
+            if (to.endsWith(SIDE)) {
+              throw new IOException("No space left on device");
+            }
+            super.rename(from, to);
+          }
+        };
+    ConfigFile file = ConfigFile.open(home.source(), () -> "a".repeat(40), refusing);
+    DurableState state =
+        StateChanges.view(file.config().state(), "orders", ViewText.view("88/1.2.0;1,a@host:1"));
+    Optional<DurableState.Pause> pause = Optional.of(new DurableState.Pause(1, 2, "upgrade"));
+
+    assertThat(file.save(state).isSaved()).isTrue();
+    assertThat(file.save(StateChanges.pause(state, "orders", pause)).isSaved()).isFalse();
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -685,6 +686,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             expired,
             hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
             isAppendOnly),
-        replication.synchronizing());
+        replication.synchronizing(),
+        Map.of());
   }
 }

@@ -28,6 +28,9 @@ final class SimulatedProtocolServer {
   /** A server of release fba73d48 has ranks and fences, but makes no promises. */
   boolean isOldRelease;
 
+  /** Whether it gets a rank again after losing its data, so that it could found a group. */
+  boolean startsAfresh;
+
   SimulatedProtocolServer(SimulatedDataServer me) {
     this.me = me;
     this.state = ServerState.initial("s" + me.index);
@@ -59,7 +62,7 @@ final class SimulatedProtocolServer {
 
   /** Before its first promise, a server has the rank of the group's first master. */
   private ServerState current() {
-    if (isManaged() || me.hasEverLostData() || me.data().offset() == 0) {
+    if (isManaged() || (me.hasEverLostData() && !startsAfresh) || me.data().offset() == 0) {
       return state;
     }
     Rank first = new Rank(1, new Term(0, 1), me.data().offset());

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** A simulated supervisor: the production engine with a simulated network, disk and timers. */
 public final class SimulatedSupervisor extends SimulatedSentinel {
@@ -399,6 +400,12 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
             : new Event.Saved(order.version()));
   }
 
+  private String rememberedViews() {
+    return disk.primaries().stream()
+        .flatMap(m -> m.view().map(view -> "\nsentinelha_view:" + view + " " + m.name()).stream())
+        .collect(Collectors.joining());
+  }
+
   @Override
   protected void handle(SimulatedConnection from, LinkRequest request) {
     long attempt = from.attempt();
@@ -411,7 +418,8 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
                   "sentinelha_version:1\nsentinelha_votes:"
                       + (engine.canVote() ? 1 : 0)
                       + "\navailability_zone:"
-                      + disk.identity().zone()));
+                      + disk.identity().zone()
+                      + rememberedViews()));
       from.toClient(new Event.InfoAnswered(from.link(), attempt, info));
     } else if (request instanceof LinkRequest.Hello hello) {
       feed(new Event.HelloTold(hello.payload()));

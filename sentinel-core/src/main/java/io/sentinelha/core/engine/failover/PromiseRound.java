@@ -341,7 +341,7 @@ public final class PromiseRound {
     Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
       new ReplicaPromotion(ctx, master).warnUnsafe(chosen, witnesses.found, witnesses.needed);
-    } else if (fencing != Fencing.PROMISES || stage.known().isEmpty()) {
+    } else if (fencing != Fencing.PROMISES || change.createsGroup()) {
       master.observer.assessed(
           "no lost write is known, but the servers had stored no replica set that could prove it");
     } else if (view.sets().stream()

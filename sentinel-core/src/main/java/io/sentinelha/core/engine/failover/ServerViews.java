@@ -110,7 +110,23 @@ public final class ServerViews {
 
   /** The members of the views that the servers have reported. */
   public static List<Member> members(MonitoredMaster master) {
-    List<View> views = new ArrayList<>();
+    return members(master, Optional.empty());
+  }
+
+  /** The same, and those that this supervisor remembers. */
+  public static List<Member> knownMembers(MonitoredMaster master) {
+    return members(master, master.rememberedView);
+  }
+
+  /** The known members, and the servers that have answered; see {@link ViewChange#ViewChange}. */
+  static List<Member> knownServers(MonitoredMaster master) {
+    List<Member> members = knownMembers(master);
+    Stream<Member> seen = servers(master).stream().map(node -> asMember(master, node, members));
+    return Stream.concat(members.stream(), seen).distinct().toList();
+  }
+
+  private static List<Member> members(MonitoredMaster master, Optional<View> remembered) {
+    List<View> views = new ArrayList<>(remembered.stream().toList());
     servers(master).forEach(node -> view(node).ifPresent(views::add));
     views.sort(NEWEST_FIRST);
     Set<Member> members = new LinkedHashSet<>();
@@ -168,15 +184,15 @@ public final class ServerViews {
                     asMember(master, node, known).address(), promise(master, node, term, known)));
     // A master with a rank has confirmed all writes so far: absent servers can be added later.
     boolean withMaster = hasPromised.test(master.node()) && !rank(master.node()).equals(Rank.NONE);
-    boolean isFirstView = Fencing.of(master) == Fencing.PROMISES && withMaster && known.isEmpty();
-    Stream<Member> initial =
-        known.isEmpty()
-            ? servers.stream()
-                .filter(n -> !isFirstView || !n.isDown())
-                .map(n -> asMember(master, n, known))
-            : known.stream();
+    boolean omitsAbsent = Fencing.of(master) == Fencing.PROMISES && withMaster;
+    List<Member> initial =
+        servers.stream()
+            .filter(n -> !omitsAbsent || !n.isDown())
+            .map(n -> asMember(master, n, known))
+            .toList();
     int k = Math.max(1, master.settings().enforcedGuard().syncReplicas());
-    return new ViewChange(term, promises, new ReplicaSet(k, initial.toList()), Set.copyOf(known));
+    return new ViewChange(
+        term, promises, master.rememberedView, new ReplicaSet(k, initial), Set.copyOf(known));
   }
 
   /**
@@ -217,6 +233,8 @@ public final class ServerViews {
         counts.and(
             node ->
                 isReachable(node) && node.info().report().isPresent() && !node.info().isLoading());
-    return viewChange(master, Term.NONE, members(master), answers).setWithoutQuorum().isEmpty();
+    return viewChange(master, Term.NONE, knownServers(master), answers)
+        .setWithoutQuorum()
+        .isEmpty();
   }
 }

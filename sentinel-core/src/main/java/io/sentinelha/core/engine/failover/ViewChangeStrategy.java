@@ -39,6 +39,6 @@ record ViewChangeStrategy(EngineContext ctx, MonitoredMaster master) implements 
   private void askForPromises(Selecting selecting, Optional<DataNode> wanted) {
     long nonce = 1 + (ctx.random.nextLong() >>> 33);
     master.nodes().forEach(node -> node.task.requestedAt = EngineTime.NEVER);
-    master.advance(selecting.toPromising(nonce, ServerViews.members(master), wanted, ctx.now));
+    master.advance(selecting.toPromising(nonce, ServerViews.knownServers(master), wanted, ctx.now));
   }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.GroupMemory;
 import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -45,7 +46,12 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
       peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
       peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
       peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
-      registry.mastersOf(peer).forEach(MonitoredMaster::viewChanged);
+      for (MonitoredMaster master : registry.mastersOf(peer)) {
+        e.info()
+            .map(info -> info.rememberedViews().get(master.name))
+            .ifPresent(new GroupMemory(master)::peerReported);
+        master.viewChanged();
+      }
     } else if (event instanceof Event.OfMaster e) {
       // The master may have been removed since the request.
       registry

@@ -80,7 +80,8 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         zones(master),
         master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList(),
         new ProxyCoordinator(ctx, master).stateOf(),
-        leftAlone(master));
+        leftAlone(master),
+        master.rememberedView);
   }
 
   private Map<Endpoint, LeftAlone> leftAlone(MonitoredMaster master) {

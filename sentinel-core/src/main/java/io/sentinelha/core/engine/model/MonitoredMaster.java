@@ -17,6 +17,7 @@ import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
 import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -82,6 +83,10 @@ public final class MonitoredMaster extends Schedulable {
   public Optional<ProxyHold> proxyHold = Optional.empty();
 
   public final RemovalLog removals;
+
+  /** Its lossless group's replica sets, as the servers or the peers last reported them. */
+  public Optional<View> rememberedView;
+
   public Optional<MemberRemoval> memberRemoval = Optional.empty();
   public Optional<PendingReply> removalReply = Optional.empty();
 
@@ -124,6 +129,7 @@ public final class MonitoredMaster extends Schedulable {
     this.observer = observers.apply(ctx, this);
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
+    this.rememberedView = from.view();
     this.group = new GroupHandle(id, from);
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
@@ -472,7 +478,8 @@ public final class MonitoredMaster extends Schedulable {
         others,
         peers,
         pause.durable(),
-        removals.all());
+        removals.all(),
+        rememberedView);
   }
 
   // Scheduling.

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Fencing;
+import io.sentinelha.core.engine.failover.GroupMemory;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ServerViews;
@@ -37,7 +38,8 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
       node.logOffset();
       new GuardEnforcer(ctx, master).infoReceived();
     }
-    if (Fencing.isManaged(master)
+    new GroupMemory(master).serverReported(node);
+    if ((Fencing.isManaged(master) || master.rememberedView.isPresent())
         && (master.isDown() || ServerViews.ledBy(master, master.node()).isEmpty())) {
       discoverMembers();
     }
@@ -64,7 +66,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
 
   /** A view change needs the members that this supervisor has never seen attached, too. */
   private void discoverMembers() {
-    for (Member member : ServerViews.members(master)) {
+    for (Member member : ServerViews.knownMembers(master)) {
       Endpoint.parse(member.address())
           .map(master.topology::canonicalAddress)
           .ifPresent(this::addReplica);

@@ -27,6 +27,7 @@ import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -146,7 +147,8 @@ final class ReplicaSelectionTest {
           0,
           false,
           KeyStats.UNKNOWN,
-          List.of());
+          List.of(),
+          Map.of());
     }
   }
 
