@@ -10,6 +10,7 @@ import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.PropagationSink;
 import io.sentinelha.server.persist.file.AofPositionMarks;
 import io.sentinelha.server.persist.file.IncrementalAofFile;
+import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -48,6 +49,7 @@ final class AofWriter implements PropagationSink {
   private Runnable onChange = () -> {};
   private int database = NO_DATABASE;
   private long writtenOffset = -1;
+  private @Nullable SavedReplicationPosition writtenPosition;
   private long stampedSecond;
   private long lastSyncNanos;
   private long lastTryNanos;
@@ -139,6 +141,10 @@ final class AofWriter implements PropagationSink {
     return appendedSequence;
   }
 
+  @Nullable SavedReplicationPosition writtenPosition() {
+    return writtenPosition;
+  }
+
   long syncedSequence() {
     return syncedSequence.get();
   }
@@ -217,6 +223,7 @@ final class AofWriter implements PropagationSink {
       try {
         to.write();
         writtenOffset = marks.offset();
+        writtenPosition = marks.last();
         writtenSequence = appendedSequence;
         if (error != null) {
           log.warn("AOF write error looks solved, writes are accepted again");
@@ -273,6 +280,7 @@ final class AofWriter implements PropagationSink {
     if (file != null) {
       marks.mark(file);
       file.write();
+      writtenPosition = marks.last();
       writtenSequence = appendedSequence;
       file.sync(file.size());
       syncedSequence.set(writtenSequence);

@@ -57,7 +57,7 @@ public final class Persistence implements CommandFamily {
   private static final long POLL_MILLIS = 5;
 
   public static final String VOLATILE = "none";
-  private static final String SURVIVES_REBOOT = "reboot";
+  public static final String SURVIVES_REBOOT = "reboot";
 
   private final String thisBoot = survivesUntilReboot();
   private final PersistenceSettings settings = new PersistenceSettings();
@@ -68,6 +68,7 @@ public final class Persistence implements CommandFamily {
   private final AofWriter aof;
   private final AofRewriter rewrites;
   private final DataFileLoader loader;
+  private final Executor syncHelper;
   private @Nullable LoadProgress syncProgress;
   private boolean replicaSnapshotRunning;
 
@@ -82,6 +83,7 @@ public final class Persistence implements CommandFamily {
    */
   public Persistence(DataEngine engine, Executor snapshotHelper, Executor syncHelper) {
     this.engine = engine;
+    this.syncHelper = syncHelper;
     snapshots = new SnapshotRunner(engine, snapshotHelper);
     encoders = new SnapshotEncoderFactory(engine, settings);
     saves = new RdbSaver(engine, settings, snapshots, encoders);
@@ -259,6 +261,16 @@ public final class Persistence implements CommandFamily {
 
   private boolean isAofComplete() {
     return rewrites.isEnabled() && aof.error() == null && !rewrites.awaitsFirstBase();
+  }
+
+  /** The last replication position that was written to the AOF; null if there is none yet. */
+  public @Nullable SavedReplicationPosition writtenPosition() {
+    return aof.writtenPosition();
+  }
+
+  /** The thread for fsyncs. */
+  public Executor syncHelper() {
+    return syncHelper;
   }
 
   /** The sequence number of the last write to the AOF. */

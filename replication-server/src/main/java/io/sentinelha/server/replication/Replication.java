@@ -47,6 +47,7 @@ public final class Replication implements CommandFamily {
   private final Persistence persistence;
   private final ReplicationSettings settings = new ReplicationSettings();
   private @Nullable RoleManager upstream;
+  private @Nullable LosslessParticipant participant;
 
   public Replication(Persistence persistence) {
     this.persistence = persistence;
@@ -80,6 +81,7 @@ public final class Replication implements CommandFamily {
     RoleManager upstream = new RoleManager(parts);
     CoordinatedFailover failover = upstream.failover();
     this.upstream = upstream;
+    this.participant = participant;
     settings.backlogSize.onChange(stream::trim);
     engine.memory().replicationBytes(stream::length);
     registry
@@ -185,6 +187,7 @@ public final class Replication implements CommandFamily {
   /** Closes the link to the master and cancels full syncs, at shutdown. */
   public void close() {
     upstream().links().close();
+    Objects.requireNonNull(participant).close();
   }
 
   /**

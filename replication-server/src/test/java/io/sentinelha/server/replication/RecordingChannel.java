@@ -33,8 +33,8 @@ final class RecordingChannel extends FileChannel {
   }
 
   @Override
-  public int write(ByteBuffer source, long position) {
-    throw new UnsupportedOperationException();
+  public int write(ByteBuffer source, long position) throws IOException {
+    return recorder.write(inode, () -> real.write(source, position));
   }
 
   @Override

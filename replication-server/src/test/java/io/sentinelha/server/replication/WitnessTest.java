@@ -16,6 +16,7 @@ import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ViewChange;
 import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -86,6 +87,35 @@ final class WitnessTest extends ManagedGroupFixture {
 
     assertThat(report(b).witness()).isEqualTo(witness);
     assertThat(report(b).rank()).isEqualTo(before.rank());
+  }
+
+  /** As redis-check-aof --fix leaves it: the file ends with a whole command and its position. */
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+  void aFileThatLostAnAcknowledgedWriteMakesNoWitness(boolean wasMaster, boolean isCut)
+      throws Exception {
+    group.stop(c);
+    if (wasMaster) {
+      group.elect(b, a);
+    }
+    ReplicationTestNode master = wasMaster ? b : a;
+    assertThat(master.line("SET earlier 1")).isEqualTo(OK);
+    long size = Files.size(appendOnlyFile());
+    assertConfirms(master);
+    group.stop(b);
+    group.stop(a);
+    if (isCut) {
+      try (FileChannel file = FileChannel.open(appendOnlyFile(), StandardOpenOption.WRITE)) {
+        file.truncate(size);
+      }
+    }
+
+    b = group.start(b.port(), DURABLE);
+
+    assertThat(b.line("EXISTS earlier confirmed")).isEqualTo(isCut ? ":1\r\n" : ":2\r\n");
+    assertThat(report(b).witness()).isEqualTo(!isCut);
+    b = group.restart(b, DURABLE);
+    assertThat(report(b).witness()).isEqualTo(!isCut);
   }
 
   @Test

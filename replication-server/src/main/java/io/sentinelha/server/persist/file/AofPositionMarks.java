@@ -33,6 +33,10 @@ public final class AofPositionMarks {
       last = null;
     }
 
+    public @Nullable SavedReplicationPosition last() {
+      return last;
+    }
+
     /** The offset of the last mark; -1 if there is none. */
     public long offset() {
       return last == null ? -1 : last.offset();

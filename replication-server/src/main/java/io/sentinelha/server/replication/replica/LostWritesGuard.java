@@ -10,6 +10,7 @@ import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.rank.RankTracker;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
+import io.sentinelha.server.replication.view.LosslessParticipant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class LostWritesGuard {
   private final PubSub pubSub;
   private final ReplicationSettings settings;
   private final RankTracker ranking;
+  private final LosslessParticipant participant;
 
   /** Whether this replica has synced with the current master since REPLICAOF. */
   private boolean hasSynced;
@@ -60,6 +62,7 @@ public final class LostWritesGuard {
     this.pubSub = parts.engine().pubSub();
     this.settings = parts.settings();
     this.ranking = parts.ranking();
+    this.participant = parts.participant();
   }
 
   /** Whether the last handshake ended because the master lacks writes that this replica has. */
@@ -139,11 +142,13 @@ public final class LostWritesGuard {
     if (!refused) {
       log.warn(
           "+master-lost-writes {}: the master restarted without writes that this replica"
-              + " has, up to offset {} of {}. The replica keeps its data; repeat REPLICAOF to"
-              + " discard it and sync anyway",
+              + " has, up to offset {} of {}. The replica keeps its data; {}",
           master,
           history.offset(),
-          history.id());
+          history.id(),
+          participant.isManaged()
+              ? "leave it running until the supervisors have elected a master that has them"
+              : "repeat REPLICAOF to discard it and sync anyway");
       pubSub.publish(EVENT, (master + " " + history.offset()).getBytes(UTF_8));
     }
     refused = true;

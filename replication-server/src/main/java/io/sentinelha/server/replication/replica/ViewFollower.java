@@ -53,7 +53,8 @@ public final class ViewFollower {
             "it does not lead term " + participant.state().promised() + " or later")
         : new Rejection(
             CloseReason.OUTDATED,
-            "it is not a master of this lossless group; to join it and discard this server's data, stop this server and delete its replication.view");
+            "it is not a master of this lossless group. This server may hold acknowledged writes,"
+                + " so keep its files and start the other members: see 'sentinel status'");
   }
 
   /** Checks the reply of a FAILOVER target, which leads no term yet but must be managed. */

@@ -30,6 +30,7 @@ public final class LosslessParticipant {
 
   private static final Logger log = LoggerFactory.getLogger(LosslessParticipant.class);
   private static final int ID_LENGTH = 12;
+  private static final long SYNC_MILLIS = 1000;
 
   private final DataEngine engine;
   private final Persistence persistence;
@@ -38,6 +39,12 @@ public final class LosslessParticipant {
   private final ReplicationSettings settings;
   private final MemberSettings memberSettings;
 
+  private final AcknowledgedFile acknowledged = new AcknowledgedFile();
+
+  /** The position whose rank {@link #acknowledged} has. */
+  private @Nullable SavedReplicationPosition recorded;
+
+  private long nextSyncMillis;
   private ServerState state;
   private String savedDurability = Persistence.VOLATILE;
   private boolean savedSyncReads;
@@ -88,7 +95,8 @@ public final class LosslessParticipant {
     ViewFile.read(persistence.directory())
         .ifPresent(
             file -> {
-              state = file.state();
+              Rank acked = AcknowledgedFile.read(persistence.directory(), file.state().id());
+              state = file.state().acknowledged(acked);
               savedDurability = file.durability();
               savedSyncReads = file.syncReads();
             });
@@ -112,8 +120,11 @@ public final class LosslessParticipant {
     state = ViewFile.withFormat1Rank(state, end).restart(end, intact);
     if (!state.witness()) {
       log.warn(
-          "This server may have lost acknowledged writes while it was down. It counts toward a"
-              + " failover's quorum again when it has caught up with a master");
+          "This server may have lost acknowledged writes while it was down: its files have rank {},"
+              + " and it had reached {} or more. It counts toward a failover's quorum again when it"
+              + " has caught up with a master",
+          state.rankAt(end),
+          state.reached());
     }
     if (engine.isReplica() && (loaded == null || !loaded.isExact())) {
       history.renew(engine.newId()); // An estimated offset must not pass for an exact position.
@@ -222,7 +233,13 @@ public final class LosslessParticipant {
       log.warn("This server leaves its lossless group, and forgets its promise and its rank");
       adopt(newMember());
       memberSettings.requireTerm(false);
+      close(); // The directory may change now.
     }
+  }
+
+  public void close() {
+    acknowledged.close();
+    recorded = null;
   }
 
   /** Whether the data up to this offset would survive the kind of restart that the file names. */
@@ -230,7 +247,26 @@ public final class LosslessParticipant {
     if (!persistence.catchUp(offset)) {
       return isSaved && isVolatile();
     }
-    return (isSaved && savedDurability.equals(persistence.durability())) || save(state);
+    return ((isSaved && savedDurability.equals(persistence.durability())) || save(state))
+        && recordEndOfFile();
+  }
+
+  /** Records how far the append-only file reaches. Returns false if that fails. */
+  private boolean recordEndOfFile() {
+    SavedReplicationPosition end = persistence.writtenPosition();
+    if (end == null || end.equals(recorded) || isVolatile()) {
+      return true;
+    }
+    Rank rank = state.rankAt(new Position(end.id(), end.offset()));
+    if (!acknowledged.write(persistence.directory(), state.id(), rank)) {
+      return false;
+    }
+    recorded = end;
+    if (savedDurability.equals(Persistence.SURVIVES_REBOOT) && engine.now() >= nextSyncMillis) {
+      nextSyncMillis = engine.now() + SYNC_MILLIS;
+      acknowledged.sync(persistence.syncHelper());
+    }
+    return true;
   }
 
   /** The fields of INFO replication. */

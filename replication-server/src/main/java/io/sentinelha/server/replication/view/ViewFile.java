@@ -78,7 +78,8 @@ record ViewFile(ServerState state, String durability, boolean syncReads) {
       throw new IllegalArgumentException(
           path
               + " is damaged or was written by a newer version. Delete it to let this server rejoin"
-              + " its group as a new member",
+              + " its group as a new member. That counts as a lost disk, so do it on one server at a"
+              + " time, and only if the other members have their data",
           e);
     }
   }
