@@ -70,9 +70,6 @@ final class StreamPropagationTest {
             + "XGROUP SETID s g 3-1 ENTRIESREAD 3 / EXEC",
         "xreadgroup group h b streams s >;",
         "xreadgroup group h b noack streams s >;",
-        "xreadgroup group g a streams s 0;",
-        "xreadgroup group g b streams s 0;",
-        "xreadgroup group g a noack streams s 0;",
         "xclaim s g b 0 1-1; XCLAIM s g b 0 1-1 TIME 1700000000000 RETRYCOUNT 2 FORCE "
             + "JUSTID LASTID 1-1",
         "xclaim s g b 0 3-1;",
@@ -105,6 +102,21 @@ final class StreamPropagationTest {
     server.stream.clear();
     client.line(command);
     assertThat(String.join(" / ", server.stream)).isEqualTo(stream == null ? "" : stream);
+  }
+
+  /** Redis propagates none of these. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "xreadgroup group g a streams s 0; XCLAIM s g a 0 1-1 TIME "
+            + "1700000000000 RETRYCOUNT 2 FORCE JUSTID LASTID 1-1",
+        "xreadgroup group g b streams s 0; XGROUP CREATECONSUMER s g b",
+        "xreadgroup group g a noack streams s 0; XCLAIM s g a 0 1-1 TIME "
+            + "1700000000000 RETRYCOUNT 2 FORCE JUSTID LASTID 1-1",
+      })
+  void readingPendingEntriesPropagatesWhatItChanges(String command, String stream) {
+    commandIsPropagatedAsRedisPropagatesIt(command, stream);
   }
 
   @Test

@@ -121,7 +121,17 @@ final class RestartRun implements AutoCloseable {
   }
 
   private List<Step> steps(long seed, long soon) {
-    return VersionNeutralSteps.of(ServerBinary.REDIS, maker.make(seed, STEPS, soon));
+    return VersionNeutralSteps.of(ServerBinary.REDIS, maker.make(seed, STEPS, soon)).stream()
+        .filter(step -> step.isRest() || !readsPendingEntries(step))
+        .toList();
+  }
+
+  /** Redis leaves the effects of that out of its append-only file. */
+  private static boolean readsPendingEntries(Step step) {
+    List<String> words = step.words();
+    int firstId = (words.indexOf("streams") + 1 + words.size()) / 2;
+    return step.name().equals("xreadgroup")
+        && !words.subList(firstId, words.size()).stream().allMatch(">"::equals);
   }
 
   private static String describe(

@@ -57,7 +57,11 @@ record StreamDelivery(
     reply.array(mine.size());
     for (PendingEntry each : mine) {
       if (StreamReplies.entry(reply, stream, each.id())) {
-        group.putPending(each.delivered(call.now(), PendingEntry.nextCount(each.count())));
+        PendingEntry again = each.delivered(call.now(), PendingEntry.nextCount(each.count()));
+        group.putPending(again);
+        // Redis does not replicate this, so a failover resets the count that detects poison
+        // entries.
+        StreamGroups.propagateClaim(call, key, group, again);
       } else {
         reply.array(2).bulk(each.id().toString()).nilArray(); // It was deleted meanwhile.
       }

@@ -214,13 +214,17 @@ final class StreamRead {
   }
 
   /** Updates the consumer's seen time, creating the consumer if needed. */
-  private void touchConsumer(int key, ConsumerGroup members) {
+  private void touchConsumer(Part part, StreamValue stream, ConsumerGroup members) {
+    int key = part.key();
     if (members.consumer(consumer()) != null) {
       members.seen(consumer(), call.now());
       return;
     }
     StreamGroups.addConsumer(call, key, members, consumer());
-    if (noAck) {
+    // Otherwise the claim of its first entry creates it on replicas.
+    if (noAck
+        || part.history()
+        || stream.count(members.lastId().next(), StreamId.MAX, false, 1) == 0) {
       call.propagate("XGROUP", "CREATECONSUMER", args.slice(key), groupName(), consumer());
     }
   }
@@ -248,7 +252,7 @@ final class StreamRead {
               grouped ? call.write(key, StreamValue.class) : call.find(key, StreamValue.class));
       if (grouped) {
         ConsumerGroup members = Objects.requireNonNull(stream.groupToChange(groupName()));
-        touchConsumer(key, members);
+        touchConsumer(part, stream, members);
         call.changed();
         StreamDelivery delivery =
             new StreamDelivery(call, args.slice(key), stream, members, consumer());
