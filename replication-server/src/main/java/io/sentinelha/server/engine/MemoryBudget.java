@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Memory in proportion to a request is checked before the request runs. Memory in proportion to
  * the data is observed while it runs: allocations, reply bytes, propagated effects and stored
  * values. If one of them does not fit, the {@link CommandAttempt} is undone and replies with OOM.
+ * If only the unsent replies of other clients are in the way, it waits in the {@link ReplyQueue}.
  */
 final class MemoryBudget {
 
@@ -39,6 +40,7 @@ final class MemoryBudget {
   private static final long LARGE_VALUE_BYTES = 64 << 10;
 
   private final DataEngine engine;
+  private final ReplyQueue replies;
   private final MemoryShares shares = MemoryShares.ofProcess();
   private final HeapHeadroom heap = HeapHeadroom.OF_PROCESS;
   private final LongConsumer onAllocation = this::beforeAllocation;
@@ -51,8 +53,12 @@ final class MemoryBudget {
   /** Reply bytes that need no check, because measuring all clients takes time. */
   private long outputCredit;
 
+  /** How much of the running command's reply was too much for the direct memory; 0 if none. */
+  private long refusedOutput;
+
   MemoryBudget(DataEngine engine) {
     this.engine = engine;
+    this.replies = new ReplyQueue(engine);
   }
 
   /** The size of a request, for {@link HeapHeadroom#fitsWrite}. */
@@ -79,6 +85,7 @@ final class MemoryBudget {
     }
     call.reply().limit(onOutput);
     attempt.begin(allocations.total());
+    refusedOutput = 0;
     try {
       engine.executor().runHandler(call);
       if (outer != null || attempt.hasCheckpoints()) {
@@ -86,13 +93,24 @@ final class MemoryBudget {
       }
     } catch (CommandError error) {
       attempt.failed();
-      throw error;
+      if (outer != null || !waitsForOutput(call)) {
+        throw error;
+      }
     } finally {
       if (outer != null) {
         current = outer;
       }
       attempt.end();
     }
+  }
+
+  /** Whether an undone request will run again. A blocked client's request has left its buffer. */
+  private boolean waitsForOutput(DataCall call) {
+    return refusedOutput > 0
+        && call.attempt.isRefusable()
+        && !call.isRetry()
+        && !engine.isInTransaction()
+        && replies.add(call.client(), refusedOutput);
   }
 
   @Nullable CommandAttempt running() {
@@ -194,25 +212,32 @@ final class MemoryBudget {
     if (attempt == null || attempt.call.reply() != reply) {
       return; // A message from another client's command.
     }
-    if (!fitsOutput(attempt.call.client(), bytes)
+    boolean fitsHeld = fitsHeld(attempt.call.client(), bytes);
+    if (!(fitsHeld && fitsOutput(bytes))
         && attempt.replyBytes() + bytes - reply.pending() > TRIVIAL_BYTES
         && !DataCommandExecutor.isControl(attempt.call.command())
         && !isReplaying()) {
+      refusedOutput = fitsHeld ? attempt.replyBytes() + bytes : 0;
       attempt.refuseReply();
     }
   }
 
-  private boolean fitsOutput(ServerClient client, long bytes) {
+  private boolean fitsHeld(ServerClient client, long bytes) {
     OutputGate gate = client.outputGate();
     long held = gate == null ? 0 : gate.allocationFor(bytes + 2L * ReplyBuffer.CHUNK);
     if (held > Allocations.STEP_BYTES && (held > Integer.MAX_VALUE - 8 || !heap.fits(2 * held))) {
       outputCredit = -1;
       return false;
     }
+    return true;
+  }
+
+  private boolean fitsOutput(long bytes) {
     outputCredit -= bytes;
     if (outputCredit < 0) {
-      long used = engine.memory().pages().allocatedBytes() + engine.clients().outputBytes();
-      outputCredit = Math.min(shares.pagesAndOutput() - used - bytes, shares.direct() / 64);
+      long free = replies.free();
+      replies.sawFree(free);
+      outputCredit = Math.min(free - bytes, shares.direct() / 64);
     }
     return outputCredit >= 0;
   }

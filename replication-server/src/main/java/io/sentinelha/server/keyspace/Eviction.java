@@ -78,7 +78,7 @@ public final class Eviction {
   private long measured;
 
   private boolean isHeapNearlyFull;
-  private BooleanSupplier abandonSnapshot = () -> false;
+  private BooleanSupplier freeHeap = () -> false;
 
   private final CommandGuard.Switch guard;
   private final MemoryAccounting memory;
@@ -202,11 +202,13 @@ public final class Eviction {
         || (NAMES_CLIENT.contains(command.fullName()) && args.size() > HANDSHAKE_BYTES);
   }
 
-  /** Abandons a snapshot first, and evicts if no command is in progress. */
+  /**
+   * Shortens the backlog and abandons a snapshot first, and evicts if no command is in progress.
+   */
   private boolean isHeapExhausted(boolean mayEvict) {
     HeapHeadroom heap = HeapHeadroom.OF_PROCESS;
     while (heap.isExhausted()) {
-      if (!abandonSnapshot.getAsBoolean() && !(mayEvict && evictForHeap())) {
+      if (!freeHeap.getAsBoolean() && !(mayEvict && evictForHeap())) {
         return true;
       }
       heap.released(Long.MAX_VALUE);
@@ -234,9 +236,10 @@ public final class Eviction {
     return memory.used() < before;
   }
 
-  /** Sets what to try before a full heap refuses a write. It returns whether it freed memory. */
-  public void beforeRefusal(BooleanSupplier abandonSnapshot) {
-    this.abandonSnapshot = abandonSnapshot;
+  /** Adds a first thing to try before a full heap refuses a write; true if it freed memory. */
+  public void beforeRefusal(BooleanSupplier giveWay) {
+    BooleanSupplier others = freeHeap;
+    freeHeap = () -> giveWay.getAsBoolean() || others.getAsBoolean();
   }
 
   /** Throws an OOM error if the heap has no room for another blocked client. */

@@ -183,6 +183,10 @@ public final class Persistence implements CommandFamily {
     keepSyncFile(load, deletesFile);
   }
 
+  public boolean isLoadingFullSync() {
+    return syncProgress != null && syncProgress.isActive();
+  }
+
   /** Makes the received file this server's RDB file as soon as it is synced. */
   private void keepSyncFile(FullSyncLoad load, boolean deletesFile) {
     RdbSpoolStream file = load.file();
@@ -424,7 +428,7 @@ public final class Persistence implements CommandFamily {
   private void info(InfoText line) {
     LoadProgress progress = loader.progress();
     LoadProgress running = syncProgress;
-    boolean isAsyncLoading = running != null && running.isActive();
+    boolean isAsyncLoading = isLoadingFullSync();
     line.accept("loading", loader.isLoading() ? 1 : 0);
     line.accept("async_loading", isAsyncLoading ? 1 : 0);
     line.constants(

@@ -84,6 +84,9 @@ public final class Replication implements CommandFamily {
     this.participant = participant;
     settings.backlogSize.onChange(stream::trim);
     engine.memory().replicationBytes(stream::length);
+    BacklogBudget backlog = new BacklogBudget(parts);
+    registry.endOfIteration(backlog::apply).cron(backlog::apply);
+    engine.eviction().beforeRefusal(backlog::giveWay);
     registry
         .table(Replication.class, "replication.txt")
         .on("failover", failover::failover)

@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +85,48 @@ final class ManyClientsTest {
       for (RawClient writer : sendDuringPause(server, 2_000, set)) {
         assertThat(writer.receiveSummary()).isEqualTo("+OK");
       }
+    }
+  }
+
+  @Test
+  void repliesThatExceedTheMemoryTogetherAreSentInTurn() throws Exception {
+    ExecutorService readers = Executors.newCachedThreadPool();
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory)) {
+      RawClient operator = connect(server);
+      for (int i = 0; i < 240; i++) {
+        operator.summarize(List.of("RPUSH", "jobs", "x".repeat(50_000)));
+      }
+      operator.summarize("CLIENT PAUSE 600000 WRITE");
+      List<Future<String>> replies = new ArrayList<>();
+      for (int i = 0; i < 20; i++) {
+        RawClient reader = connect(server);
+        reader.queue(List.of("INCR", "reads")).queue(List.of("LRANGE", "jobs", "0", "-1")).flush();
+        replies.add(readers.submit(() -> reader.receiveSummary() + reader.receiveSummary()));
+      }
+      operator.summarize("CLIENT UNPAUSE");
+
+      for (Future<String> reply : replies) {
+        assertThat(reply.get()).matches("(?s):\\d+\\*240\\s.*");
+      }
+      assertThat(operator.call("GET", "reads")).isEqualTo("$2\r\n20\r\n");
+    } finally {
+      readers.shutdownNow();
+    }
+  }
+
+  @Test
+  void aReplyIsRefusedIfTheClientsBeforeItNeverRead() throws IOException {
+    try (ForkedServer server = SmallServer.start(MEGABYTES, directory)) {
+      RawClient operator = connect(server);
+      for (int i = 0; i < 400; i++) {
+        operator.summarize(List.of("RPUSH", "jobs", "x".repeat(50_000)));
+      }
+      String header;
+      do {
+        header = connect(server).send("LRANGE", "jobs", "0", "-1").takeUntil("\r\n");
+      } while (header.startsWith("*"));
+
+      assertThat(header).startsWith("-OOM");
     }
   }
 

@@ -61,6 +61,7 @@ public final class ClientTracking {
     TrackingOptions tracking = client.attachment(TrackingOptions.class);
     if (tracking != null
         && tracking.caching() != Caching.UNSET
+        && !client.isPaused() // The command will run again.
         && (command == null || !command.fullName().startsWith("client|"))) {
       client.attach(TrackingOptions.class, tracking.withCaching(Caching.UNSET));
     }

@@ -130,18 +130,21 @@ public final class ClientRegistry {
     return replicas.size();
   }
 
-  void pause(ServerClient client) {
+  /** Leaves the client's current request in its buffer, to be retried when it is resumed. */
+  public void pause(ServerClient client) {
     client.paused = true;
     paused.add(client);
   }
 
   /** Resumes the paused clients, in the order in which their requests arrived. */
   public void resumePaused() {
-    for (ServerClient client : List.copyOf(paused)) {
-      if (paused.remove(client)) {
-        client.paused = false;
-        client.transport().resume();
-      }
+    List.copyOf(paused).forEach(this::resume);
+  }
+
+  public void resume(ServerClient client) {
+    if (paused.remove(client)) {
+      client.paused = false;
+      client.transport().resume();
     }
   }
 

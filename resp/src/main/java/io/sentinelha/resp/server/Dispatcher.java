@@ -127,7 +127,7 @@ public class Dispatcher {
       return false;
     }
     accept(client, command, args);
-    return true;
+    return !client.isPaused();
   }
 
   /** Whether a request waits as in a pause, until {@link ClientRegistry#resumePaused}. */

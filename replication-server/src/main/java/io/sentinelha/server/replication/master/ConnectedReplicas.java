@@ -214,7 +214,8 @@ public final class ConnectedReplicas {
   private void disconnectIfHeapIsFull() {
     for (int i = 0; i < all.size(); i++) {
       ConnectedReplica replica = all.get(i);
-      if (replica.pending() > Math.max(LARGE_LAG_BYTES, backlogSize())
+      if (replica.pending() > LARGE_LAG_BYTES
+          && replica.pending() > Math.min(backlogSize(), engine.eviction().free())
           && !replica.client().isClosing()
           && !HeapHeadroom.OF_PROCESS.fits(replica.pending() / 4)) {
         log.warn(

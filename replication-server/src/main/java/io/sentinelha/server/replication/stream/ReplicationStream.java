@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replication backlog and the replicas' output buffer, as one shared chain of append-only
  * blocks. Each replica has a {@link Cursor} in it. Old blocks are dropped once they exceed the
- * backlog size and no cursor needs them.
+ * backlog's capacity and no cursor needs them.
  *
  * <p>As in Redis, the first byte of the stream has offset 1.
  *
@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationStream {
 
   private static final int SMALLEST_BLOCK = 16 << 10;
-  private static final int LARGEST_BLOCK = 1 << 20;
+
+  /** Collectors give a much larger array whole regions of its own, which can double its cost. */
+  private static final int LARGEST_BLOCK = 64 << 10;
 
   /** How many dropped blocks to keep for reuse. */
-  private static final int MAX_SPARE_BLOCKS = 4;
+  private static final int MAX_SPARE_BLOCKS = 16;
 
   private final ReplicationHistory history;
   private final ReplicationSettings settings;
@@ -32,6 +34,9 @@ public final class ReplicationStream {
 
   /** The total bytes in all blocks. */
   private long length;
+
+  /** The most that the backlog may hold, whatever {@code repl-backlog-size} says. */
+  private long limit = Long.MAX_VALUE;
 
   private static final class Block {
     private final byte[] bytes;
@@ -102,6 +107,17 @@ public final class ReplicationStream {
     return exists() && from >= firstByte() && from <= firstByte() + length;
   }
 
+  /** Limits the backlog to the memory that is available for it. */
+  public void limitTo(long bytes) {
+    limit = bytes;
+    trim();
+  }
+
+  /** How much of the stream is kept after all replicas have read it. */
+  private long capacity() {
+    return Math.min(settings.backlogSize.value(), limit);
+  }
+
   private int blockSize() {
     long wanted = settings.backlogSize.value() / 16;
     return (int) Math.max(SMALLEST_BLOCK, Math.min(wanted, LARGEST_BLOCK));
@@ -157,14 +173,14 @@ public final class ReplicationStream {
     }
     length += count;
     history.advance(count);
-    if (length > settings.backlogSize.value()) {
+    if (length > capacity()) {
       trim();
     }
   }
 
-  /** Drops the oldest blocks that exceed the backlog size and that no cursor needs. */
+  /** Drops the oldest blocks that exceed the capacity and that no cursor needs. */
   public void trim() {
-    long wanted = settings.backlogSize.value();
+    long wanted = capacity();
     Block block = first;
     while (block != null
         && block.next != null
@@ -240,7 +256,7 @@ public final class ReplicationStream {
         here.cursors++;
         block = here;
         at = 0;
-        if (length > settings.backlogSize.value()) {
+        if (length > capacity()) {
           trim();
         }
       }
